@@ -5,21 +5,21 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import java.util.Locale;
 
 /**
- * One entry of a history. It has no time: the order alone decides. A placement in an event was read from the store
+ * One entry of a history. Events are ordered but have no timestamps. Any placement in an event was read from the store
  * before the event was recorded.
  */
 public sealed interface Event {
   Source source();
 
   /**
-   * One process.
+   * The process at which an event occurred.
    *
-   * @param number tells the processes of a node apart
+   * @param number distinguishes the processes of one node
    * @param isExact whether nothing can happen between the member's decision and the callback, as in virtual time
-   * @param isSerial whether the callbacks of actors come in order with those of the lease
+   * @param isSerial whether actor callbacks are ordered with lease callbacks
    */
   record Source(NodeId node, int number, boolean isExact, boolean isSerial) {
-    /** Returns whether the placement has this node as its host. Together with the epoch, that names the process. */
+    /** Returns whether this node is the placement's host. Together with the epoch, that identifies the process. */
     boolean hosts(PlacementRecord placement) {
       return placement.host().filter(host -> host.node().equals(node) && !host.isReleased()).isPresent();
     }
@@ -38,10 +38,10 @@ public sealed interface Event {
   }
 
   /**
-   * The application is about to call a method.
+   * The application is about to call an API method.
    *
-   * @param number of the call, which is also that of the worker of a {@link Method#SERVE}
-   * @param runs the epoch that the member's fence showed; 0 if it had none
+   * @param number identifies the call and, for {@link Method#SERVE}, its worker
+   * @param runs the epoch of the member's fence, or 0 if it had none
    */
   record Called(Source source, int number, Method method, Name name, PlacementRecord stored, long runs)
       implements Event {
@@ -54,16 +54,16 @@ public sealed interface Event {
   /** How a future completed. */
   enum Outcome {
     GRANTED, REFUSED, UNKNOWN, CANCELLED,
-    /** With an exception that the method does not document. */
+    /** The future failed with an exception that the method does not document. */
     UNDOCUMENTED
   }
 
   /**
-   * The future of a call has completed.
+   * The future of an API call has completed.
    *
-   * @param host the node that the result names; the caller's if it names none
-   * @param epoch that the result names; 0 if it names none
-   * @param detail the exception, for people
+   * @param host the node in the result, or the caller's node if the result has none
+   * @param epoch the epoch in the result, or 0 if it has none
+   * @param detail a description of the exception, if any
    */
   record Answered(
       Source source, int number, Outcome outcome, NodeId host, long epoch, PlacementRecord stored, String detail)
@@ -75,7 +75,7 @@ public sealed interface Event {
     }
   }
 
-  /** Where a worker is in its callbacks. */
+  /** A worker's progress through its start and stop callbacks. */
   enum Stage {
     STARTS, STARTED,
     /** The start callback has thrown, so no stop callback follows. */
@@ -84,9 +84,9 @@ public sealed interface Event {
   }
 
   /**
-   * A callback begins or ends.
+   * A start or stop callback begins or ends.
    *
-   * @param worker 0 for the listener of actors; for an election the number of the listener, service or job
+   * @param worker 0 for an actor; for an election, the number of the listener, service or job
    */
   record Callback(Source source, Name name, int worker, Stage stage, long epoch, PlacementRecord stored)
       implements Event {
@@ -96,7 +96,7 @@ public sealed interface Event {
     }
   }
 
-  /** @param runs the epoch that the member's fence showed both before and after the store was read; otherwise 0 */
+  /** @param runs the epoch of the member's fence if it was the same before and after the store read, or else 0 */
   record Seen(Source source, Name name, PlacementRecord stored, long runs) implements Event {
     @Override
     public String toString() {
@@ -105,7 +105,7 @@ public sealed interface Event {
     }
   }
 
-  /** The drain of this epoch may have timed out, or its callback has waived it. */
+  /** The member may release this epoch early, because its drain may have timed out or was waived by a callback. */
   record Drained(Source source, Name name, long epoch) implements Event {
     @Override
     public String toString() {
@@ -113,34 +113,34 @@ public sealed interface Event {
     }
   }
 
-  /** What happens to a member as a whole. */
+  /** A change that concerns the whole member rather than one actor or election. */
   enum Fact {
-    /** It was built to host no actors. */
+    /** The member is configured to host no actors. */
     HOSTS_NO_ACTORS,
-    /** The callbacks of its actors are those of a factory. */
+    /** The member runs its actors through a factory rather than a listener. */
     HAS_FACTORY,
     LEASE_VALID,
-    /** Its time has run out. */
+    /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,
-    /** It has ended for another reason, or may have expired between two looks. */
+    /** The lease has ended before its expiry time, or may have expired between two samples. */
     LEASE_BROKEN,
-    /** The callback. */
+    /** The {@code leaseLost} callback was invoked. */
     LEASE_LOST,
-    /** The callback. */
+    /** The {@code leaseRegained} callback was invoked. */
     LEASE_REGAINED,
-    /** A callback begins to wait for a future. Other callbacks may then run inside it, ahead of their turn. */
+    /** A callback begins to wait for a future. Other callbacks may then run nested inside it, out of order. */
     WAITS,
     HAS_WAITED,
     ASKED_TO_LEAVE,
-    /** The drain timeout has passed since then. The member drops the claims that it could not release. */
+    /** A leave has exceeded the drain timeout, so the member drops the claims that it could not release. */
     LEAVE_OVERDUE,
-    /** The future of a join has completed, and the member was not asked to leave since the call. */
+    /** A join has completed, and no leave was requested in the meantime. */
     JOINED,
-    /** {@code close} has returned. */
+    /** The member's {@code close} method has returned. */
     CLOSED
   }
 
-  /** Something has happened to a member. */
+  /** An event that records a {@link Fact} about a member. */
   record Happened(Source source, Fact fact) implements Event {
     @Override
     public String toString() {
@@ -148,7 +148,7 @@ public sealed interface Event {
     }
   }
 
-  /** Returns a placement as people read it. */
+  /** Formats a placement for messages. */
   static String describe(PlacementRecord stored) {
     return stored.host().map(host -> (host.isReleased() ? "released by " : "at ") + host.node()).orElse("vacant")
         + " in epoch " + stored.epoch();

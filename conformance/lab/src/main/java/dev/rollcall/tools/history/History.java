@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The events of all applications of one cluster, in one order, checked as they come. Thread-safe. Its lock also guards
- * what the {@link Sampler samplers} remember.
+ * Puts the events of all applications in a cluster into one total order, and checks each as it is recorded.
+ * Thread-safe. Its lock also guards the state of the {@link Sampler samplers}.
  */
 public final class History {
   private final Function<Name, PlacementRecord> store;
@@ -33,7 +33,7 @@ public final class History {
     this.log = log;
   }
 
-  /** Has each violation of safety reported with the event that shows it, and again with each later one. */
+  /** Sets the handler for safety violations. It is called when one is found, and again after each later event. */
   public synchronized void onViolation(BiConsumer<Property, String> report) {
     onViolation = report;
   }
@@ -51,7 +51,7 @@ public final class History {
     samplers.add(sampler);
   }
 
-  /** Returns a number for a process, a call or a worker. */
+  /** Returns a unique number for a process, call or worker. */
   synchronized int nextNumber() {
     return ++numbers;
   }
@@ -62,7 +62,7 @@ public final class History {
     checker.violations().forEach(onViolation);
   }
 
-  /** Reads a placement. Then records what may excuse any process for working although the name is no longer there. */
+  /** Reads a placement, then records any lease expiry or drain timeout that allows a former host to still work. */
   PlacementRecord read(Name name) {
     PlacementRecord placement = store.apply(name);
     synchronized (this) {
@@ -72,7 +72,7 @@ public final class History {
     return placement;
   }
 
-  /** Records what each member shows of each name, beside what the store says. */
+  /** Samples every member's fence and the stored placement for every known actor and election. */
   public void look() {
     List<Sampler> all;
     List<Name> known;

@@ -21,11 +21,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Checks a history against the {@linkplain Property properties}: safety with each event, and liveness once the cluster
- * is at rest. This class has the callbacks and the lease; {@link RequestChecker} has the futures. Not thread-safe.
+ * Checks a history against the {@linkplain Property properties}: safety after each event, and liveness once the cluster
+ * is at rest (quiescent). This class checks callbacks and leases, and {@link RequestChecker} checks futures.
  *
- * <p>A placement that has ended never comes back. So it is enough to read the store at the end of a callback, and a
- * late reading cannot cause a false alarm.
+ * <p>A placement that has ended never becomes valid again. It is therefore enough to read the store at the end of a
+ * callback, and a late read cannot cause a false alarm. Not thread-safe.
  */
 public final class HistoryChecker {
   final Findings findings = new Findings();
@@ -34,7 +34,7 @@ public final class HistoryChecker {
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
   private final Map<Worker, Work> latestStarts = new HashMap<>();
-  /** The workers of factories that were open when the lease expired, until they begin to close. */
+  /** The factory workers that were open when their lease expired and have not begun to close. */
   private final Set<Worker> expired = new LinkedHashSet<>();
   private final Map<Term, Source> starters = new HashMap<>();
   private final Set<Drained> drained = new HashSet<>();
@@ -52,13 +52,13 @@ public final class HistoryChecker {
     }
   }
 
-  /** What is known of one process. Positions count the events of the history. */
+  /** The state of one process, as derived from the history. A position is the index of an event. */
   static final class Member {
     final Map<Name, Long> runs = new HashMap<>();
     boolean hostsActors = true;
     boolean hasFactory;
     boolean hasLease;
-    /** The latest position at which it may have had no lease, unless it has none now. */
+    /** While the process has a lease, the latest position in the history at which it may have had none. */
     int leaselessAt;
     boolean isToldLost;
     boolean owesReport;
@@ -108,7 +108,7 @@ public final class HistoryChecker {
       }
       case LEASE_EXPIRED, LEASE_BROKEN -> {
         member.hasLease = false;
-        // A member that leaves ends its lease itself.
+        // A leaving member gives up its lease deliberately, so it need not report the loss.
         member.owesReport |= event.fact() == Fact.LEASE_EXPIRED && !member.isToldLost && !member.isLeaving;
       }
       case LEASE_LOST, LEASE_REGAINED -> {
@@ -132,7 +132,7 @@ public final class HistoryChecker {
       }
       case CLOSED -> member.isClosed = true;
     }
-    // A lease that is only broken may not have expired. The callback settles that.
+    // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
     if (event.fact() == Fact.LEASE_EXPIRED || (event.fact() == Fact.LEASE_LOST && !member.hasLease)) {
       works.forEach((worker, work) -> {
         if (worker.source.equals(event.source()) && isOfFactory(worker) && work.stage == Stage.STARTED) {
@@ -175,7 +175,7 @@ public final class HistoryChecker {
             + ", but it is " + Event.describe(placement));
   }
 
-  /** Returns whether the lease has expired since this position, or the drain has timed out. */
+  /** Returns whether work may outlast its placement, because the lease has expired or the drain has timed out. */
   boolean isExcused(Source source, Name name, long epoch, int since) {
     return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch));
   }
@@ -223,14 +223,14 @@ public final class HistoryChecker {
     findings.require(other == null || other.equals(source), Property.EPOCHS_RISE, () -> event + ", as did " + other);
   }
 
-  /** Returns the violations of safety so far: the first of each property. */
+  /** Returns the first violation of each safety property so far. */
   public Map<Property, String> violations() {
     return new EnumMap<>(findings.found);
   }
 
   /**
-   * Returns the violations if the history ends here: all faults are over, each member has had time to do what it owes,
-   * and has then been {@linkplain Seen seen} with each name. The history may go on afterwards.
+   * Returns the safety and liveness violations, assuming quiescence: all faults have ended, and each member has
+   * finished its pending work and then been {@linkplain Seen sampled}. More events may be added afterwards.
    */
   public Map<Property, String> violationsAtRest() {
     Findings atRest = new Findings();
@@ -244,7 +244,7 @@ public final class HistoryChecker {
     expired.forEach(worker -> atRest.require(false, Property.STOPS_WITH_LEASE,
         () -> "the lease of " + worker.source + " expired, but its worker of " + worker.name + " stayed open"));
     stored.forEach((name, placement) -> {
-      // An election whose leader is gone may stay as it is, if there is no candidate.
+      // An election without candidates may keep the record of a leader that is gone.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()
           .anyMatch(each -> each.getValue().isActive()
               && (name.isElection() ? each.getKey().hosts(placement) : each.getValue().hostsActors));

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What an {@link Application} uses of its member, which may have threads or not.
+ * The parts of a member that an {@link Application} uses, whether the member is simulated or has real threads.
  *
  * @param clock the member's monotonic clock
- * @param leaseLeft in nanoseconds
+ * @param leaseLeft the time left on the member's lease, in nanoseconds
  */
 public record Host(
     Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
@@ -21,7 +21,7 @@ public record Host(
     return elections.apply(name.id().value());
   }
 
-  /** Returns the epoch of the member's fence; 0 if it has none. */
+  /** Returns the epoch of the member's fence for the actor or election, or 0 if it has none. */
   long runs(Name name) {
     return (name.isElection() ? election(name).fence() : actors.fence(name.id())).map(Fence::token).orElse(0L);
   }

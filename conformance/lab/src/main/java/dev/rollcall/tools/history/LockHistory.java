@@ -25,19 +25,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The requests for locks of all applications of one cluster, and their checks. Each holder is also a worker in the
- * {@link History}, which checks it against the store. For members without threads; not thread-safe.
+ * Records and checks the lock requests of all applications in a cluster. Each holder is also recorded as a worker in
+ * the {@link History}, which checks it against the store. Only for simulated members; not thread-safe.
  */
 public final class LockHistory {
   private final History history;
   private final Supplier<ReadView> store;
   private final Keys keys;
   private final Consumer<String> log;
-  /** The requests that wait or hold, the oldest first. */
   private final List<Request> open = new ArrayList<>();
   private final Map<Name, NavigableSet<Long>> terms = new LinkedHashMap<>();
 
-  /** @param store without faults or latency */
+  /** @param store reads the store without faults or latency */
   public LockHistory(History history, Supplier<ReadView> store, Keys keys, Consumer<String> log) {
     this.history = history;
     this.store = store;
@@ -60,7 +59,7 @@ public final class LockHistory {
       } else {
         log.accept(request + " ends: " + (failure == null ? "busy" : failure));
         open.remove(request);
-        // A cancellation is an IllegalStateException too.
+        // This also allows CancellationException, which extends IllegalStateException.
         history.require(failure == null || failure instanceof IllegalStateException
             || (onlyTries && failure instanceof StoreUnavailableException), Property.FUTURES_TELL_THE_TRUTH,
             () -> request + " fails with " + failure);
@@ -69,12 +68,12 @@ public final class LockHistory {
     return request;
   }
 
-  /** Returns the requests that wait or hold, the oldest first. */
+  /** Returns the requests that are waiting for or holding a lock, oldest first. */
   public List<Request> open() {
     return List.copyOf(open);
   }
 
-  /** All holders have been closed by now. A request may keep waiting while its member has not joined. */
+  /** Checks liveness after all holders have closed. A request may keep waiting while its member has not joined. */
   private void atRest(HistoryChecker checker, Findings findings) {
     for (Request request : open) {
       HistoryChecker.Member member = checker.member(request.application.source());
@@ -94,7 +93,7 @@ public final class LockHistory {
     }
   }
 
-  /** One call, and then its acquisition. */
+  /** A lock request and, once it is granted, the held lock. */
   public final class Request {
     private final Application application;
     private final Name name;

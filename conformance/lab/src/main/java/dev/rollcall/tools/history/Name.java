@@ -7,7 +7,7 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadView;
 
-/** An actor or an election. */
+/** The name of an actor or an election. */
 public record Name(boolean isElection, ActorId id) {
   public static Name actor(String name) {
     return new Name(false, ActorId.of(name));
@@ -17,7 +17,7 @@ public record Name(boolean isElection, ActorId id) {
     return new Name(true, ActorId.of(name));
   }
 
-  /** Reads where the store places it. A host that is no longer Active has released it. TLA+: {@code host = "due"}. */
+  /** Reads the stored placement. If its host is no longer Active, it counts as released (TLA+: {@code "due"}). */
   public PlacementRecord read(ReadView store, Keys cluster) {
     PlacementRecord placement = new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
     return placement.host().filter(new Registry(store, cluster)::isActive).isPresent() ? placement

@@ -4,26 +4,26 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a member promises its application, named as in the specification. */
+/** A guarantee that a member gives its application. Names follow the specification. */
 public enum Property {
-  /** From the start callback to the return of the stop callback, unless the lease expired or the drain timed out. */
+  /** An actor stays placed until its stop callback returns, unless the lease expires or the drain times out. */
   WORKS_ONLY_WHILE_PLACED,
-  /** What {@code runs}, {@code isLeader} and {@code fence} show is true, with no exception. */
+  /** A member for which {@code runs}, {@code isLeader} or {@code fence} reports ownership is the stored host. */
   RUNS_ONLY_WHILE_PLACED,
   STARTS_ONLY_UNDER_LEASE,
-  /** Each start that returns is followed by one stop, for the same epoch. */
+  /** Each successful start callback is followed by exactly one stop callback for the same epoch. */
   CALLBACKS_ALTERNATE,
-  /** Only a factory repeats an epoch, and only after an expiry. */
+  /** Each start has a higher epoch, except that a factory may reopen a worker after the lease has expired. */
   EPOCHS_RISE,
-  /** A factory's worker does not outlast an expiry. A history has no time, so this is checked at rest. */
+  /** A factory's workers close when the lease expires. Events have no timestamps, so this is checked at the end. */
   STOPS_WITH_LEASE,
   FUTURES_TELL_THE_TRUTH,
   NOTHING_STARTS_AFTER_CLOSE,
-  /** At rest, whatever the store places at a member runs there. */
+  /** In a quiescent cluster, every placed actor or election runs at its host. */
   NOTHING_LEFT_BEHIND,
   LAST_REQUEST_WINS,
   FUTURES_COMPLETE,
-  /** By {@code leaseLost}, which alternates with {@code leaseRegained}. */
+  /** Each lease expiry is reported by {@code leaseLost}, which alternates with {@code leaseRegained}. */
   EVERY_EXPIRY_IS_REPORTED,
   /** A lock has at most one holder with {@code isHeld}, and at each member at most one that is not closed. */
   SINGLE_HOLDER;

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the {@link HistoryChecker} that judges the application's calls and their futures. Not thread-safe. */
+/** The part of the {@link HistoryChecker} that checks API calls and their futures. Not thread-safe. */
 final class RequestChecker {
   private static final int NEVER = Integer.MAX_VALUE;
 
@@ -23,13 +23,13 @@ final class RequestChecker {
   private final Map<Integer, Request> byNumber = new LinkedHashMap<>();
   /** The requests that may change a placement, in the order of the calls. */
   private final Map<Name, List<Request>> byName = new LinkedHashMap<>();
-  /** The latest position at which a start callback of each actor threw. */
+  /** For each actor, the position in the history of its latest failed start. */
   private final Map<Name, Integer> failedAt = new HashMap<>();
 
   private static final class Request {
     final Called call;
     final int calledAt;
-    /** Null until the future completes. */
+    /** The call's result, or null until its future completes. */
     Answered answer;
     int answeredAt = NEVER;
 
@@ -78,7 +78,7 @@ final class RequestChecker {
     }
   }
 
-  /** A future may complete late. So the store may have moved on, but cannot be behind the answer. */
+  /** Checks a result against the store, which may be newer than the result but never older. */
   private boolean isTrue(Request request) {
     Called call = request.call;
     Answered answer = request.answer;
@@ -106,7 +106,7 @@ final class RequestChecker {
     for (Request request : byNumber.values()) {
       Source source = request.call.source();
       Name name = request.call.name();
-      // A campaign waits for as long as another member leads, or this one is out.
+      // A campaign may stay pending while another member leads or this one has not joined.
       boolean mayWait = request.is(Method.SERVE)
           || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
       findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
@@ -128,7 +128,7 @@ final class RequestChecker {
     });
   }
 
-  /** A request that was refused has changed nothing, so the one before it decides. */
+  /** Checks that the last request determines the actor's placement. Refused requests have no effect. */
   private void lastWins(Name actor, List<Request> requests, Findings findings) {
     List<Request> effective = requests.stream().filter(request -> !request.is(Outcome.REFUSED)).toList();
     PlacementRecord stored = history.stored(actor);
@@ -150,7 +150,7 @@ final class RequestChecker {
         Property.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
   }
 
-  /** A member serves its own requests in order. Any other may still be applied unless it is known to be over. */
+  /** Returns whether the earlier request cannot take effect after the last. A member keeps its own in order. */
   private static boolean precedes(Request earlier, Request last) {
     return earlier.isOf(last.call.source()) ? earlier.is(Outcome.GRANTED) || earlier.is(Method.ACTIVATE)
         : earlier.is(Outcome.GRANTED) && earlier.answeredAt < last.calledAt;

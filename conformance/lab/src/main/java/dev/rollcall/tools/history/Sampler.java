@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Turns the clock and the fences of one member into events. It tells the expiry of the lease and of a drain from the
- * clock, not from what the member reports. Where it cannot know, it excuses the member. Thread-safe.
+ * Samples one member's clock and fences, and records changes as events. Lease expiries and drain timeouts are derived
+ * from the clock, not from the member's callbacks. Uncertain cases never count as violations. Thread-safe.
  */
 final class Sampler {
   private final History history;
@@ -23,11 +23,11 @@ final class Sampler {
   private final Host host;
   private final long createdNanos;
 
-  // Guarded by the history.
+  // Guarded by the history's lock.
   private final Map<Name, Seen> latest = new HashMap<>();
-  /** For each name, when the store last showed each epoch. A later epoch did not exist then. */
+  /** For each actor or election, when each epoch was last read from the store. No later epoch existed then. */
   private final Map<Name, NavigableMap<Long, Long>> storedAt = new HashMap<>();
-  /** For each epoch with work, a time before which its drain cannot have begun. */
+  /** For each epoch with an open worker, the earliest time at which its drain can have begun. */
   private final Map<Drained, Long> drains = new LinkedHashMap<>();
   private boolean hasLease;
   private long leaseEndNanos;
@@ -41,7 +41,7 @@ final class Sampler {
     this.createdNanos = host.clock().getAsLong();
   }
 
-  /** The caller holds the lock of the history. */
+  /** Records lease changes and drain timeouts. The caller must hold the history's lock. */
   void lookAtClocks() {
     long before = host.clock().getAsLong();
     long left = host.leaseLeft().getAsLong();
@@ -71,13 +71,13 @@ final class Sampler {
     });
   }
 
-  /** Begins or ends to watch the drain of a member that leaves. The caller holds the lock of the history. */
+  /** Starts or stops timing a leaving member's drain. The caller must hold the history's lock. */
   void setLeaving(boolean isLeaving) {
     leaveNanos = isLeaveTimed ? leaveNanos : host.clock().getAsLong();
     isLeaveTimed = isLeaving;
   }
 
-  /** Records what the member shows of a name, and returns the placement. */
+  /** Samples the member's fence and the stored placement, and records them if they have changed. */
   Seen look(Name name) {
     long began = host.clock().getAsLong();
     long before = host.runs(name);
@@ -92,7 +92,7 @@ final class Sampler {
     return seen;
   }
 
-  /** Watches the drain of an epoch for which the application works, or is about to. */
+  /** Starts tracking the drain timeout of an epoch in which the application works or is about to. */
   void expectDrain(Name name, long epoch) {
     synchronized (history) {
       Map.Entry<Long, Long> earlier = storedAt.computeIfAbsent(name, any -> new TreeMap<>()).lowerEntry(epoch);
@@ -101,7 +101,7 @@ final class Sampler {
     }
   }
 
-  /** No callback or job is left for this epoch. */
+  /** Stops tracking an epoch's drain timeout, because its last worker has stopped. */
   void forgetDrain(Name name, long epoch) {
     synchronized (history) {
       drains.remove(new Drained(source, name, epoch));

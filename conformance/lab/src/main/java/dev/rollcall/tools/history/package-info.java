@@ -1,6 +1,6 @@
 /**
- * What applications see of their members, and whether that keeps the promises of {@code OwnershipProperties.tla}. An
- * {@link dev.rollcall.tools.history.Application} uses one member and records events; the {@link
- * dev.rollcall.tools.history.HistoryChecker} judges them. Both work in virtual time and with real threads.
+ * Checks what applications observe against the guarantees of {@code OwnershipProperties.tla}, in virtual time or with
+ * real threads. Start with {@link dev.rollcall.tools.history.Application}, which records one member's calls and
+ * callbacks, and {@link dev.rollcall.tools.history.HistoryChecker}, which checks them.
  */
 package dev.rollcall.tools.history;

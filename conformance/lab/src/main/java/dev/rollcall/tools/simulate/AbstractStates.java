@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The abstract states that a fleet visits: the variables of ClusterMembership as hashes, looked at whenever a member has
- * run. Terms and view numbers count only as current or not, and the names of nodes do not count. So the states of a long
- * run can be compared with those of any other. Not thread-safe.
+ * Collects hashes of the ClusterMembership states that a fleet visits, sampled each time a member has run. A hash
+ * ignores node names, and records only whether terms and view numbers are current, so that states are comparable across
+ * runs. Not thread-safe.
  */
 final class AbstractStates {
   private final Fleet fleet;
@@ -48,7 +48,7 @@ final class AbstractStates {
     }
   }
 
-  /** Returns what a process and its record say without naming other nodes. */
+  /** Hashes the parts of a process's state and node record that do not refer to other nodes. */
   private static long alone(FleetMember member, Registry registry) {
     ProcessState process = member.process();
     ClockReading now = member.reading();
@@ -62,7 +62,7 @@ final class AbstractStates {
     return mix(hash, Arrays.hashCode(flags));
   }
 
-  /** Returns the same with the nodes that it sees, suspects, finds silent and does not reach. */
+  /** Extends a process's local hash with its view, the nodes that suspect it, and its silent or partitioned peers. */
   private long withOthers(FleetMember member, Registry registry, Map<NodeId, Long> byNode) {
     long hash = byNode.get(member.node());
     hash = mix(hash, sum(member.process().view().members(), byNode));
@@ -72,7 +72,7 @@ final class AbstractStates {
         .map(FleetMember::node).toList(), byNode));
   }
 
-  /** Returns the same sum whatever the order of the nodes. */
+  /** Combines the hashes of the given nodes, independently of their order. */
   private static long sum(Collection<NodeId> nodes, Map<NodeId, Long> byNode) {
     long sum = nodes.size();
     for (NodeId node : nodes) {

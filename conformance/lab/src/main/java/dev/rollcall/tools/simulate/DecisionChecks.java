@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the conditions of a decision: its node reaches most of its council, and a failed node had enough votes. It is
- * judged by links that are cut for long, and by the store just before and after the commit. Not thread-safe.
+ * Checks that a node makes membership decisions only with a quorum, and marks nodes as failed only with enough votes.
+ * The checks use long-lasting partitions and the store's contents around each commit. Not thread-safe.
  */
 final class DecisionChecks {
   private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");
-  /** Probes and the step itself know by then that a link is cut. */
+  /** The time after which a member must have detected a partition. */
   private static final Duration KNOWN = Duration.ofSeconds(10);
 
   private final Fleet fleet;
@@ -31,7 +31,7 @@ final class DecisionChecks {
     fleet.afterEachStep(this::check);
   }
 
-  /** Returns the first violation of each kind. */
+  /** Returns the first violation of each property. */
   Collection<Violation> violations() {
     return violations.values();
   }
@@ -59,7 +59,7 @@ final class DecisionChecks {
     }
   }
 
-  /** A node that is not probed counts as reached, and a new process has probed none. */
+  /** A peer counts as reachable until a probe of it has failed, so a new process reaches all peers. */
   private boolean reaches(FleetMember member, NodeId other) {
     return !fleet.isCutFor(member.node(), other, KNOWN) || !fleet.isUnanswered(member, other);
   }

@@ -9,15 +9,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * Explains a schedule that failed: by a smaller one, its timeline, and the command that repeats it.
+ * Reports a failing schedule: shrinks it, and prints its timeline and the command that reproduces it.
  *
- * @param actions what members do
- * @param options of the command, besides the schedule
+ * @param actions the protocol actions that members run
+ * @param options further options for the printed command
  * @param directory where schedules are saved
  */
 public record FailedSchedules(MemberActions actions, String options, Path directory) {
 
-  /** @param same whether a smaller schedule fails in the same way */
+  /** @param same tests whether a shrunk schedule still fails in the same way */
   public void explain(SimulationResult failure, Predicate<SimulationResult> same) throws IOException {
     Schedule schedule = failure.schedule();
     AtomicInteger tried = new AtomicInteger();
@@ -33,7 +33,7 @@ public record FailedSchedules(MemberActions actions, String options, Path direct
     System.out.println("     play it with: " + saved.replace("simulate --schedule", "report") + "\n");
   }
 
-  /** Returns the command that runs the schedule. */
+  /** Saves the schedule to a file, and returns the command that runs it. */
   public String save(Schedule schedule) throws IOException {
     Path saved = Files.createDirectories(directory).resolve("schedule-" + schedule.seed() + ".json");
     Files.writeString(saved, ScheduleFile.write(schedule));

@@ -30,8 +30,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * One process's way to the shared store, with its node's latency and faults. It keeps the rules of {@link Store}. While
- * a call takes time, or the process is paused in the middle of it, all other processes go on. Not thread-safe.
+ * One process's connection to the shared store, which injects latency and faults within the contract of {@link Store}.
+ * Other processes keep running while a call is delayed or paused. Not thread-safe.
  */
 final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
@@ -47,9 +47,9 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private final SplittableRandom random;
   private final FaultyWatches watches;
   private final List<Semaphore> stopped = new ArrayList<>();
-  /** Commits that the store has not received yet, though the process was told that their outcome is unknown. */
+  /** Commits that are still in flight, although they have already returned an unknown outcome. */
   private final List<Transaction> late = new ArrayList<>();
-  /** Null until the link first has latency. */
+  /** The wrapper that adds latency, or null until the link first has latency. */
   private DelayedStore delayed;
   private MemorySnapshot atWakeUp;
   private Change beforeSleep;
@@ -57,7 +57,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private boolean committingLate;
   private boolean ended;
 
-  /** The store just before and just after a commit. */
+  /** The store's contents just before and just after a commit. */
   record Change(MemorySnapshot before, MemorySnapshot after) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
@@ -97,7 +97,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
         ? proxy(Transaction.class, new Calls(transaction, deadline)) : transaction;
   }
 
-  /** A late commit has travelled already. */
+  /** Returns the link's current latency. A late commit has already been delayed, so it gets none. */
   private Latency latency() {
     return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
         : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
@@ -108,7 +108,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return fleet.time().nowNanos();
   }
 
-  /** A commit is applied between the sleeps for its request and its reply, while nothing else runs. */
+  /** Also snapshots the store, because a commit is applied alone between the sleeps for its request and reply. */
   @Override
   public void sleep(long nanos) {
     Change own = new Change(atWakeUp, fleet.store().snapshot());
@@ -127,12 +127,12 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return watches;
   }
 
-  /** Returns the effect of the commit that returned last; null unless it is known to have written. */
+  /** Returns the effect of the latest commit, or null unless that commit is known to have written. */
   Change committed() {
     return committed;
   }
 
-  /** The time of one call; fails if the store cannot be reached at its end. */
+  /** Injects the pause and delay of one store call, then throws if the store is unreachable. */
   private void call(long deadline) {
     if (!ended && faults.callsUntilPause > 0 && --faults.callsUntilPause == 0) {
       fleet.struck(ScheduledAction.NODE_PAUSE);
@@ -156,7 +156,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
-  /** Sleeps for as long as the process is stopped. */
+  /** Blocks in virtual time while the process is paused or suspended. */
   void awaitResumption() {
     while (member.isStopped() && !ended) {
       Semaphore self = new Semaphore(0);
@@ -165,13 +165,13 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
-  /** Has the calls go on that wait for the end of a pause. */
+  /** Wakes the calls that are blocked because the process was paused. */
   void goOn() {
     stopped.forEach(self -> fleet.time().wake(self, fleet.time().nowNanos()));
     stopped.clear();
   }
 
-  /** The process is dead: none of its calls has an effect any more, but for commits that are on their way. */
+  /** Fails all further calls because the process was killed. Commits in flight may still be applied. */
   void end() {
     ended = true;
     Optional.ofNullable(delayed).ifPresent(DelayedStore::close);
@@ -223,7 +223,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
-  /** Returns whether the next commit or watch meets the fault. */
+  /** Decides at random whether to inject the fault into the next commit or watch, and counts it if so. */
   private boolean strikes(ScheduledAction fault) {
     Double rate = faults.rates.get(fault);
     boolean strikes = rate != null && random.nextDouble() < rate;
@@ -237,7 +237,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
-  /** The calls of one transaction, or of its view. Only reads and the commit travel to the store. */
+  /** Injects faults into one transaction. Only reads and the commit make a round trip to the store. */
   private final class Calls implements InvocationHandler {
     private final Object target;
     private final long deadline;
@@ -280,34 +280,33 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   @Override
   public void close() {}
 
-  /** The faults between one node and the store at the time. Not thread-safe. */
+  /** The faults that are currently active between one node and the store. Not thread-safe. */
   static final class Faults {
     private final Map<ScheduledAction, Double> rates = new EnumMap<>(ScheduledAction.class);
     private long latencyNanos;
     Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
 
-    /** Returns whether calls to the store must be looked at one by one. */
+    /** Returns whether any fault is active, in which case each store call must be intercepted. */
     boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty();
     }
 
-    /** Has each call take this long at most; zero for no time. */
+    /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
     void delay(Duration latency) {
       latencyNanos = latency.toNanos();
     }
 
-    /** Pauses the process just before this call from now. */
+    /** Pauses the process just before its n-th store call from now. */
     void pauseAt(int call) {
       callsUntilPause = call;
     }
 
-    /** Has this share of commits or watches meet the fault. */
+    /** Injects the fault into the given fraction of commits or watches. */
     void set(ScheduledAction fault, double rate) {
       rates.put(fault, rate);
     }
 
-    /** Ends all of these faults. */
     void heal() {
       rates.clear();
       latencyNanos = 0;

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * The open watches of one process. Faults meet new ones, and also those that are open when the fault begins, because an
- * idle member sets no new ones. Each watch has one fault at most. Not thread-safe.
+ * Injects faults into the watches of one process, at most one fault per watch. A fault also affects watches that are
+ * already open, because an idle member sets no new ones. Not thread-safe.
  */
 final class FaultyWatches {
   private static final List<ScheduledAction> FAULTS = List.of(DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES, LOSE_WATCHES);
@@ -27,14 +27,14 @@ final class FaultyWatches {
   private final Predicate<ScheduledAction> strikes;
   private final Set<Watch> open = new LinkedHashSet<>();
 
-  /** @param strikes decides whether the next watch meets a fault */
+  /** @param shouldInject decides whether to inject a fault into the next watch */
   FaultyWatches(VirtualTime time, SplittableRandom random, Predicate<ScheduledAction> strikes) {
     this.time = time;
     this.random = random;
     this.strikes = strikes;
   }
 
-  /** Adds a watch of the store, and returns what the process learns of it. */
+  /** Wraps a watch of the store, and returns the future that the process sees. */
   CompletableFuture<Void> add(CompletableFuture<Void> real, boolean meetsFaults) {
     Watch watch = new Watch(real);
     if (meetsFaults) {
@@ -43,7 +43,7 @@ final class FaultyWatches {
     return watch.told;
   }
 
-  /** Has the open watches meet the faults of this moment. */
+  /** Applies the currently active faults to all open watches. */
   void meetFaults() {
     List.copyOf(open).forEach(Watch::meetFaults);
   }

@@ -20,9 +20,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * The applications of a fleet. Each process writes as primary, and for the actors that it runs, to a register for each.
- * It writes with the fence that it got a while ago, so some writes come after another process took over. Not
- * thread-safe.
+ * Makes fenced writes to one register per primary role, actor and election. Each process uses the fences from its
+ * previous round, so some writes arrive after another process has taken over. Not thread-safe.
  */
 final class FencedClients {
   private static final String PRIMARY = "primary";
@@ -41,7 +40,7 @@ final class FencedClients {
     this.random = new SplittableRandom(seed);
   }
 
-  /** Has the application of this node work from now on, whenever a process runs. */
+  /** Starts a client that reads and writes at random intervals whenever the node has a running process. */
   void start(FleetMember member) {
     fleet.time().at(fleet.time().nowNanos() + 1 + random.nextLong(2 * BETWEEN_NANOS), () -> {
       start(member);
@@ -91,7 +90,7 @@ final class FencedClients {
     } catch (StaleFenceException e) {
       refused++;
     } catch (StoreUnavailableException e) {
-      // Nothing was written.
+      // The write was not applied, so the history omits it.
     }
   }
 
@@ -101,7 +100,7 @@ final class FencedClients {
       Bytes value = transaction.get(key(register));
       add(register, new Call(false, 0, value == null ? 0 : value.bigEndianLong(0), called, fleet.time().nowNanos()));
     } catch (StoreUnavailableException e) {
-      // Nothing was read.
+      // The read returned no value, so the history omits it.
     }
   }
 
@@ -113,12 +112,12 @@ final class FencedClients {
     return Bytes.utf8("registers/" + register);
   }
 
-  /** Returns how many writes a stale fence refused. */
+  /** Returns the number of writes that were rejected because their fence was stale. */
   long refused() {
     return refused;
   }
 
-  /** Returns the registers whose history is not linearizable. */
+  /** Returns a violation for each register whose history is not linearizable. */
   List<Violation> violations() {
     List<Violation> broken = new ArrayList<>();
     histories.forEach((register, history) -> {

@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The members of one cluster in virtual time, and what stands between them. Not thread-safe. */
+/** A simulated cluster in virtual time: its members, their store and the network between them. Not thread-safe. */
 public final class Fleet {
   /** The name of the cluster in the store. */
   public static final String CLUSTER = "fleet";
@@ -48,7 +48,7 @@ public final class Fleet {
   private final List<FleetMember> members = new ArrayList<>();
   private final List<FleetMember> membersForAll = Collections.unmodifiableList(members);
   private final Map<NodeId, FleetMember> byNode = new HashMap<>();
-  /** Since when each of these is cut. */
+  /** The virtual time at which each partitioned link was cut. */
   private final Map<Link, Long> cut = new HashMap<>();
   private final Map<FleetMember, SimulatedProbes> probes = new HashMap<>();
   private final FleetElections elections = new FleetElections(this);
@@ -62,25 +62,22 @@ public final class Fleet {
   private boolean probing = true;
   private boolean keepsWatches;
 
-  /**
-   * Returns an empty embedded store for members in virtual time: that passes between transactions, so none grows old.
-   */
+  /** Returns an empty embedded store whose clock stands still, so that no transaction becomes too old. */
   public static MemoryStore newStore() {
     return new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   }
 
-  /** Members that reach their store without trouble. */
+  /** Creates a fleet whose members access the store directly. */
   public Fleet(MemoryStore store, MembershipConfig config, MemberSettings settings, Listener listener, long seed) {
     this(store, UnaryOperator.identity(), config, settings, listener, seed);
   }
 
   /**
-   * Members with trouble on the way to their store.
+   * Creates a fleet whose members access the store through a wrapper.
    *
-   * @param store what all members share
-   * @param trouble what stands between the members and the store
-   * @param listener hears all members' events
-   * @param seed of all that is random
+   * @param wrapper decorates the shared store, for example to inject faults
+   * @param listener receives the events of all members
+   * @param seed determines all random choices
    */
   public Fleet(
       MemoryStore store, UnaryOperator<Store> trouble, MembershipConfig config, MemberSettings settings,
@@ -88,7 +85,7 @@ public final class Fleet {
     this(new VirtualTime(), store, trouble.apply(store), config, settings, listener, seed);
   }
 
-  /** Members in a time that something else uses too. */
+  /** Creates a fleet that shares its virtual clock with the caller. */
   Fleet(
       VirtualTime time, MemoryStore store, Store way, MembershipConfig config, MemberSettings settings,
       Listener listener, long seed) {
@@ -101,28 +98,28 @@ public final class Fleet {
     this.random = new SplittableRandom(seed);
   }
 
-  /** Hears the events of members, in the order of virtual time. */
+  /** Receives the events of all members, in the order of virtual time. */
   @FunctionalInterface
   public interface Listener {
-    /** Hears nothing. */
+    /** A listener that ignores all events. */
     Listener SILENT = (member, event, about) -> {};
 
     /**
-     * @param event name of the method of {@link dev.rollcall.MembershipListener}
-     * @param about the node or thing that it is about, as people read it; may be empty
+     * @param event the name of the {@link dev.rollcall.MembershipListener} method
+     * @param about a description of the node, view or actor concerned; may be empty
      */
     void heard(FleetMember member, String event, String about);
   }
 
-  /** The way of probes from one node to another, and of the answers back. */
+  /** A directed network link, which carries one node's probes to another and the replies. */
   private record Link(NodeId from, NodeId to) {}
 
-  /** Adds a node named {@code n1}, {@code n2} and so on, whose process does not run yet. */
+  /** Adds a node without starting its process. Nodes are named {@code n1}, {@code n2} and so on. */
   public FleetMember add() {
     return add(config, settings);
   }
 
-  /** Adds a node like {@link #add()} does, with settings of its own. */
+  /** Adds a node like {@link #add()}, but with its own settings. */
   public FleetMember add(MembershipConfig config, MemberSettings settings) {
     FleetMember member =
         new FleetMember(this, NodeId.of("n" + (members.size() + 1)), config, settings, random.split());
@@ -132,8 +129,8 @@ public final class Fleet {
   }
 
   /**
-   * Adds another process for a node whose process is paused or cut off, on another machine. From now on the node has
-   * this one. The earlier one stays among the {@link #members}.
+   * Adds a second machine for a node whose process is paused or cut off from the store. {@link #member} then returns
+   * the new one, while the earlier one stays in {@link #members}.
    */
   FleetMember replace(FleetMember earlier) {
     FleetMember member = new FleetMember(this, earlier.node(), config, settings, random.split());
@@ -143,22 +140,21 @@ public final class Fleet {
     return member;
   }
 
-  /** Returns the latest process of a node; null if there is no such node. */
+  /** Returns the latest member with this node id, or null if there is none. */
   FleetMember member(NodeId node) {
     return byNode.get(node);
   }
 
-  /** Returns all of them, in the order in which they were added; not to be changed. */
+  /** Returns an unmodifiable view of all members, in the order in which they were added. */
   public List<FleetMember> members() {
     return membersForAll;
   }
 
-  /** Returns the elections that members stand for. */
   public FleetElections elections() {
     return elections;
   }
 
-  /** Gives the processes that start from now on an application, and threads. Their build must be this one. */
+  /** Gives each process started from now on an application and simulated threads. Requires the current build. */
   void runApplications(long seed) {
     applications = Optional.of(new FleetApplications(this, seed));
   }
@@ -171,7 +167,7 @@ public final class Fleet {
     return time;
   }
 
-  /** Returns the member that is primary now, under a live lease. */
+  /** Returns the member that currently acts as primary with a valid lease. */
   public Optional<FleetMember> primary() {
     return members.stream().filter(FleetMember::isPrimary).findFirst();
   }
@@ -182,7 +178,7 @@ public final class Fleet {
     partitionOneWay(b, a);
   }
 
-  /** From now on {@code from} cannot connect to {@code to}; the other way round is left as it is. */
+  /** Prevents {@code from} from connecting to {@code to}. The opposite direction is unaffected. */
   public void partitionOneWay(FleetMember from, FleetMember to) {
     cut.putIfAbsent(new Link(from.node(), to.node()), time.nowNanos());
   }
@@ -197,12 +193,12 @@ public final class Fleet {
     return cut.containsKey(new Link(a.node(), b.node())) && cut.containsKey(new Link(b.node(), a.node()));
   }
 
-  /** Returns whether one of two nodes cannot connect to the other. */
+  /** Returns whether the link between two nodes is cut in at least one direction. */
   boolean isAnyWayPartitioned(FleetMember a, FleetMember b) {
     return cut.containsKey(new Link(a.node(), b.node())) || cut.containsKey(new Link(b.node(), a.node()));
   }
 
-  /** Returns whether one of two nodes could not connect to the other for so long. */
+  /** Returns whether the link between two nodes has been cut, in either direction, for at least the given time. */
   boolean isCutFor(NodeId a, NodeId b, Duration atLeast) {
     long since = Math.min(cut.getOrDefault(new Link(a, b), Long.MAX_VALUE),
         cut.getOrDefault(new Link(b, a), Long.MAX_VALUE));
@@ -210,9 +206,9 @@ public final class Fleet {
   }
 
   /**
-   * Lets time pass until something holds.
+   * Advances virtual time until the condition holds.
    *
-   * @return how long that took; empty if it did not come to hold in time
+   * @return the elapsed time, or empty on timeout
    */
   public Optional<Duration> passUntil(BooleanSupplier holds, Duration atMost) {
     long begun = time.nowNanos();
@@ -233,7 +229,7 @@ public final class Fleet {
     return store;
   }
 
-  /** Returns the store as members reach it. */
+  /** Returns the store that members use, including any wrapper. */
   Store way() {
     return way;
   }
@@ -243,10 +239,10 @@ public final class Fleet {
   }
 
   /**
-   * Returns what the cluster still lacks to be whole, in a few words; empty if it lacks nothing: one primary under a
-   * live lease; every process that was asked to leave has left, every other one is Active under a live lease; these are
-   * the view that the store and all of them have; every placed actor runs, if any of them hosts actors; and each
-   * election that a member stands for has a leader.
+   * Returns why the cluster has not recovered yet, or empty if it has. A recovered cluster has exactly one primary.
+   * Every process has left if it was asked to, and is otherwise Active with a valid lease. The store and all Active
+   * members have exactly these members in their view. Every placed actor runs, if any member hosts actors, and every
+   * election with a candidate has a leader.
    */
   public Optional<String> lacks() {
     List<NodeId> primaries = members.stream().filter(FleetMember::isPrimary).map(FleetMember::node).toList();
@@ -272,24 +268,24 @@ public final class Fleet {
         .or(elections::lacks);
   }
 
-  /** Returns whether each actor that has a host runs, under a live lease. */
+  /** Returns whether every placed actor runs at a member with a valid lease. */
   public boolean arePlacedActorsRunning() {
     long placed = new Placements(store.snapshot(), keys).loads().values().stream().mapToLong(Long::longValue).sum();
     return placed == members.stream().mapToLong(member -> member.actors().size()).sum();
   }
 
-  /** Returns how many nodes the store still has a heartbeat of whose processes do not run. */
+  /** Returns the number of crashed nodes that still have a heartbeat in the store. */
   public int countDead() {
     return (int) new Registry(store.snapshot(), keys).successors(NodeId.of("n"), Integer.MAX_VALUE).keySet()
         .stream().filter(node -> !byNode.get(node).isRunning()).count();
   }
 
-  /** Has something done whenever a member has run. */
+  /** Registers an action to be called each time a member has run. */
   public void afterEachRun(Runnable action) {
     afterEachRun.add(action);
   }
 
-  /** Has something done whenever a member has performed a step of the protocol, given by its name. */
+  /** Registers an action to be called with the name of each protocol step that a member performs. */
   void afterEachStep(BiConsumer<FleetMember, String> action) {
     afterEachStep = afterEachStep.andThen(action);
   }
@@ -302,22 +298,22 @@ public final class Fleet {
     afterEachRun.forEach(Runnable::run);
   }
 
-  /** Has the processes that start from now on measured. */
+  /** Sets the metrics of processes started from now on. */
   public void measure(MemberMetrics by) {
     metrics = by;
   }
 
-  /** Has the processes that start from now on record their steps in the store. */
+  /** Sets the journal in which processes started from now on record their steps. */
   public void keep(Journal events) {
     journal = events;
   }
 
-  /** Has the processes that start from now on take these actions, instead of what ships. */
+  /** Replaces the standard protocol actions for processes started from now on. */
   public void perform(MemberActions others) {
     installed((node, time) -> others);
   }
 
-  /** Has each process that starts from now on run the build that its node has installed at the time. */
+  /** Sets the function that chooses each new process's build, given its node and its start time. */
   void installed(BiFunction<NodeId, Duration, MemberBuild> nodesBuilds) {
     builds = nodesBuilds;
   }
@@ -330,12 +326,11 @@ public final class Fleet {
     return journal;
   }
 
-  /** Counts a fault that happened. */
   void struck(ScheduledAction fault) {
     struck.merge(fault, 1L, Long::sum);
   }
 
-  /** Has faults also meet watches that are set from now on, before the fault. This takes some time. */
+  /** Tracks all new watches, so that a fault that begins later can affect them. This slows the simulation. */
   void keepWatches() {
     keepsWatches = true;
   }
@@ -344,12 +339,12 @@ public final class Fleet {
     return keepsWatches;
   }
 
-  /** Returns how often each fault happened. */
+  /** Returns how often each fault was injected. */
   Map<ScheduledAction, Long> struck() {
     return Collections.unmodifiableMap(struck);
   }
 
-  /** Has the processes that start from now on send no probes: each node that is not silent counts as reached. */
+  /** Disables probes for processes started from now on. They treat every node with recent heartbeats as reachable. */
   public void probeNobody() {
     probing = false;
   }
@@ -368,19 +363,19 @@ public final class Fleet {
     return metrics;
   }
 
-  /** Returns whether a probe of one node by another gets any answer. */
+  /** Returns whether a probe from one node to another would get a reply. */
   boolean answers(NodeId from, NodeId to) {
     FleetMember peer = byNode.get(to);
     return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
   }
 
-  /** Returns whether a process probes a node, and knows that it does not reach it. */
+  /** Returns whether a process has learned from its probes that the node is unreachable. */
   boolean isUnanswered(FleetMember from, NodeId to) {
     SimulatedProbes own = probes.get(from);
     return own != null && own.answered(to).filter(answered -> !answered).isPresent();
   }
 
-  /** Returns whether a node probes another and gets no answer. */
+  /** Returns whether one node's probes of another have timed out. */
   boolean lacksAnswers(NodeId from, NodeId to) {
     SimulatedProbes own = probes.get(byNode.get(from));
     return own != null && own.lacksAnswers(to);

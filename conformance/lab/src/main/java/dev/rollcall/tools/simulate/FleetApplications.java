@@ -26,15 +26,15 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * The applications of a fleet's processes: their random calls, the faults of their callbacks, and the history of what
- * they see. Not thread-safe.
+ * Drives the applications of a fleet's processes: makes random API calls, injects faults into callbacks, and records
+ * the history that the applications observe. Not thread-safe.
  */
 final class FleetApplications {
-  /** The actions of a schedule that need applications. */
+  /** The scheduled actions that require processes to run applications. */
   static final Set<ScheduledAction> ACTIONS = Collections.unmodifiableSet(
       EnumSet.range(ScheduledAction.CALL_API, ScheduledAction.HEAL_CALLBACKS));
 
-  /** Few names, so that calls meet. The elections are not those of {@link FleetElections}; one has no listener. */
+  /** Few names are used, so that calls collide. The elections are separate from those of {@link FleetElections}. */
   private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
   private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
   private static final List<Method> ON_ACTORS = List.of(Method.ACTIVATE, Method.ACTIVATE, Method.DEACTIVATE,
@@ -42,11 +42,11 @@ final class FleetApplications {
   private static final List<Method> ON_ELECTIONS =
       List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
   private static final List<String> LOCKS = List.of("a", "a", "a", "b");
-  /** Longer than the default lease. */
+  /** The longest time for which a lock is held. It exceeds the default lease. */
   private static final long LONGEST_HOLD_NANOS = Duration.ofSeconds(30).toNanos();
   private static final int BATCH = 12;
   private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
-  /** Callbacks that call the member cause more callbacks. Without a pause, virtual time might never pass. */
+  /** Rate-limits calls from callbacks. They cause more callbacks, which could keep virtual time from advancing. */
   private static final long BETWEEN_REENTRIES_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Fleet fleet;
@@ -54,7 +54,7 @@ final class FleetApplications {
   private final History history;
   private final LockHistory locks;
   private final Map<NodeId, Map<ScheduledAction, Entry>> faults = new HashMap<>();
-  /** What ends each sleep of a callback. */
+  /** The actions that wake the callbacks that are currently sleeping. */
   private final Set<Runnable> sleepers = new LinkedHashSet<>();
   private final Map<String, Violation> violations = new TreeMap<>();
   private long nextReentryNanos;
@@ -72,7 +72,7 @@ final class FleetApplications {
     violations.putIfAbsent(property.toString(), new Violation(fleet.time().now(), property.toString(), why));
   }
 
-  /** Returns a listener that reports the lease to the application, with the faults of its other callbacks. */
+  /** Returns a listener that forwards lease events to the application and injects callback faults into them. */
   MembershipListener ofLease(SimulatedProcess process, Application application) {
     return new MembershipListener() {
       @Override
@@ -89,7 +89,7 @@ final class FleetApplications {
     };
   }
 
-  /** An application may go on calling a member that is closed, and close it again. */
+  /** Records that a member was closed. Sometimes closes it again and calls it afterwards, as applications may. */
   void closed(SimulatedProcess process) {
     process.application().closed();
     if (random.nextInt(4) == 0) {
@@ -98,13 +98,13 @@ final class FleetApplications {
     }
   }
 
-  /** Returns the application of a new process. */
+  /** Creates the application of a new process. */
   Application start(FleetMember member, SimulatedProcess process, boolean isSerial) {
     return new Application(history, member.node(), true, isSerial,
         (application, name, isStart) -> during(process, application, name));
   }
 
-  /** Has the callbacks of a node meet the fault of this entry from now on. */
+  /** Injects the entry's fault into the node's callbacks from now on. */
   void harm(FleetMember member, Entry fault) {
     faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
   }
@@ -113,12 +113,12 @@ final class FleetApplications {
     return faults.containsKey(member.node());
   }
 
-  /** A callback that is slow already stays so. */
+  /** Ends the node's callback faults. A callback that is already sleeping is not woken. */
   void heal(FleetMember member) {
     faults.remove(member.node());
   }
 
-  /** Ends all faults and all calls. */
+  /** Ends all callback faults, stops making calls, and releases all held locks. */
   void healAll() {
     isOver = true;
     faults.clear();
@@ -126,7 +126,7 @@ final class FleetApplications {
     locks.open().stream().filter(LockHistory.Request::isGranted).forEach(LockHistory.Request::end);
   }
 
-  /** Has random processes request locks soon. Some only try, and some give up. */
+  /** Schedules lock requests at random processes. Some use {@code tryAcquire}, and some are cancelled. */
   void contend(int requests) {
     List<FleetMember> running = fleet.members().stream().filter(FleetMember::isRunning).toList();
     for (int left = requests; left > 0; left--) {
@@ -153,7 +153,7 @@ final class FleetApplications {
     return locks.open().size();
   }
 
-  /** Has a process make calls, half of them right after the one before and about the same name. */
+  /** Makes random API calls at a process. Half of them immediately follow the previous call, on the same name. */
   void call(SimulatedProcess process, int count) {
     Name name = pick(random.nextBoolean() ? ACTORS : ELECTIONS);
     for (int left = count; left > 0 && !isOver && !process.isEnded(); left--) {
@@ -174,7 +174,7 @@ final class FleetApplications {
       case 2 -> application.listen(ELECTIONS.get(0));
       case 3 -> read(process.driver(), name);
       case 4 -> {
-        // Enough for batches, and for members to even out their numbers.
+        // Place enough actors to trigger batching and rebalancing.
         for (int more = random.nextInt(16) == 0 ? BATCH : 0; more > 0; more--) {
           application.call(Method.PLACE, Name.actor("batch" + more), application.node());
         }
@@ -184,7 +184,7 @@ final class FleetApplications {
     }
   }
 
-  /** The history has only the fences. All other ways to ask must agree with them. */
+  /** Checks that the other getters agree with the member's fence, because the history records only fences. */
   private void read(MemberBuild.Driver driver, Name name) {
     Actors actors = driver.actors();
     Election election = driver.election(name.id().value());
@@ -215,11 +215,11 @@ final class FleetApplications {
     if (slow != null) {
       fleet.struck(ScheduledAction.SLOW_CALLBACKS);
       sleep(process, random.nextLong(slow.time().toNanos()));
-      // As a monitor would, while the callback still blocks.
+      // Poll health, as a monitor would, while the callback is still blocked.
       process.driver().health();
     }
     if (strikes(own.get(ScheduledAction.FAIL_CALLBACKS))) {
-      // As a monitor would, before the member has released what failed.
+      // Poll health, as a monitor would, before the member has released the failed actor.
       process.inBackground(process.driver()::health);
       throw new Application.Failure();
     }
@@ -249,12 +249,12 @@ final class FleetApplications {
     process.store().awaitResumption();
   }
 
-  /** Returns whether the members owe their applications nothing. */
+  /** Returns whether no callback or future is outstanding, so that all liveness checks pass. */
   boolean isAtRest() {
     return history.violationsAtRest().keySet().equals(history.violations().keySet());
   }
 
-  /** Returns what did not hold, the first time for each property. Call it when the fleet is at rest. */
+  /** Returns the first violation of each property. Call it once the fleet is quiescent. */
   Collection<Violation> violations() {
     history.violationsAtRest().forEach(this::violated);
     return violations.values();

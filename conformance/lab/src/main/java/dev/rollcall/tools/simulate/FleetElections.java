@@ -18,14 +18,14 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The elections that a fleet's members stand for, and what must hold of them whenever a member has run. A node stands
- * again when its next process starts, as an application does. Not thread-safe.
+ * Tracks the elections in which a fleet's members campaign, and checks their invariants each time a member has run. A
+ * restarted node campaigns again, as a real application would. Not thread-safe.
  */
 public final class FleetElections {
   private final Fleet fleet;
   private final Map<FleetMember, Set<ActorId>> candidacies = new HashMap<>();
   private final Map<MemberBuild.Driver, Set<ActorId>> heard = new HashMap<>();
-  /** The processes that were told to lead, and not yet that it is over. */
+  /** For each election, the processes that have received {@code gained} but not yet {@code lost}. */
   private final Map<ActorId, Map<MemberBuild.Driver, FleetMember>> services = new TreeMap<>();
   private final Map<String, Violation> violations = new TreeMap<>();
 
@@ -33,7 +33,7 @@ public final class FleetElections {
     this.fleet = fleet;
   }
 
-  /** Has a node stand, with its process and later ones. */
+  /** Makes a node campaign in the election, now and after each restart. */
   public void campaign(FleetMember member, ActorId election) {
     if (candidacies.isEmpty()) {
       fleet.afterEachRun(this::check);
@@ -112,12 +112,12 @@ public final class FleetElections {
     }
   }
 
-  /** Returns what did not hold, the first time for each property. */
+  /** Returns the first violation of each property. */
   List<Violation> violations() {
     return List.copyOf(violations.values());
   }
 
-  /** Returns the fences of a process, by election. */
+  /** Returns the fence of each election that the process leads. */
   Map<ActorId, Fence> fences(FleetMember member) {
     Map<ActorId, Fence> fences = new TreeMap<>();
     // The getters of an earlier build may wait for the store, and the process may be killed meanwhile.
@@ -127,7 +127,7 @@ public final class FleetElections {
     return fences;
   }
 
-  /** Returns an election that a member stands for and no member leads; empty if there is none. */
+  /** Describes the elections that have a candidate but no leader, or returns empty if there are none. */
   public Optional<String> lacks() {
     Set<ActorId> vacant = new TreeSet<>();
     candidacies.forEach((member, elections) -> {

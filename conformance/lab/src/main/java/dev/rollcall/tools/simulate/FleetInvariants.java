@@ -23,11 +23,11 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
- * The safety properties of the specification, asked of a fleet whenever one of its members has run. What they say of
- * the past is remembered, so nothing escapes by being over before the next look. Not thread-safe.
+ * Checks the specification's safety properties each time a member of the fleet has run. Earlier views, terms and epochs
+ * are remembered, so that conflicts between states at different times are found too. Not thread-safe.
  */
 public final class FleetInvariants {
-  /** A safety property; named as in the specification where that has it. */
+  /** A safety property. It has the same name as in the specification, if it appears there. */
   public enum Property {
     NO_SPLIT_BRAIN("NoSplitBrain", "at most one node acts as primary with a valid lease"),
     MEMBERSHIP_CONSISTENCY("MembershipConsistency", "equal view numbers mean equal members"),
@@ -50,7 +50,7 @@ public final class FleetInvariants {
       this.says = says;
     }
 
-    /** Returns what it says, in a few words. */
+    /** Returns a short description of the property. */
     public String says() {
       return says;
     }
@@ -75,35 +75,33 @@ public final class FleetInvariants {
   private Registry registry;
   private Placements placements;
 
-  /** Watches over a fleet from now on. */
+  /** Starts checking the given fleet. */
   public FleetInvariants(Fleet fleet) {
     this.fleet = fleet;
     fleet.afterEachRun(this::check);
   }
 
-  /** Returns what did not hold, and when: the first time for each property. */
+  /** Returns the first violation of each property. */
   public List<Violation> violations() {
     return List.copyOf(violations);
   }
 
-  /** Returns the properties that did not hold. */
+  /** Returns the properties that were violated. */
   public Set<Property> broken() {
     return Set.copyOf(broken.keySet());
   }
 
-  /** Returns how often the property did not hold. */
+  /** Returns how often the property was violated. */
   public long broken(Property property) {
     return broken.getOrDefault(property, 0L);
   }
 
-  /**
-   * Returns how often it was asked whether the property holds: once a state, or once for each process, actor or holder.
-   */
+  /** Returns how often the property was evaluated: once per state, or per process, actor or primary in a state. */
   public long asked(Property property) {
     return asked.getOrDefault(property, 0L);
   }
 
-  /** Returns how many states were looked at. */
+  /** Returns the number of states that were checked. */
   public long checked() {
     return checked;
   }
@@ -112,7 +110,7 @@ public final class FleetInvariants {
     checked++;
     boolean changed = contents != fleet.store().snapshot();
     if (changed) {
-      // What was read is kept until the next change, because most members that run only read.
+      // Cache the decoded records until the store changes, because most runs of a member only read.
       contents = fleet.store().snapshot();
       registry = new Registry(contents, fleet.keys());
       placements = new Placements(contents, fleet.keys());
@@ -128,12 +126,12 @@ public final class FleetInvariants {
     processes.forEach(this::ofProcess);
   }
 
-  /** Leaves out a check that reads damaged data. */
+  /** Runs a check, but skips it if it reads damaged data. */
   private static void unlessDamaged(Runnable check) {
     try {
       check.run();
     } catch (DamagedValueException e) {
-      // Nothing was found to be wrong.
+      // Damaged data is not a violation of the property.
     }
   }
 

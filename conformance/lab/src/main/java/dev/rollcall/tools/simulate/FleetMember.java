@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** One node of a {@link Fleet}, its machine, and the process that is it at the time, if any. Not thread-safe. */
+/** One node of a {@link Fleet}, with its machine and its current process, if any. Not thread-safe. */
 public final class FleetMember {
   private final Fleet fleet;
   private final NodeId node;
@@ -46,7 +46,7 @@ public final class FleetMember {
     return node;
   }
 
-  /** Starts a process of this node, which joins. */
+  /** Starts a process for this node and asks it to join. */
   public CompletableFuture<MembershipView> start() {
     if (process != null) {
       throw new IllegalStateException(node + " runs already");
@@ -58,7 +58,7 @@ public final class FleetMember {
     return joined;
   }
 
-  /** Has the processes that start from now on use other settings. */
+  /** Changes the settings for processes started from now on. */
   void configure(MembershipConfig config, MemberSettings settings) {
     this.config = config;
     this.settings = settings;
@@ -72,7 +72,7 @@ public final class FleetMember {
     return settings;
   }
 
-  /** Asks a process that left, or was failed and stayed out, to join again. */
+  /** Asks a process to join again after it has left or was marked as failed. */
   public CompletableFuture<MembershipView> rejoin() {
     askedToLeave = false;
     CompletableFuture<MembershipView> joined = process.join();
@@ -87,33 +87,30 @@ public final class FleetMember {
     return left;
   }
 
-  /**
-   * Has the process do something for its application: now, or as soon as it does not run anything else and is not
-   * paused.
-   */
+  /** Runs an application's request in the process, as soon as the process is neither busy nor paused. */
   void request(Runnable request) {
     process.enter(request);
   }
 
-  /** As {@link #leave}, once the process can hear it. */
+  /** Calls {@link #leave} as soon as the process is neither busy nor paused. */
   void requestLeave() {
     askedToLeave = true;
     left = new CompletableFuture<>();
     request(this::leave);
   }
 
-  /** As {@link #rejoin}, once the process can hear it. */
+  /** Calls {@link #rejoin} as soon as the process is neither busy nor paused. */
   void requestJoin() {
     askedToLeave = false;
     request(this::rejoin);
   }
 
-  /** Returns whether the process was asked to leave, and not to join again since. */
+  /** Returns whether the latest membership request to the process was to leave. */
   public boolean isAskedToLeave() {
     return askedToLeave;
   }
 
-  /** Returns whether the process will go on as a member: it is not asked to leave, and is done with leaving earlier. */
+  /** Returns whether the process will remain a member: no leave is requested or still in progress. */
   boolean stays() {
     return process != null && !askedToLeave && (left == null || left.isDone());
   }
@@ -139,33 +136,33 @@ public final class FleetMember {
     }
   }
 
-  /** Stops the process from running, though not its clock. */
+  /** Pauses the process. Its clocks keep running. */
   public void pause() {
     paused = true;
   }
 
   public void resume() {
     paused = false;
-    // The process may be killed while it goes on.
+    // Keep a reference, because the process may be killed while it resumes.
     SimulatedProcess resumed = process;
     resumed.goOn();
     resumed.wake();
   }
 
-  /** Suspends the machine: neither the process nor its monotonic clock runs. The wall clock goes on. */
+  /** Suspends the machine, which stops the process and its monotonic clock. The wall clock keeps running. */
   public void suspend() {
     suspended = true;
     clock.suspend();
   }
 
-  /** Lets a suspended machine go on: the process runs when it wanted to, on its own clock. */
+  /** Resumes a suspended machine. The process's timers continue from where its monotonic clock stopped. */
   public void wakeUp() {
     suspended = false;
     clock.resume();
     process.goOn();
   }
 
-  /** Has the clocks run at another speed from now on; see {@link MachineClock#drift}. */
+  /** Changes the speed of the machine's clocks; see {@link MachineClock#drift}. */
   void drift(double drift) {
     clock.drift(drift);
     if (process != null) {
@@ -173,13 +170,13 @@ public final class FleetMember {
     }
   }
 
-  /** Sets the latency of the node's link to the store. It is no fault, so it lasts until it is set again. */
+  /** Sets the latency of the node's link to the store. Unlike a fault, latency is not removed by healing. */
   public void latency(Latency latency) {
     this.latency = latency;
     fleet.time().allowSleep();
   }
 
-  /** Takes the store away from the node, also from processes that start later. */
+  /** Cuts the node off from the store. The cut also applies to processes that start later. */
   public void cut() {
     cut = true;
   }
@@ -200,7 +197,7 @@ public final class FleetMember {
     return suspended;
   }
 
-  /** Returns whether the process can do nothing, because it is paused or its machine is suspended. */
+  /** Returns whether the process is paused or its machine is suspended. */
   boolean isStopped() {
     return paused || suspended;
   }
@@ -209,7 +206,7 @@ public final class FleetMember {
     return cut;
   }
 
-  /** Returns the faults between this node and the store, besides a cut. */
+  /** Returns the faults on this node's link to the store, other than a complete cut. */
   FaultyStore.Faults storeFaults() {
     return storeFaults;
   }
@@ -218,43 +215,43 @@ public final class FleetMember {
     return clock;
   }
 
-  /** Returns what the clocks of this node's machine show. */
+  /** Returns the current reading of the machine's clocks. */
   public ClockReading reading() {
     return clock.reading();
   }
 
-  /** Returns the driver of the process; null if none runs. */
+  /** Returns the driver of the running process, or null if the node is down. */
   public MemberBuild.Driver driver() {
     return process == null ? null : process.driver();
   }
 
-  /** Returns the process; null if none runs. */
+  /** Returns the running process, or null if the node is down. */
   SimulatedProcess simulated() {
     return process;
   }
 
-  /** Returns the store as the process reaches it; null if none runs. */
+  /** Returns the running process's connection to the store, or null if the node is down. */
   FaultyStore store() {
     return process == null ? null : process.store();
   }
 
-  /** Returns what the process claims; {@link ProcessState#NEW} if none runs. */
+  /** Returns the process's local protocol state, or {@link ProcessState#NEW} if the node is down. */
   public ProcessState process() {
     return process == null ? ProcessState.NEW : process.driver().process();
   }
 
-  /** Returns whether the process is an Active member under a live lease. */
+  /** Returns whether the process is an Active member with a valid lease. */
   boolean isActive() {
     return driver().state() == NodeState.ACTIVE && process().lease().isLive(reading());
   }
 
-  /** Returns the actors that the process runs under a live lease; none without a process. */
+  /** Returns the actors that the process runs with a valid lease. The list is empty if the node is down. */
   public List<ActorId> actors() {
     return process == null ? List.of()
         : driver().actors().running().keySet().stream().filter(driver().actors()::runs).toList();
   }
 
-  /** Returns the fence for the writes of the process if it is primary now. */
+  /** Returns the process's primary fence, or empty if it is not the primary. */
   public Optional<Fence> fence() {
     return isPrimary()
         ? Optional.of(new PrimaryFence(fleet.keys(), node, process().incarnation(), process().primaryTerm()))

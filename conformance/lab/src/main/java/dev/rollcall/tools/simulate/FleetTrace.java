@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The run of a fleet as a trace for people: the variables of ClusterMembership after each fault, and whenever a member
- * has run and one of them has changed. No behaviour of the spec, because several steps may lie between two states. Not thread-safe.
+ * Records a fleet's run as a trace for display: the variables of ClusterMembership after each fault and each change.
+ * The trace is not a behaviour of the specification, because several steps may lie between two states. Not thread-safe.
  */
 final class FleetTrace {
   private static final String TIME = "time";
@@ -40,7 +40,7 @@ final class FleetTrace {
     fleet.afterEachRun(() -> look(false));
   }
 
-  /** Keeps a state for a fault or a request, whatever comes of it. */
+  /** Records a state for a fault or request, even if no variable has changed. */
   void tell(Entry entry) {
     add(entry.action().toString(), entry.nodes());
     look(true);
@@ -65,7 +65,7 @@ final class FleetTrace {
     params = Map.of();
   }
 
-  /** Returns the states up to this time; at least the first one. */
+  /** Returns the trace up to the given time. It always includes the initial state. */
   Trace until(Duration end, String model) {
     int count = Math.max(1, (int) times.stream().filter(time -> time.compareTo(end) <= 0).count());
     TraceHeader header = TraceHeader.of("", model, "simulation", List.copyOf(states.get(0).vars().keySet()));
@@ -98,8 +98,8 @@ final class FleetTrace {
   }
 
   /**
-   * Returns a function over processes, which have the names of their nodes. A later process of a node whose earlier one
-   * still exists has a letter more, as in the spec.
+   * Returns a TLA+ function over processes, which are named after their nodes. As in the specification, a node's second
+   * concurrent process gets a letter as a suffix.
    */
   private Value byProcess(Function<FleetMember, Value> value) {
     Map<String, Value> values = new HashMap<>();

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Joins and changes schedules that led to new abstract states, so that the next ones lead to more. One in four is drawn
- * without regard to earlier ones. Not thread-safe.
+ * Generates schedules for coverage-guided search, by combining and mutating those that reached new abstract states. One
+ * in four is generated from scratch. Not thread-safe.
  */
 public final class GuidedSource {
-  /** Old ones go, because early runs found much that is no longer new. */
+  /** The corpus size. The oldest schedules are evicted, because early runs find new states too easily. */
   private static final int MOST_KEPT = 24;
   private static final int MOST_CHANGES = 6;
   private static final int MOST_ENTRIES = 400;
@@ -24,7 +24,7 @@ public final class GuidedSource {
   private final List<Found> kept = new ArrayList<>();
   private final Set<Long> states = new HashSet<>();
 
-  /** A schedule, and how many states it was the first to visit. */
+  /** A schedule in the corpus, with the number of new states that it reached. */
   private record Found(Schedule schedule, int fresh) {}
 
   public GuidedSource(ScheduleGenerator generator, long seed) {
@@ -51,7 +51,7 @@ public final class GuidedSource {
         new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries));
   }
 
-  /** Returns the best of three drawn at random. */
+  /** Selects a schedule by tournament: of three random ones, the one that reached the most new states. */
   private Schedule best() {
     Found best = kept.get(random.nextInt(kept.size()));
     for (int others = 2; others > 0; others--) {
@@ -85,7 +85,7 @@ public final class GuidedSource {
     return nodes.size() == 1 ? List.of(NodeId.of("n" + (1 + random.nextInt(5)))) : nodes;
   }
 
-  /** Learns from a run which states its schedule leads to. */
+  /** Adds the run's schedule to the corpus if it reached new states. */
   public void ran(SimulationResult result) {
     int before = states.size();
     states.addAll(result.states());

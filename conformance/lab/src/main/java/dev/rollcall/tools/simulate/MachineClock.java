@@ -4,14 +4,14 @@ import dev.rollcall.protocol.ClockReading;
 import java.time.Instant;
 
 /**
- * The clocks of one machine. They may run faster or slower than virtual time. While the machine is suspended, the
- * monotonic clock stands still and the wall clock goes on. Not thread-safe.
+ * The clocks of one machine, which may run faster or slower than virtual time. While the machine is suspended, the
+ * monotonic clock stops and the wall clock keeps running. Not thread-safe.
  */
 final class MachineClock {
   private final VirtualTime time;
   private double rate = 1;
   private boolean suspended;
-  /** Virtual time of the last change, and what the clocks showed then. */
+  /** The virtual time of the last drift change, suspension or resumption. The readings below date from then. */
   private long sinceNanos;
   private long monotonicNanos;
   private long wallNanos;
@@ -37,7 +37,7 @@ final class MachineClock {
     return rate == 1 ? passed : (long) (passed * rate);
   }
 
-  /** Returns when the monotonic clock will show this, in virtual time. */
+  /** Returns the virtual time at which the monotonic clock will reach the given reading. */
   long whenShows(long nanos) {
     long left = Math.max(0, nanos - nanos());
     return time.nowNanos() + (rate == 1 ? left : (long) Math.ceil(left / rate));

@@ -15,11 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All actions that simulated members take. Other than {@link #STANDARD}, they show what a missing guard leads to. */
+/** The protocol and actor actions that simulated members run: {@link #STANDARD}, or a mutant without one guard. */
 public record MemberActions(Protocol protocol, ActorActions actors) implements MemberBuild {
   public static final MemberActions STANDARD = new MemberActions(Protocol.standard(), ActorActions.STANDARD);
 
-  /** Returns the actions without each of their guards, by the names of the mutants. */
+  /** Returns all mutants by name. Each one lacks one guard. */
   public static Map<String, MemberActions> mutants() {
     Map<String, MemberActions> mutants = new LinkedHashMap<>();
     ProductionMutants.protocols()

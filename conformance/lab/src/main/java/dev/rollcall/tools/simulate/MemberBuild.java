@@ -13,18 +13,18 @@ import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
 import java.util.concurrent.CompletableFuture;
 
-/** A build of production, as simulated processes run it: this one, or an earlier one. */
+/** A version of Rollcall that simulated processes can run: the current build or an earlier release. */
 @FunctionalInterface
 public interface MemberBuild {
 
   /** Creates the driver of a new process. */
   Driver start(NodeContext context, MemberSettings settings, MemberEnvironment environment);
 
-  /** The methods of {@link MemberDriver}, which describes them. */
+  /** The methods of {@link MemberDriver} that the simulator calls, independent of the build. */
   interface Driver extends AutoCloseable {
     long run();
 
-    /** A build without this method runs its timers in {@link #run}. */
+    /** Runs due timers. Earlier releases lack this method, and run their timers in {@link #run}. */
     default long runTimers() {
       return Long.MAX_VALUE;
     }

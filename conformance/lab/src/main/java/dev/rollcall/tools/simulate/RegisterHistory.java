@@ -11,29 +11,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The calls of clients to one fenced register. They are linearizable if all can be put in one order, each at an instant
- * between its call and its return, in which each read returns the last value written and no write follows one with a
- * higher token.
+ * Checks that the calls to one fenced register are linearizable. Each call must take effect at an instant between its
+ * invocation and its return, such that every read returns the last value written and no write follows one with a higher
+ * token.
  *
- * <p>The search is that of Wing and Gong, with the memory of Lowe: it never tries the same set of calls with the same
- * contents again. Not thread-safe.
+ * <p>Uses the search of Wing and Gong with Lowe's memoization. Not thread-safe.
  */
 final class RegisterHistory {
   private final List<Call> calls = new ArrayList<>();
 
   /**
-   * One call.
+   * One read or write of the register.
    *
-   * @param isWrite a read otherwise
-   * @param token of the fence of a write
-   * @param value written or read; each value is written once, and 0 is the first one
+   * @param token the fencing token of a write
+   * @param value the value written or read; written values are unique, and the initial value is 0
    * @param returned {@link Long#MAX_VALUE} for a write whose outcome is unknown, which may take effect later or never
    */
   record Call(boolean isWrite, long token, long value, long called, long returned) {}
 
-  /** The calls that have taken effect so far, by their places in the list, and what the register holds then. */
+  /** A partial linearization: the indexes of the calls applied so far, and the resulting register state. */
   private record Prefix(BitSet done, long token, long value) {
-    /** Returns the prefix with one more call; empty if that cannot happen now. */
+    /** Returns this prefix extended by the call, or empty if the register's state does not allow the call. */
     Optional<Prefix> then(int index, Call call) {
       if (call.isWrite ? call.token < token : call.value != value) {
         return Optional.empty();
@@ -54,7 +52,7 @@ final class RegisterHistory {
     Deque<Prefix> open = new ArrayDeque<>(List.of(new Prefix(new BitSet(), 0, 0)));
     while (!open.isEmpty()) {
       Prefix prefix = open.pop();
-      // The next to take effect was called before any of the others had returned.
+      // A call can be linearized next only if it was invoked before any other remaining call returned.
       long firstReturn = Long.MAX_VALUE;
       Deque<Prefix> next = new ArrayDeque<>();
       int i = prefix.done.nextClearBit(0);

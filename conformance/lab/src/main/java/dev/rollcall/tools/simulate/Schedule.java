@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A run of the simulator as data: a cluster, and what happens to it when. Any part of the entries is a schedule too.
- * Immutable.
+ * The input of a simulation: a cluster and a timed list of faults and requests. Any subset of the entries is also a
+ * valid schedule. Immutable.
  *
- * @param seed of what the entries leave open: the jitter of members, and which commits a fault strikes
- * @param nodes how many processes start at first, named n1, n2 and so on
- * @param config of all members; a file has its votes, lease and failure timeout
+ * @param seed determines the remaining random choices, such as jitter and which commits fail
+ * @param nodes the initial number of processes, named n1, n2 and so on
+ * @param config the configuration of all members; a schedule file stores its votes, lease and failure timeout
  * @param probes whether members probe each other
- * @param lasts when all faults end
- * @param entries in the order of their times
- * @param links the latencies of n1, n2 and so on, repeated for further nodes; they outlast the faults
+ * @param lasts the time at which all faults end
+ * @param entries the faults and requests, sorted by time
+ * @param links the latencies of n1, n2 and so on, repeated for further nodes; they remain after the faults end
  */
 public record Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts,
     List<Entry> entries, List<Latency> links) {
@@ -41,9 +41,9 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
   /**
    * One fault or request.
    *
-   * @param at since the beginning
-   * @param nodes which nodes; empty for all
-   * @param argument what the {@link ScheduledAction} takes besides; null for nothing
+   * @param at the time since the start of the simulation
+   * @param nodes the affected nodes; empty means all
+   * @param argument the argument of the {@link ScheduledAction}, or null if it has none
    */
   public record Entry(Duration at, ScheduledAction action, List<NodeId> nodes, Object argument) {
 
@@ -63,7 +63,7 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
       return (ActorId) argument;
     }
 
-    /** Without an argument, all nodes. */
+    /** Returns the nodes on the other side of a partition. An empty list means all other nodes. */
     @SuppressWarnings("unchecked")
     List<NodeId> peers() {
       return argument == null ? List.of() : (List<NodeId>) argument;
@@ -76,17 +76,17 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
     }
   }
 
-  /** Returns how many suspicions it takes to fail a node, and how many processes survive at least. */
+  /** Returns the votes needed to mark a node as failed, which is also the minimum number of survivors. */
   public int votes() {
     return config.votes();
   }
 
-  /** Returns the same entries for a cluster with other settings. */
+  /** Returns a copy of this schedule with different cluster settings. */
   public Schedule with(MembershipConfig other, boolean probing) {
     return new Schedule(seed, nodes, other, probing, lasts, entries, links);
   }
 
-  /** Returns the same cluster with other entries. */
+  /** Returns a copy of this schedule with different entries. */
   public Schedule with(List<Entry> others) {
     return new Schedule(seed, nodes, config, probes, lasts, others, links);
   }
@@ -103,12 +103,12 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
     return new Schedule(seed, nodes, config, probes, lasts, entries, others);
   }
 
-  /** Returns the longest time that a link takes for a read version. */
+  /** Returns the time that the slowest link takes to get a read version. */
   Duration slowestTrip() {
     return links.stream().map(one -> one.roundTrip().plus(one.readVersion())).max(Duration::compareTo).orElseThrow();
   }
 
-  /** Returns what in this schedule the protocol does not withstand, in a few words each. */
+  /** Describes each assumption of the protocol that this schedule violates. */
   public List<String> beyondAssumptions() {
     List<String> beyond = new ArrayList<>();
     DoubleSummaryStatistics speeds = entries.stream().filter(entry -> entry.action() == ScheduledAction.DRIFT_CLOCK)
@@ -125,7 +125,7 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
     return beyond;
   }
 
-  /** Returns the highest number of a node that starts at first or is named. */
+  /** Returns the highest node number among the initial nodes and those that entries mention. */
   int highestNode() {
     return entries.stream().flatMap(entry -> Stream.concat(entry.nodes().stream(),
         entry.argument() instanceof List<?> ? entry.peers().stream() : Stream.empty()))

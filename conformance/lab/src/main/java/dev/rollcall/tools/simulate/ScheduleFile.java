@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Schedules as JSON, with an entry in each line. Stateless and thread-safe. */
+/** Reads and writes schedules as JSON, with one entry per line. Stateless and thread-safe. */
 public final class ScheduleFile {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
@@ -28,7 +28,7 @@ public final class ScheduleFile {
 
   private ScheduleFile() {}
 
-  /** A text that is no schedule. The message names file, entry and remedy. */
+  /** Thrown for an invalid schedule file. The message names the file, the entry and the remedy. */
   public static final class BadScheduleException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -85,10 +85,10 @@ public final class ScheduleFile {
   }
 
   /**
-   * Reads a schedule.
+   * Parses a schedule.
    *
-   * @param file its name, for messages
-   * @throws BadScheduleException if it is none, or names an unknown action, node or field
+   * @param file the file name, for error messages
+   * @throws BadScheduleException if the text is malformed, or names an unknown action, node or field
    */
   public static Schedule read(String file, String text) {
     JsonNode json;
@@ -159,7 +159,7 @@ public final class ScheduleFile {
     return Argument.duration(json, Duration.ZERO, LONGEST);
   }
 
-  /** The fields of an object, and where it stands. */
+  /** A JSON object, with its location in the file for error messages. */
   private record Fields(String where, JsonNode json) {
     void onlyHas(Set<String> known) {
       json.fieldNames().forEachRemaining(name -> {

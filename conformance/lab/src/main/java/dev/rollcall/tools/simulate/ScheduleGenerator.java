@@ -27,29 +27,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Draws schedules at random. Each fault comes with its end, at once, later or never, and hits one node, some or all.
- * The same seed gives the same schedule. Immutable and thread-safe.
+ * Generates random schedules, deterministically from a seed. Each fault affects one, some or all nodes, and ends
+ * immediately, later or never. Immutable and thread-safe.
  */
 public final class ScheduleGenerator {
-  /** How often each fault or request comes, compared with the others. Those that are missing only end faults. */
+  /** The default relative frequency of each fault and request. Actions that only end faults have none. */
   public static final Map<ScheduledAction, Double> RATES = Stream.of(ScheduledAction.values())
       .filter(action -> action.rate() > 0)
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
 
-  /** What random schedules have only if their rates say so. */
+  /** The actions that random schedules contain only if they are explicitly given a rate. */
   public static final Set<ScheduledAction> ON_REQUEST = Set.of(ScheduledAction.CAMPAIGN);
 
-  /** What applications do. It comes in addition, so a seed has the same other faults with and without it. */
+  /** The rates of application actions. They are drawn last, so that they do not change a seed's other faults. */
   private static final Map<ScheduledAction, Double> OF_APPLICATIONS = Map.of(ScheduledAction.CALL_API, 5.0,
       ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0);
 
-  /** {@link #RATES}, and applications that make every call, with slow, throwing and re-entrant callbacks. */
+  /** {@link #RATES} plus random API calls and faulty callbacks. */
   public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, OF_APPLICATIONS)
       .flatMap(rates -> rates.entrySet().stream())
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private static final int MOST_IN_A_MINUTE = 8;
-  /** Two clocks then differ by less than the maxDrift of the default settings. */
+  /** The maximum drift of one clock. It keeps any two clocks within the default {@code maxDrift}. */
   private static final double DRIFT = 0.004;
 
   private final int nodes;
@@ -57,7 +57,7 @@ public final class ScheduleGenerator {
   private final Map<ScheduledAction, Double> rates;
   private final Map<ScheduledAction, Double> ofApplications;
 
-  /** @param rates as {@link #RATES}; what is missing does not come */
+  /** @param rates relative frequencies like {@link #RATES}; an action without a rate is never drawn */
   public ScheduleGenerator(int nodes, Duration lasts, Map<ScheduledAction, Double> rates) {
     this.nodes = nodes;
     this.lasts = lasts;
@@ -86,7 +86,7 @@ public final class ScheduleGenerator {
     return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries));
   }
 
-  /** Draws the links from the schedule's seed, so that leases can be renewed; see {@code docs/reference/formats.md}. */
+  /** Adds random link latencies that still allow lease renewal; see {@code docs/reference/formats.md}. */
   public static Schedule withLatency(Schedule schedule) {
     SplittableRandom random = new SplittableRandom(~schedule.seed());
     long lease = schedule.entries().stream().filter(entry -> entry.action() == NODE_START && entry.time() != null)
@@ -99,7 +99,7 @@ public final class ScheduleGenerator {
         .map(roundTrip -> new Latency(roundTrip, readVersion)).toList());
   }
 
-  /** Adds one more fault to a schedule. */
+  /** Returns the entries of one random fault that begins at the given time. */
   List<Entry> another(SplittableRandom random, Duration near) {
     Draw draw = new Draw(random.nextLong());
     draw.fault(near, rates.isEmpty() || (!ofApplications.isEmpty() && random.nextInt(4) == 0) ? ofApplications : rates);
@@ -110,7 +110,7 @@ public final class ScheduleGenerator {
     private final SplittableRandom random;
     private final List<Entry> entries = new ArrayList<>();
     private Duration latest = Duration.ZERO;
-    /** Those that are in use: new ones take the places of dead ones. */
+    /** The node ids currently in use. A replacement node takes the place of a crashed one. */
     private final List<NodeId> current = new ArrayList<>();
     private int named;
 
@@ -121,14 +121,14 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Often soon after the fault before, so that faults coincide. */
+    /** Draws a fault's start time, which is often shortly after the previous one so that faults overlap. */
     Duration time(Duration most) {
       Duration soon = latest.plus(a(Duration.ofSeconds(20)));
       latest = random.nextBoolean() && soon.compareTo(most) < 0 ? soon : a(most);
       return latest;
     }
 
-    /** Half of the times are just before one of these entries, so that it meets calls that are under way. */
+    /** Draws a time for API calls. Half are just before one of the given faults, which then hits calls in flight. */
     Duration near(List<Entry> others) {
       if (others.isEmpty() || random.nextBoolean()) {
         return time(lasts);
@@ -141,7 +141,7 @@ public final class ScheduleGenerator {
       return Duration.ofMillis(random.nextLong(Math.max(1, most.toMillis())));
     }
 
-    /** Returns how long a fault lasts: mostly for less than a lease, or for longer than a failure timeout. */
+    /** Draws a fault's end time. Most faults are shorter than a lease or longer than the failure timeout. */
     private Duration later(Duration at) {
       int[] seconds = {1, 10, 20, 60};
       return at.plus(a(Duration.ofSeconds(seconds[random.nextInt(seconds.length)])));
@@ -183,7 +183,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** One in three resigns later, and half of these stand again. */
+    /** Adds a campaign. One in three is followed by a resignation, and half of those by another campaign. */
     private void campaign(Duration at, List<NodeId> of) {
       ActorId election = ActorId.of("election" + (1 + random.nextInt(3)));
       add(at, ScheduledAction.CAMPAIGN, of, election);
@@ -220,7 +220,7 @@ public final class ScheduleGenerator {
       return entries.get(entries.size() - 1).nodes();
     }
 
-    /** Returns one node, some, or all. */
+    /** Draws one node, several nodes, or the empty list, which means all nodes. */
     private List<NodeId> some() {
       int kind = random.nextInt(6);
       if (kind == 0) {
@@ -235,7 +235,7 @@ public final class ScheduleGenerator {
       return some;
     }
 
-    /** The processes come back under their ids, are replaced under new ones, or stay dead. */
+    /** Adds a crash, after which the processes restart, are replaced under new ids, or stay down. */
     private void crash(Duration at, List<NodeId> of) {
       add(at, NODE_CRASH, of, null);
       int kind = random.nextInt(8);
@@ -247,7 +247,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Any number survives it, so that few may have to find many dead. */
+    /** Adds a final mass crash with a random number of survivors, so that few nodes may have to detect many. */
     private void lastCrash() {
       List<NodeId> of = new ArrayList<>(current);
       for (int survivors = random.nextInt(current.size()); survivors > 0; survivors--) {
@@ -256,7 +256,7 @@ public final class ScheduleGenerator {
       add(lasts.minusMillis(1), NODE_CRASH, of, null);
     }
 
-    /** New nodes in the places of some, or of all. */
+    /** Replaces the given nodes (all, if the list is empty) with new ids, and returns those ids. */
     private List<NodeId> replace(List<NodeId> of) {
       List<NodeId> replaced = of.isEmpty() ? List.copyOf(current) : of;
       current.removeAll(replaced);
@@ -265,7 +265,7 @@ public final class ScheduleGenerator {
       return replacing;
     }
 
-    /** One node after the other, sometimes with another lease. */
+    /** Restarts all nodes one at a time, sometimes with a different lease duration. */
     private void rollingRestart(Duration begin) {
       Duration lease = random.nextBoolean() ? null : Duration.ofSeconds(5 + random.nextInt(11));
       Duration at = begin;
@@ -277,7 +277,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Its old process is only paused, or cut off from the store. */
+    /** Starts a second process of a node while the first is paused or cut off from the store. */
     private void startElsewhere(Duration at) {
       boolean pause = random.nextBoolean();
       add(at, pause ? ScheduledAction.NODE_PAUSE : ScheduledAction.CUT_STORE, one(), null);
@@ -291,7 +291,7 @@ public final class ScheduleGenerator {
       add(later(at), NODE_RESUME, of, null);
     }
 
-    /** Between some nodes and others; one in four flaps. */
+    /** Adds a network partition and its end. One in four partitions flaps. */
     private void partition(Duration begin, ScheduledAction action, List<NodeId> of) {
       List<NodeId> peers = random.nextBoolean() ? null : one();
       Duration at = begin;
@@ -303,7 +303,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Slow callbacks take a moment, longer than a lease, or longer than the drain timeout. Calls cause some. */
+    /** Adds a callback fault and API calls that trigger it. Slow callbacks may exceed the lease or drain timeout. */
     private void callbackFault(Duration at, ScheduledAction action, List<NodeId> of) {
       add(at, action, of, action == ScheduledAction.SLOW_CALLBACKS
           ? Duration.ofSeconds(List.of(1, 20, 150).get(random.nextInt(3))) : (Object) 0.5);

@@ -17,17 +17,17 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Does to a fleet what a schedule says. An entry that finds nothing to do does nothing. Not thread-safe. */
+/** Applies the entries of a schedule to a fleet. An entry that does not apply is ignored. Not thread-safe. */
 public final class ScheduleSteps {
   private final Fleet fleet;
 
-  /** Call it before the members start. */
+  /** Must be created before the members start, so that faults can affect all of their watches. */
   public ScheduleSteps(Fleet fleet) {
     this.fleet = fleet;
     fleet.keepWatches();
   }
 
-  /** Returns whether the entry found something to do. */
+  /** Applies the entry, and returns whether it affected any node. */
   public boolean take(Entry entry) {
     return switch (entry.action()) {
       case NODE_START -> each(entry, member -> !member.isRunning(), member -> start(member, entry.time()));
@@ -76,7 +76,7 @@ public final class ScheduleSteps {
     return fleet.applications().orElseThrow(() -> new IllegalStateException("this fleet has no applications"));
   }
 
-  /** A process that has an application calls through it, so that the history is complete. */
+  /** Makes an actor request, through the process's application if it has one, so that the history records it. */
   private static void call(FleetMember member, Method method, Entry entry, BiConsumer<Actors, ActorId> direct) {
     Application application = member.simulated().application();
     member.request(application == null ? () -> direct.accept(member.driver().actors(), entry.actor())
@@ -87,11 +87,11 @@ public final class ScheduleSteps {
     try {
       actors.place(actor);
     } catch (UnsupportedOperationException e) {
-      // The process is of an earlier build.
+      // The process runs an earlier release, which has no place().
     }
   }
 
-  /** Ends all faults. The dead stay dead, but of two processes of one node the earlier one is ended. */
+  /** Ends all faults. Crashed nodes stay down, and a node with two processes loses the older one. */
   public void healAll() {
     for (FleetMember member : List.copyOf(fleet.members())) {
       if (member.isRunning() && fleet.member(member.node()) != member) {

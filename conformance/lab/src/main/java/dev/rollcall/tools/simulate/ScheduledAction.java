@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The action of an entry of a {@link Schedule}: a fault, the end of one, or a request of an application. Names are the
- * specification's where it has the step. {@code docs/reference/formats.md} describes each.
+ * The action of a {@link Schedule} entry: a fault, the end of a fault, or an application's request. Actions that exist
+ * in the specification have the same name there. {@code docs/reference/formats.md} describes each one.
  */
 public enum ScheduledAction {
   NODE_START(1, Argument.LEASE),
@@ -68,19 +68,17 @@ public enum ScheduledAction {
     this.argument = argument;
   }
 
-  /** Returns how often random schedules have it, compared with the others; 0 for what only ends faults. */
+  /** Returns the action's default relative frequency in random schedules, or 0 if it is not drawn by default. */
   double rate() {
     return rate;
   }
 
-  /** Returns what it takes besides nodes. */
+  /** Returns the kind of argument that the action takes in addition to its nodes. */
   Optional<Argument> argument() {
     return Optional.ofNullable(argument);
   }
 
-  /**
-   * Returns whether the entry only prepares a fault, which counts when it strikes a call to the store or a callback.
-   */
+  /** Returns whether the entry only arms a fault, which is counted when it hits a store call or a callback. */
   boolean countsWhenItStrikes(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS
         || (this == NODE_PAUSE && entry.argument() != null);
@@ -91,22 +89,22 @@ public enum ScheduledAction {
     return specName;
   }
 
-  /** An argument that an entry takes besides nodes, as a schedule's file has it. */
+  /** A kind of action argument, with its format in schedule files. */
   enum Argument {
-    /** Lease of the processes that are started; optional. */
+    /** The lease duration of the started processes; optional. */
     LEASE("a duration from PT0.1S to PT1H", true, json -> duration(json, Duration.ofMillis(100), Duration.ofHours(1))),
-    /** Before which call to the store the process pauses, counted from 1; optional. */
+    /** The store call before which the process pauses, counted from 1; optional. */
     CALL("a whole number from 1 to 1000", true, json -> (int) number(json, 1, 1000)),
-    /** The longest time of a call to the store, or the delay of a read version. */
+    /** The maximum delay of a store call, or the delay of a read version. */
     LATENCY("a duration from PT0.001S to PT1M", false,
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The longest time of a callback. */
+    /** The maximum duration of a callback. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
-    /** The share of commits, watches or callbacks that meet the fault. */
+    /** The fraction of commits, watches or callbacks that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),
-    /** The other end of the links; optional, for all other nodes. */
+    /** The nodes on the other side of a partition; by default all other nodes. */
     PEERS("a list of nodes, such as [\"n1\"]", true, Argument::nodes),
     /** How much faster than real time the clocks run; 0.01 is one percent. */
     DRIFT("a number from -0.9 to 10", false, json -> number(json, -0.9, 10)),
@@ -127,17 +125,17 @@ public enum ScheduledAction {
       return optional;
     }
 
-    /** Returns what values it takes, for people. */
+    /** Describes the valid values, for error messages. */
     String range() {
       return range;
     }
 
-    /** @throws IllegalArgumentException if it is no such value */
+    /** @throws IllegalArgumentException if the JSON value is not valid for this argument */
     Object read(JsonNode json) {
       return reader.apply(json);
     }
 
-    /** @throws DateTimeException if it is no duration */
+    /** @throws DateTimeException if the text is not an ISO-8601 duration */
     static Duration duration(JsonNode json, Duration least, Duration most) {
       Duration duration = Duration.parse(text(json));
       checked(json, duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0);
@@ -148,7 +146,7 @@ public enum ScheduledAction {
       return checked(json, json.isNumber() && json.doubleValue() >= least && json.doubleValue() <= most).doubleValue();
     }
 
-    /** Nodes are named n1, n2 and so on. */
+    /** Parses a list of node names of the form n1, n2 and so on. */
     static List<NodeId> nodes(JsonNode json) {
       List<NodeId> nodes = new ArrayList<>();
       for (JsonNode node : checked(json, json.isArray())) {
@@ -161,7 +159,7 @@ public enum ScheduledAction {
       return checked(json, json.isTextual()).textValue();
     }
 
-    /** @throws IllegalArgumentException if it does not hold */
+    /** @throws IllegalArgumentException if the condition is false */
     static JsonNode checked(JsonNode json, boolean holds) {
       if (!holds) {
         throw new IllegalArgumentException();
@@ -169,7 +167,7 @@ public enum ScheduledAction {
       return json;
     }
 
-    /** The name of the field. */
+    /** Returns the argument's field name in schedule files. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Takes things away from a schedule that fails, as long as it still fails: the applications, then entries, half of them
- * first and single ones last, then nodes. Stateless and thread-safe.
+ * Minimizes a failing schedule while it still fails. Removes the applications first, then ever smaller chunks of
+ * entries, then nodes. Stateless and thread-safe.
  */
 public final class Shrinker {
   private static final Duration AFTER_LAST = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ public final class Shrinker {
     return smallest;
   }
 
-  /** First the nodes of the cluster, then those that an entry names. */
+  /** Reduces the cluster size, and then the list of nodes in each entry. */
   private static Schedule fewerNodes(Schedule failing, Predicate<Schedule> fails) {
     Schedule smallest = failing;
     while (smallest.nodes() > smallest.votes() && fails.test(smallest.withNodes(smallest.nodes() - 1))) {

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Probes whose first answer takes a round trip; that a peer does not answer is known after a timeout, and later changes at
- * once. An answer tells whether the peer's own probes are answered.
+ * Simulates peer probes. The first result takes a round trip, or a timeout if the peer is unreachable; later changes
+ * are seen immediately. A reply also reports whether probes succeed in the opposite direction.
  */
 public final class SimulatedProbes implements PeerProbes {
-  /** After so long it is known that a peer does not answer. */
+  /** The time after which an unanswered probe fails. */
   public static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
   private static final long ROUND_TRIP_NANOS = Duration.ofMillis(1).toNanos();
 
   private final Fleet fleet;
   private final NodeId self;
-  /** Since when each peer is probed. */
+  /** The virtual time at which probing of each peer began. */
   private final Map<NodeId, Long> probed = new HashMap<>();
 
   SimulatedProbes(Fleet fleet, NodeId self) {

@@ -29,12 +29,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * One process of a node: production's driver, and when it runs next. The driver does one thing at a time, and what
- * comes meanwhile waits. Without an application, the executors run their tasks inline. With one, each task and the
- * timer are appointments of their own, which overlap as threads do. Not thread-safe.
+ * Runs one process's production driver in virtual time. The driver handles one request at a time and queues the rest.
+ * Without an application, executors run tasks inline. With one, tasks and the timer are scheduled separately and
+ * interleave like threads. Not thread-safe.
  */
 final class SimulatedProcess {
-  /** How often a request of an application is tried. */
+  /** The maximum number of attempts for an application's request. */
   private static final int MOST_TRIES = 4;
 
   private final Fleet fleet;
@@ -42,9 +42,9 @@ final class SimulatedProcess {
   private final FaultyStore store;
   private final MemberBuild.Driver driver;
   private final Queue<Runnable> requests = new ArrayDeque<>();
-  /** Null if the fleet has no applications. */
+  /** The process's application, or null if the fleet runs none. */
   private final Application application;
-  /** The tasks that have waited since the process was stopped. */
+  /** The tasks that became due while the process was paused or suspended. */
   private final List<Runnable> stalled = new ArrayList<>();
   private final boolean hostsActors;
   private long timerAppointment;
@@ -52,7 +52,7 @@ final class SimulatedProcess {
   private boolean ended;
   private boolean woken;
   private long appointment;
-  /** On the monotonic clock of its machine. */
+  /** The time of the driver's next run, on the machine's monotonic clock. */
   private long nextRunNanos;
 
   SimulatedProcess(
@@ -83,7 +83,7 @@ final class SimulatedProcess {
   }
 
   private MemberEnvironment environment(SplittableRandom random, boolean isSerial) {
-    // Naming all members of each view takes large fleets longer than all else that they do.
+    // Skip events if there is no listener, because formatting views dominates the run time of large fleets.
     boolean heard = fleet.listener() != Fleet.Listener.SILENT;
     EventRecorder recorder = new EventRecorder(member, (of, event, about) -> {
       if (!ended) {
@@ -98,7 +98,7 @@ final class SimulatedProcess {
           tries -> tries < MOST_TRIES, fleet.probes(member), new LeastLoaded(), true,
           () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
-    // Inline, the round trips of a request would hold up the driver, as they never do with real threads.
+    // With latency, run requests in the background. Inline, they would block the driver, unlike in production.
     Executor workers = task -> (member.latency.equals(Latency.NONE) ? (Executor) Runnable::run : threads).execute(task);
     return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
         metrics(), Runnable::run, workers, Runnable::run, tries -> false,
@@ -106,7 +106,7 @@ final class SimulatedProcess {
         random::nextDouble, this::wake);
   }
 
-  /** Returns the metrics that the fleet was given; without them, the fleet still hears of steps. */
+  /** Returns the fleet's metrics if it has any, or else metrics that report each performed step to the fleet. */
   private MemberMetrics metrics() {
     return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
       @Override
@@ -117,7 +117,7 @@ final class SimulatedProcess {
         }
       }
 
-      /** A simulation has one thread. */
+      /** Only one thread of a simulation runs at a time. */
       @Override
       public boolean isThreadSafe() {
         return true;
@@ -129,7 +129,7 @@ final class SimulatedProcess {
     return driver;
   }
 
-  /** Returns null if the fleet has no applications. */
+  /** Returns the process's application, or null if the fleet runs none. */
   Application application() {
     return application;
   }
@@ -156,7 +156,7 @@ final class SimulatedProcess {
     }
   }
 
-  /** Runs a task as another thread of the process would: at this instant, or when the process goes on. */
+  /** Runs a task on a simulated thread, at the current instant or as soon as the process resumes. */
   void inBackground(Runnable task) {
     fleet.time().at(fleet.time().nowNanos(), () -> runUnlessStopped(task));
   }
@@ -193,7 +193,7 @@ final class SimulatedProcess {
     return store;
   }
 
-  /** Has the driver run at this instant of virtual time, though not within the call. */
+  /** Schedules the driver to run at the current virtual time, after this call has returned. */
   void wake() {
     if (member.isSuspended()) {
       woken = true;
@@ -202,7 +202,7 @@ final class SimulatedProcess {
     }
   }
 
-  /** Continues after a pause or a suspension. */
+  /** Resumes the process after a pause or a suspension. */
   void goOn() {
     store.goOn();
     runStalled();
@@ -229,13 +229,13 @@ final class SimulatedProcess {
     long wait = driver.run();
     lookAtClocks();
     fleet.hasRun();
-    // A process that was woken meanwhile has a later appointment already.
+    // If the process was woken during this run, its next run is already scheduled.
     if (mine == appointment && wait != Long.MAX_VALUE) {
       runAt(member.clock().whenShows(member.clock().nanos() + wait));
     }
   }
 
-  /** Does something now, or as soon as the process is neither busy nor stopped. */
+  /** Runs the request as soon as the process is neither busy nor paused, which may be immediately. */
   void enter(Runnable request) {
     requests.add(request);
     if (busy) {
@@ -254,7 +254,7 @@ final class SimulatedProcess {
     }
   }
 
-  /** Kills the process. If it is in a call to the store, that call fails. The fleet hears nothing of it any more. */
+  /** Kills the process. A store call in progress fails, and no further events reach the fleet's listener. */
   void end() {
     store.end();
     ended = true;
@@ -265,13 +265,13 @@ final class SimulatedProcess {
     }
   }
 
-  /** To an application this is a {@code close} without the store. */
+  /** Closes the driver. To the application, a crash looks like {@code close} during a store outage. */
   private void close() {
     driver.close();
     fleet.applications().ifPresent(all -> all.closed(this));
   }
 
-  /** Puts the events of one member into words, and passes on those that an application records. */
+  /** Formats a member's events for the fleet's listener, and forwards lease and actor events to the application. */
   private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease,
       ActorListener actors)
       implements MembershipListener, ActorListener {

@@ -26,20 +26,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One run of a {@link Schedule}: production's members in virtual time, on one store in memory. The schedule decides
- * everything, so the same one gives the same run in any process. At its end all faults end, only the dead stay dead,
- * and the survivors must become a whole cluster in time. Runs once; not thread-safe.
+ * Runs one {@link Schedule} against production members, in virtual time on an embedded store. The same schedule gives
+ * the same run in any JVM. At its end all faults stop, crashed nodes stay down, and the survivors must recover within a
+ * bound. Single-use and not thread-safe.
  *
- * <p>While a call to the store takes time, or a process is paused in the middle of one, all others go on, in every
- * order. The threads of one process overlap only if the schedule has applications, and only in such calls and in slow
- * callbacks. No process is paused between two other instructions.
+ * <p>Processes interleave while a store call is delayed or paused. Threads within a process interleave only if the
+ * schedule has applications, and only during such calls and slow callbacks. There are no other preemption points.
  */
 public final class Simulation {
   private static final Duration KEPT = Duration.ofDays(1);
 
-  /** Checks of the safety properties from one examination of the store to the next. */
+  /** The number of invariant checks between two runs of the doctor on the store. */
   private static final int CHECKS_BETWEEN = 500;
-  /** The round trips for which actors may be stopped while members move them for balance. */
+  /** The number of round trips for which an actor may be down while it is rebalanced. */
   private static final int MOVE_TRIPS = 40;
   private static final int HAND_OVER_TRIPS = 10;
 
@@ -62,15 +61,15 @@ public final class Simulation {
   private int idle;
   private Duration healedAt;
   private Duration wholeSince;
-  /** If it has recovered again by this time, it counts as recovered since {@code wholeBefore}. */
+  /** The end of the grace period for rebalancing. An interruption that ends by then keeps the recovery time. */
   private long graceNanos = -1;
   private Duration wholeBefore;
   private boolean delayed;
   private String lacked = "";
 
   /**
-   * @param actions what all members do
-   * @param tells whether the timeline is wanted, which takes time
+   * @param actions the protocol actions that all members run
+   * @param recordsTimeline whether to record the timeline, which slows the run
    */
   public Simulation(Schedule schedule, MemberActions actions, boolean tells) {
     this.schedule = schedule;
@@ -95,25 +94,22 @@ public final class Simulation {
     this.steps = new ScheduleSteps(fleet);
   }
 
-  /** Has members keep the {@link #journal} of the protocol in their store. Call it before the run. */
+  /** Enables the protocol {@link #journal}. Must be called before {@link #run}. */
   public void keepJournal() {
     fleet.keep(Journal.keeping(KEPT));
   }
 
-  /** Returns the members. What they run can be changed until the run begins. */
+  /** Returns the fleet, which may be reconfigured until the run begins. */
   Fleet fleet() {
     return fleet;
   }
 
-  /** Has the run kept for {@link #trace}, which takes time. Call it before the run. */
+  /** Enables recording for {@link #trace}, which slows the run. Must be called before {@link #run}. */
   public void keepTrace() {
     trace = new FleetTrace(fleet);
   }
 
-  /**
-   * Returns the run as the variables of ClusterMembership show it, up to the first violation if there is one. Call it
-   * after a run that was {@linkplain #keepTrace kept}.
-   */
+  /** Returns the run as a ClusterMembership trace, up to its first violation. Requires {@link #keepTrace}. */
   public Trace trace(SimulationResult result) {
     Optional<Violation> first = result.violations().stream().min(Comparator.comparing(Violation::at));
     Trace told = trace.until(first.map(Violation::at).orElse(result.simulated()), "seed " + schedule.seed());
@@ -122,17 +118,17 @@ public final class Simulation {
             .withNote("details", String.join("\n", result.timeline())), told.states());
   }
 
-  /** Returns what the store holds now. */
+  /** Returns a snapshot of the store. */
   public MemorySnapshot contents() {
     return store.snapshot();
   }
 
-  /** Has the run collect the abstract states that it visits. Call it before the run. */
+  /** Enables collecting the visited abstract states. Must be called before {@link #run}. */
   void collectStates() {
     states = new AbstractStates(fleet).seen();
   }
 
-  /** Returns the events that members recorded, the oldest first; none unless {@link #keepJournal} was called. */
+  /** Returns the journal's entries, oldest first. It is empty unless {@link #keepJournal} was called. */
   public List<JournalEntry> journal() {
     List<JournalEntry> events = new ArrayList<>();
     new JournalReader(fleet.store(), fleet.keys()).read(Versionstamp.NONE, Long.MAX_VALUE, events::add);
@@ -170,7 +166,7 @@ public final class Simulation {
         time.now(), tells ? timeline.lines : List.of(), states);
   }
 
-  /** The doctor must find nothing to complain of, whatever happens to members. */
+  /** Periodically runs the doctor, which must find no defect in the store under any fault. */
   private void examine() {
     if (invariants.checked() % CHECKS_BETWEEN == 0) {
       new Doctor(fleet.store(), Fleet.CLUSTER).examine().ifPresent(found -> found.defects().stream()
@@ -202,8 +198,8 @@ public final class Simulation {
   }
 
   /**
-   * At least as many processes survive as votes are needed. The dead start first, then those that left join again,
-   * and those that still leave last, because they may have to wait for others to take their actors.
+   * Ensures that enough processes survive to cast the required votes. Prefers restarting crashed nodes, then rejoining
+   * those that have left. Nodes that are still leaving come last, because they may be waiting to hand over actors.
    */
   private void startSurvivors() {
     long survivors = fleet.members().stream().filter(FleetMember::stays).count();
@@ -220,7 +216,7 @@ public final class Simulation {
         });
   }
 
-  /** A cluster is whole if it stays so until everything that was under way has had its effect. */
+  /** Waits until the cluster has recovered and stayed so long enough for pending failure detections to finish. */
   private SimulationResult.Recovery awaitWhole() {
     time.pass(Duration.ZERO);
     Duration bound = bound();
@@ -236,7 +232,7 @@ public final class Simulation {
         : new SimulationResult.Recovery(bound.plus(settings.rejoinDelay()), recovery.took(), recovery.lacked());
   }
 
-  /** A cluster that has recovered may be in the middle of moving an actor for balance, or of serving a queue. */
+  /** Waits for quiescence, since a recovered cluster may still be rebalancing actors or serving a lock's queue. */
   private Collection<Violation> awaitRest(FleetApplications applications) {
     long trips = MOVE_TRIPS + (long) HAND_OVER_TRIPS * applications.openLockRequests();
     long most = 4 + schedule.slowestTrip().multipliedBy(trips).dividedBy(settings.pollInterval());
@@ -246,7 +242,7 @@ public final class Simulation {
     return applications.violations();
   }
 
-  /** Returns whether a node waits before it joins again, or an actor before it starts, because it failed too often. */
+  /** Returns whether a node's join or an actor's start is backing off after repeated failures. */
   private boolean isAnyDelayed() {
     return fleet.members().stream().filter(FleetMember::isRunning)
         .flatMap(member -> member.driver().health().complaints().stream())
@@ -258,7 +254,7 @@ public final class Simulation {
     Duration longest = fleet.members().stream()
         .map(member -> member.settings().recoveryBound(member.config(), fleet.countDead(), schedule.slowestTrip()))
         .max(Duration::compareTo).orElseThrow();
-    // A watch that was lost before the end may hide a change until the next refresh.
+    // A watch that was lost before the faults ended may hide a change until the next refresh.
     boolean lost = fleet.struck().containsKey(ScheduledAction.LOSE_WATCHES);
     return longest.plus(schedule.probes() ? SimulatedProbes.TIMEOUT : Duration.ZERO)
         .plus(lost ? settings.refreshInterval() : Duration.ZERO);
@@ -289,12 +285,12 @@ public final class Simulation {
     if (event.equals("leaseLost") && isHealthy(member)) {
       defects.putIfAbsent(event, new Violation(time.now(), "HealthyKeepsLease", member.node() + " lost its lease"));
     } else if (event.equals("superseded")) {
-      // As an application does, once another process has its id.
+      // A real application exits once another process has taken over its node id.
       time.at(time.nowNanos(), member::crash);
     }
   }
 
-  /** Returns whether only its application has acted on a node yet, or all faults ended more than two leases ago. */
+  /** Returns whether the node has had no infrastructure fault yet, or all faults ended over two leases ago. */
   private boolean isHealthy(FleetMember member) {
     return !member.isAskedToLeave() && (schedule.entries().stream()
         .filter(entry -> entry.nodes().isEmpty() || entry.nodes().contains(member.node()))
@@ -303,7 +299,7 @@ public final class Simulation {
         || time.now().minus(schedule.lasts()).compareTo(member.config().leaseDuration().multipliedBy(2)) > 0);
   }
 
-  /** The events of a fleet, for people: the faults, and those that members report of each other. Not thread-safe. */
+  /** A readable log of a run's faults and membership events. Not thread-safe. */
   private static final class Timeline {
     private static final Set<String> TOLD = Set.of("joined", "left", "suspected", "failed", "primaryElected",
         "primaryLost", "leaseLost", "leaseRegained", "superseded", "activated", "deactivated");
@@ -315,7 +311,7 @@ public final class Simulation {
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Duration> lastTold = new HashMap<>();
 
-    /** @param newsFor for how long the same event is no news when another member tells of it */
+    /** @param duplicateWindow the time for which repeated reports of the same event are suppressed */
     Timeline(VirtualTime time, Duration newsFor) {
       this.time = time;
       this.newsFor = newsFor;
@@ -326,9 +322,9 @@ public final class Simulation {
     }
 
     /**
-     * Keeps a line for something that begins now, before all that comes of it.
+     * Reserves a line for an action, so that it is listed before the events that it causes.
      *
-     * @return the line, for {@link #complete}
+     * @return the line's index, for {@link #complete}
      */
     int begin() {
       lines.add(String.format(Locale.ROOT, "%8s  ", VirtualTime.seconds(time.now())));
@@ -339,7 +335,7 @@ public final class Simulation {
       lines.set(line, lines.get(line) + what);
     }
 
-    /** All members tell of the same things; the first one that tells is enough. */
+    /** Logs an event. All members report the same events, so only the first report is kept. */
     void heard(FleetMember member, String event, String about) {
       if (TOLD.contains(event)) {
         boolean own = OF_ITSELF.contains(event);

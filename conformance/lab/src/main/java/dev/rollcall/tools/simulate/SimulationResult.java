@@ -9,17 +9,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The result of one run.
+ * The result of one simulation.
  *
- * @param violations what did not hold; empty if all held
- * @param recovery how soon the survivors were a whole cluster again
- * @param happened how often each fault or request happened
- * @param idle entries that found nothing to do
- * @param checked in how many states the safety properties were checked
- * @param refused writes that a stale fence refused
- * @param simulated how much virtual time passed
- * @param timeline what was done, and what members reported; empty unless it was asked for
- * @param states hashes of the {@link AbstractStates} that it visited; empty unless they were asked for
+ * @param violations the failed checks; empty if the run passed
+ * @param recovery how long the survivors took to recover
+ * @param happened how often each fault or request occurred
+ * @param idle the number of entries that did not apply
+ * @param checked the number of states in which the safety properties were checked
+ * @param refused the number of writes rejected because of a stale fence
+ * @param simulated the elapsed virtual time
+ * @param timeline the faults and the members' events; empty unless requested
+ * @param states hashes of the visited {@link AbstractStates}; empty unless requested
  */
 public record SimulationResult(
     Schedule schedule, List<Violation> violations, Recovery recovery,
@@ -41,11 +41,11 @@ public record SimulationResult(
   }
 
   /**
-   * How soon the survivors were a whole cluster again, see {@link ClusterHealth}.
+   * The time that the cluster took to recover after all faults ended.
    *
-   * @param bound how long it may take by the settings of the members, with as many nodes dead as there were
-   * @param took from the end of all faults until the cluster was whole for good; empty if it was not in the time watched
-   * @param lacked what it lacked last, in a few words
+   * @param bound the allowed time, given the members' settings and the number of crashed nodes
+   * @param took the time until the cluster recovered and stayed so; empty if it did not within the observed period
+   * @param lastBlocker the last condition that kept the cluster from counting as recovered
    */
   public record Recovery(Duration bound, Optional<Duration> took, String lacked) {
 

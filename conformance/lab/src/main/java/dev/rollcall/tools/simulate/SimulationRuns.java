@@ -16,9 +16,9 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Many runs, several side by side, and their totals, which are read after the runs or within a report of a result. */
+/** Runs many simulations in parallel. Read the totals afterwards, or from the callback that receives each result. */
 public final class SimulationRuns {
-  /** So many entries of one kind do not all find nothing to do by chance. */
+  /** An action that is scheduled this often must take effect at least once, or the simulator is faulty. */
   private static final int MANY = 50;
 
   private final MemberActions actions;
@@ -31,17 +31,17 @@ public final class SimulationRuns {
   private long refused;
   private int done;
 
-  /** @param collects whether to collect the abstract states, which takes time */
+  /** @param collects whether to collect the visited abstract states, which slows the runs */
   public SimulationRuns(MemberActions actions, boolean collects) {
     this.actions = actions;
     this.collects = collects;
   }
 
   /**
-   * Runs schedules.
+   * Runs all schedules, and returns when they have finished.
    *
-   * @param schedules asked for the next one before each run, by one thread at a time
-   * @param each gets each result as soon as it is known, by one thread at a time
+   * @param schedules advanced just before each run, by one thread at a time
+   * @param each receives each result as soon as it is available, on one thread at a time
    */
   public void run(int threads, Iterator<Schedule> schedules, Consumer<SimulationResult> each) {
     ExecutorService workers = Executors.newFixedThreadPool(threads);
@@ -88,7 +88,7 @@ public final class SimulationRuns {
     each.accept(result);
   }
 
-  /** Returns how many were run. */
+  /** Returns the number of completed runs. */
   public synchronized int done() {
     return done;
   }
@@ -103,23 +103,23 @@ public final class SimulationRuns {
     return Map.copyOf(happened);
   }
 
-  /** Returns what schedules asked for many times, and never happened in any run. */
+  /** Returns the actions that were scheduled many times but never took effect. */
   public synchronized Set<ScheduledAction> missing() {
     return wanted.entrySet().stream().filter(asked -> asked.getValue() >= MANY).map(Map.Entry::getKey)
         .filter(action -> !happened.containsKey(action)).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns how much virtual time passed. */
+  /** Returns the total virtual time of all runs. */
   public synchronized Duration simulated() {
     return simulated;
   }
 
-  /** Returns in how many states the safety properties were checked. */
+  /** Returns the number of states in which the safety properties were checked. */
   public synchronized long checked() {
     return checked;
   }
 
-  /** Returns how many writes a stale fence refused. */
+  /** Returns the number of writes that were rejected because their fence was stale. */
   public synchronized long refused() {
     return refused;
   }

@@ -3,10 +3,10 @@ package dev.rollcall.tools.simulate;
 import java.time.Duration;
 
 /**
- * Something that did not hold in a simulation.
+ * A failed check in a simulation.
  *
- * @param at when that was noticed, in virtual time
- * @param promise the name of the property or check
+ * @param at the virtual time at which the violation was detected
+ * @param promise the name of the violated property
  */
 public record Violation(Duration at, String promise, String why) {
 

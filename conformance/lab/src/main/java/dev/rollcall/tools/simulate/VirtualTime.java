@@ -8,11 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * A clock that jumps from one appointment to the next.
+ * A discrete-event scheduler, whose clock jumps from one scheduled task to the next.
  *
- * <p>An appointment may {@linkplain #sleep sleep} in the middle, for example in a call to a slow store. Its stack then
- * stays on its thread, and another thread goes on with the next appointment. Only one of these threads runs at a time,
- * and the appointments alone decide which one, so the order is the same in each run. Not thread-safe otherwise.
+ * <p>A task may {@linkplain #sleep sleep}, for example in a call to a slow store. Its thread then blocks, and another
+ * thread continues with the next task. Only one of these threads runs at a time, in an order that the queue alone
+ * determines, so runs are repeatable. Not thread-safe otherwise.
  */
 public final class VirtualTime {
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(work -> {
@@ -30,7 +30,7 @@ public final class VirtualTime {
   private long endNanos;
   private long made;
 
-  /** Either does something, or lets a stack go on that sleeps. */
+  /** A queue entry, which either runs an action or wakes a sleeping task. */
   private record Appointment(long atNanos, long number, Runnable action, Semaphore sleeper)
       implements Comparable<Appointment> {
     @Override
@@ -39,7 +39,7 @@ public final class VirtualTime {
     }
   }
 
-  /** Returns the nanoseconds since the beginning. */
+  /** Returns the nanoseconds since the start of the simulation. */
   public long nowNanos() {
     return nowNanos;
   }
@@ -48,39 +48,39 @@ public final class VirtualTime {
     return Duration.ofNanos(nowNanos);
   }
 
-  /** Returns a moment as people read it: minutes and seconds. */
+  /** Formats a time as minutes and seconds. */
   public static String clock(Duration at) {
     return String.format(Locale.ROOT, "%02d:%02d", at.toMinutes(), at.toSecondsPart());
   }
 
-  /** Returns a time in seconds, as timelines have it. */
+  /** Formats a time in seconds with two decimals, as in timelines. */
   public static String seconds(Duration time) {
     return String.format(Locale.ROOT, "%.2f", time.toNanos() / 1e9);
   }
 
-  /** Has something done at an instant; at once, after what is due already, if that is past. */
+  /** Schedules an action. If its time has passed, it runs after the tasks that are already due. */
   public void at(long atNanos, Runnable action) {
     appointments.add(new Appointment(Math.max(atNanos, nowNanos), made++, action, null));
   }
 
-  /** Allows appointments to sleep from the next {@link #pass} on, which then costs some microseconds more. */
+  /** Allows tasks to sleep, starting with the next {@link #pass}. Each pass then costs a few more microseconds. */
   public void allowSleep() {
     sleepers = true;
   }
 
-  /** Lets the others go on for so long. Only an appointment may call this. */
+  /** Blocks the calling task for the given virtual time while others run. Only scheduled tasks may call this. */
   void sleep(long nanos) {
     Semaphore self = new Semaphore(0);
     wake(self, nowNanos + nanos);
     sleep(self);
   }
 
-  /** Lets the others go on until one of them calls {@link #wake} for this sleeper. */
+  /** Blocks the calling task until another one calls {@link #wake} with the same semaphore. */
   void sleep(Semaphore self) {
     if (!maySleep) {
       throw new IllegalStateException("only an appointment may sleep, and only if allowSleep was called before pass");
     }
-    // A sleeper that is next, often this one, needs no other thread to wake it.
+    // If the next entry wakes a sleeping task (often this one), no additional thread is needed.
     if (!appointments.isEmpty() && appointments.peek().sleeper != null && appointments.peek().atNanos <= endNanos) {
       keepUntilEnd();
     } else {
@@ -93,7 +93,7 @@ public final class VirtualTime {
     appointments.add(new Appointment(Math.max(atNanos, nowNanos), made++, null, sleeper));
   }
 
-  /** Lets so much time pass. An appointment that still sleeps at the end goes on in the next call. */
+  /** Advances the clock and runs all due tasks. A task that is still asleep at the end resumes in a later call. */
   public void pass(Duration time) {
     endNanos = nowNanos + time.toNanos();
     if (sleepers) {
@@ -121,7 +121,7 @@ public final class VirtualTime {
     finished.release();
   }
 
-  /** Returns false if a sleeper goes on with the appointments, on its own thread. */
+  /** Runs due tasks. Returns false if it woke a sleeping task, whose thread then takes over the queue. */
   private boolean keepUntilEnd() {
     while (!appointments.isEmpty() && appointments.peek().atNanos <= endNanos) {
       Appointment next = appointments.remove();

@@ -1,5 +1,6 @@
 /**
- * Many members in one thread and in a time of their own: production's {@link dev.rollcall.runtime.MemberDriver}s on one
- * store, with crashes, pauses, cuts and partitions made to order. The same seed gives the same run, event by event.
+ * Deterministic simulation of whole clusters in virtual time, with injected crashes, pauses, store faults and
+ * partitions. Start with {@link dev.rollcall.tools.simulate.Simulation}, which runs a schedule of faults on a {@link
+ * dev.rollcall.tools.simulate.Fleet} of production members and checks the result.
  */
 package dev.rollcall.tools.simulate;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Forged histories: each rule of the checker can fail, and each excuse holds. */
+/** Uses forged histories to show that each rule of the checker can fail, and that each exemption applies. */
 class HistoryCheckerTest {
   private static final Source N1 = new Source(NodeId.of("n1"), 1, true, true);
   private static final Source N2 = new Source(NodeId.of("n2"), 2, true, true);
@@ -111,7 +111,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_an_actor_is_activated_and_deactivated_then_all_properties_hold() {
+  void activating_and_deactivating_an_actor_violates_no_property() {
     activate();
     violatesAtRest();
     call(Method.DEACTIVATE, 1);
@@ -122,7 +122,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_factory_reopens_a_worker_after_an_expiry_then_all_properties_hold() {
+  void a_factory_may_reopen_a_worker_in_the_same_epoch_after_a_lease_expiry() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST);
@@ -133,7 +133,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_factory_reopens_a_worker_without_an_expiry_then_epochs_do_not_rise() {
+  void reopening_a_worker_in_the_same_epoch_without_a_lease_expiry_is_a_violation() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
@@ -141,7 +141,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_listener_starts_again_after_an_expiry_then_epochs_do_not_rise() {
+  void a_listener_may_not_restart_an_actor_in_the_same_epoch_after_a_lease_expiry() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
@@ -149,7 +149,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_worker_of_a_factory_outlasts_an_expiry_then_it_does_not_stop_with_the_lease() {
+  void a_worker_that_stays_open_after_a_lease_expiry_is_a_violation() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
@@ -157,7 +157,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_another_host_starts_before_the_stop_callback_has_returned_then_work_is_not_placed() {
+  void starting_at_a_new_host_before_the_old_stop_callback_returns_is_a_violation() {
     start(N1);
     callbacks(N1, 1, Stage.STOPS);
     start(N2);
@@ -165,7 +165,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_the_lease_has_expired_since_the_start_then_work_is_excused() {
+  void workers_may_overlap_if_the_lease_of_the_old_host_has_expired() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     start(N2);
@@ -173,7 +173,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_the_drain_has_timed_out_then_work_is_excused() {
+  void workers_may_overlap_if_the_drain_of_the_old_host_has_timed_out() {
     start(N1);
     checker.accept(new Drained(N1, name, 1));
     start(N2);
@@ -181,7 +181,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_the_excuses_are_older_than_the_work_then_they_do_not_count() {
+  void an_expiry_or_drain_timeout_before_a_worker_started_does_not_allow_an_overlap() {
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     placeAt(N1);
     checker.accept(new Drained(N1, name, 1));
@@ -191,7 +191,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_fence_shows_an_epoch_that_is_over_then_nothing_excuses_it() {
+  void a_fence_for_an_old_epoch_is_a_violation_even_after_a_lease_expiry() {
     placeAt(N1);
     happens(Fact.LEASE_EXPIRED);
     placeAt(N2);
@@ -201,28 +201,28 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LEASE_EXPIRED", "LEASE_LOST"})
-  void when_an_actor_starts_after_the_lease_has_ended_then_it_starts_without_one(Fact end) {
+  void starting_an_actor_without_a_valid_lease_is_a_violation(Fact end) {
     happens(end);
     start(N1);
     violatesAtOnce(STARTS_ONLY_UNDER_LEASE);
   }
 
   @Test
-  void when_an_actor_starts_twice_then_callbacks_do_not_alternate_and_epochs_do_not_rise() {
+  void starting_an_actor_twice_without_a_stop_is_a_violation() {
     start(N1);
     callbacks(N1, 1, Stage.STARTS);
     violatesAtOnce(CALLBACKS_ALTERNATE, EPOCHS_RISE);
   }
 
   @Test
-  void when_a_failed_start_is_followed_by_a_stop_then_callbacks_do_not_alternate() {
+  void a_stop_callback_after_a_failed_start_is_a_violation() {
     placeAt(N1);
     callbacks(N1, 1, Stage.STARTS, Stage.FAILED, Stage.STOPS);
     violatesAtOnce(CALLBACKS_ALTERNATE);
   }
 
   @Test
-  void when_the_stop_callback_never_comes_then_callbacks_do_not_alternate() {
+  void a_missing_stop_callback_is_a_violation() {
     start(N1);
     happens(Fact.LEASE_BROKEN);
     vacate();
@@ -230,7 +230,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_an_actor_starts_again_in_the_same_epoch_then_epochs_do_not_rise() {
+  void restarting_an_actor_in_the_same_epoch_is_a_violation() {
     start(N1);
     stop();
     callbacks(N1, 1, Stage.STARTS);
@@ -238,7 +238,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_an_actor_starts_after_close_then_that_is_a_violation() {
+  void starting_an_actor_after_the_member_has_closed_is_a_violation() {
     happens(Fact.CLOSED);
     start(N1);
     violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE);
@@ -246,7 +246,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ACTIVATE", "PLACE", "MOVE", "LOCATE", "CAMPAIGN", "LEADER"})
-  void when_a_future_names_a_host_that_the_store_does_not_then_it_lies(Method method) {
+  void a_result_that_names_the_wrong_host_is_a_violation(Method method) {
     call(method, 0);
     placeAt(N2);
     answer(Outcome.GRANTED, 1);
@@ -255,7 +255,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DEACTIVATE", "RESIGN", "LOCATE", "LEADER"})
-  void when_a_future_says_that_there_is_no_host_but_there_is_then_it_lies(Method method) {
+  void a_result_that_reports_no_host_for_a_placed_actor_is_a_violation(Method method) {
     start(N1);
     call(method, 1);
     answer(Outcome.GRANTED, 0);
@@ -263,7 +263,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_leaving_leader_cannot_release_then_its_resignation_may_complete_only_after_the_drain_timeout() {
+  void a_leaving_leader_may_confirm_an_uncommitted_resignation_only_after_the_drain_timeout() {
     lead();
     happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
     call(Method.RESIGN, 0);
@@ -277,14 +277,14 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_future_fails_with_an_undocumented_exception_then_it_lies() {
+  void a_future_that_fails_with_an_undocumented_exception_is_a_violation() {
     call(Method.ACTIVATE, 0);
     answer(Outcome.UNDOCUMENTED, 0);
     violatesAtOnce(FUTURES_TELL_THE_TRUTH);
   }
 
   @Test
-  void when_a_campaign_wins_the_term_that_was_resigned_then_it_lies() {
+  void a_campaign_that_returns_an_already_resigned_term_is_a_violation() {
     lead();
     call(Method.RESIGN, 1);
     call(Method.CAMPAIGN, 0);
@@ -293,7 +293,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_refused_activation_has_placed_the_actor_then_it_has_lied() {
+  void a_refused_activation_that_places_the_actor_is_a_violation() {
     call(Method.ACTIVATE, 0);
     answer(Outcome.REFUSED, 0);
     start(N2);
@@ -301,7 +301,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_confirmed_activation_never_starts_then_it_has_lied() {
+  void a_confirmed_activation_whose_actor_never_starts_is_a_violation() {
     call(Method.ACTIVATE, 0);
     placeAt(N1);
     answer(Outcome.GRANTED, 1);
@@ -311,14 +311,14 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_placed_actor_does_not_run_then_it_is_left_behind() {
+  void a_placed_actor_that_does_not_run_is_a_violation() {
     placeAt(N1);
     see(N1, 0);
     violatesAtRest(NOTHING_LEFT_BEHIND);
   }
 
   @Test
-  void when_a_deactivated_actor_comes_back_then_the_last_request_has_lost() {
+  void a_deactivated_actor_that_restarts_is_a_violation() {
     activate();
     call(Method.DEACTIVATE, 1);
     stop();
@@ -329,7 +329,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_an_activated_actor_moves_without_a_reason_then_the_last_request_has_lost() {
+  void an_activated_actor_that_moves_without_a_reason_is_a_violation() {
     activate();
     stop();
     start(N2);
@@ -337,7 +337,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_candidate_gives_up_a_vacant_election_then_the_last_request_has_lost() {
+  void an_election_that_stays_vacant_despite_a_candidate_is_a_violation() {
     lead();
     violatesAtRest();
     stop();
@@ -346,7 +346,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_member_leads_after_its_resignation_then_the_last_request_has_lost() {
+  void a_member_that_leads_after_resigning_is_a_violation() {
     lead();
     call(Method.RESIGN, 1);
     stop();
@@ -357,20 +357,20 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_leader_does_not_open_its_service_then_the_last_request_has_lost() {
+  void a_leader_that_does_not_open_its_service_is_a_violation() {
     lead();
     call(Method.SERVE, 1);
     violatesAtRest(LAST_REQUEST_WINS);
   }
 
   @Test
-  void when_a_future_stays_open_then_futures_do_not_complete() {
+  void a_future_that_never_completes_is_a_violation() {
     call(Method.LOCATE, 0);
     violatesAtRest(FUTURES_COMPLETE);
   }
 
   @Test
-  void when_a_lease_is_renewed_after_its_expiry_in_silence_then_the_expiry_is_not_reported() {
+  void an_unreported_lease_expiry_is_a_violation_even_if_the_lease_is_renewed() {
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     violatesAtRest(EVERY_EXPIRY_IS_REPORTED);
     happens(Fact.LEASE_LOST, Fact.LEASE_REGAINED);
@@ -378,7 +378,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void when_a_lease_is_regained_that_was_not_lost_then_an_expiry_was_not_reported() {
+  void reporting_a_lease_as_regained_without_reporting_its_loss_is_a_violation() {
     happens(Fact.LEASE_REGAINED);
     violatesAtOnce(EVERY_EXPIRY_IS_REPORTED);
   }

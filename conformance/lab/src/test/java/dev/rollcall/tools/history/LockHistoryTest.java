@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each check of locks is shown a history that violates it. */
+/** Shows that each check of locks fails on a history that violates it. */
 class LockHistoryTest {
   private static final Keys KEYS = new Keys(Fleet.CLUSTER);
   private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
@@ -42,7 +42,7 @@ class LockHistoryTest {
       settle();
     }
 
-    /** The history does not know of this request. */
+    /** Requests the lock without recording the request in the history. */
     CompletableFuture<ClusterLock.Held> acquire() {
       CompletableFuture<ClusterLock.Held> future = member.driver().lock("a").acquireAsync();
       settle();
@@ -70,7 +70,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void a_hand_over_violates_nothing() {
+  void a_lock_hand_over_violates_no_property() {
     LockHistory.Request holder = first.receives(first.acquire());
     LockHistory.Request waiter = second.receives(second.acquire());
     holder.end();
@@ -84,7 +84,7 @@ class LockHistoryTest {
 
   @ParameterizedTest
   @CsvSource({"false, true, true", "false, false, false", "true, false, true"})
-  void a_second_holder_is_allowed_only_at_another_member_and_after_the_loss(
+  void a_second_lock_holder_is_allowed_only_at_another_member_after_the_first_has_lost_the_lock(
       boolean isSameMember, boolean isFirstHeld, boolean isViolation) {
     first.receives(1, isFirstHeld);
     (isSameMember ? first : second).receives(2, true);
@@ -94,7 +94,7 @@ class LockHistoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void a_term_that_does_not_increase_is_found(long term) {
+  void a_lock_term_that_does_not_increase_is_a_violation(long term) {
     first.receives(2, false).end();
     second.receives(term, false);
 
@@ -102,7 +102,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void a_release_before_the_holder_has_closed_is_found() {
+  void releasing_a_lock_before_its_holder_has_closed_is_a_violation() {
     CompletableFuture<ClusterLock.Held> held = first.acquire();
     first.receives(held);
     held.join().close();
@@ -113,7 +113,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void a_request_that_never_ends_or_fails_in_an_undocumented_way_is_found() {
+  void a_lock_request_that_never_ends_or_throws_an_undocumented_exception_is_a_violation() {
     CompletableFuture<ClusterLock.Held> answer = new CompletableFuture<>();
     first.receives(answer);
     assertThat(history.violationsAtRest()).containsOnlyKeys(Property.FUTURES_COMPLETE);
@@ -123,7 +123,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void a_lock_that_outlasts_its_cancelled_request_is_found() {
+  void a_lock_that_stays_held_after_its_request_is_cancelled_is_a_violation() {
     first.receives(new CompletableFuture<>()).end();
     first.acquire();
 
@@ -131,7 +131,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void a_queue_entry_that_outlasts_its_cancelled_request_is_found() {
+  void a_queue_entry_that_remains_after_its_request_is_cancelled_is_a_violation() {
     first.acquire();
     first.application.closed();
     second.receives(second.acquire().copy()).end();

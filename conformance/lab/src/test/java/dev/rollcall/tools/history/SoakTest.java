@@ -71,7 +71,7 @@ class SoakTest {
   private final Queue<Application> closedLate = new ConcurrentLinkedQueue<>();
   private volatile boolean isCalm;
 
-  // Guarded by the history.
+  // Guarded by the history's lock.
   private final Deque<Event> latestEvents = new ArrayDeque<>();
   private final Map<String, Integer> counts = new TreeMap<>();
   private boolean isViolated;
@@ -90,7 +90,7 @@ class SoakTest {
   }
 
   @Test
-  void when_applications_call_at_random_on_real_threads_then_their_history_has_all_properties() throws Exception {
+  void random_api_calls_on_real_threads_violate_no_property() throws Exception {
     NODES.forEach(node -> processes.put(node, new Participant(node)));
     processes.values().forEach(process -> process.join().join());
     List<Future<?>> users = NODES.stream().<Future<?>>map(node -> threads.submit(() -> use(node))).toList();
@@ -129,7 +129,7 @@ class SoakTest {
     }
   }
 
-  /** A job may be interrupted while its application reads. */
+  /** Reads a placement, with retries because the calling job may be interrupted during the read. */
   private PlacementRecord read(Name name) {
     boolean isInterrupted = false;
     while (true) {
@@ -210,7 +210,7 @@ class SoakTest {
       return application.join(member::join);
     }
 
-    /** If its wait for the callbacks has timed out, a callback that was decided before may still begin. */
+    /** Closes the member. If closing times out, an already dispatched callback may still begin afterwards. */
     void close() {
       long began = System.nanoTime();
       member.close();
@@ -262,7 +262,7 @@ class SoakTest {
       }
     }
 
-    /** Its user replaces the process, unless that has stopped looking. */
+    /** Closes the member from a callback, unless the test is ending and would no longer replace it. */
     private void closeFromWithin() {
       isToClose.set(true);
       if (!isCalm) {

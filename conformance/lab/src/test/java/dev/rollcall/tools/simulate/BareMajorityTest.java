@@ -10,11 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** All but a bare majority are dead for good, and one of the living has trouble: it becomes a member again. */
+/** Tests that a member recovers from a fault when only a bare majority of the cluster is still alive. */
 class BareMajorityTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  /** Trouble of one member, at the end of which its process runs. */
+  /** A temporary fault of one member, after which its process is running. */
   private enum Trouble {
     RESTARTED_AT_ONCE((cluster, member) -> {
       member.crash();
@@ -64,7 +64,7 @@ class BareMajorityTest {
 
   @ParameterizedTest(name = "{0}, {1} nodes, probes {2}, the primary {3}")
   @MethodSource("clusters")
-  void theOneInTroubleBecomesAMemberAgainAndThereIsAPrimary(
+  void a_member_of_a_bare_majority_rejoins_after_a_fault_and_a_primary_is_elected(
       Trouble trouble, int nodes, boolean probing, boolean isPrimary) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     cluster.dieOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One damaged key harms what it is about, is complained of by name, and all is well again once it is mended. */
+/** Tests that a damaged key has only a local effect, is reported by name, and is harmless once repaired. */
 class DamageTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -49,7 +49,7 @@ class DamageTest {
       (member, event, about) -> heard.add(member.node() + " " + event + " " + about), 1);
   private final FleetInvariants invariants = new FleetInvariants(fleet);
 
-  /** What happens to a value. */
+  /** A way to corrupt a stored value. */
   enum Harm {
     GARBAGE(value -> Bytes.of((byte) 99, (byte) 1)),
     TRUNCATED(value -> value.slice(0, value.length() - 1)),
@@ -61,7 +61,7 @@ class DamageTest {
       this.change = change;
     }
 
-    /** All numbers are -1, and so is a state. */
+    /** Overwrites the value's leading number or state with -1. */
     private static Bytes outOfRange(Bytes value) {
       byte[] bytes = value.toByteArray();
       boolean isCounter = bytes.length == Long.BYTES;
@@ -106,7 +106,7 @@ class DamageTest {
     }
   }
 
-  /** Null removes the key. */
+  /** Writes the key, or clears it if the value is null. */
   private void put(Bytes key, Bytes value) {
     try (Transaction transaction = fleet.store().begin()) {
       if (value == null) {
@@ -137,7 +137,7 @@ class DamageTest {
     return fleet.members().stream().anyMatch(m -> m.isRunning() && m.driver().health().complainsOf(code));
   }
 
-  /** A member complains of the key, each one that met it reported it once, and none does much more than before. */
+  /** Asserts that the key is reported, once by each member that read it, and that store load stays bounded. */
   private void isNamedAndBounded(Bytes key, int calm) {
     assertThat(begunInAMinute()).as("transactions").isLessThan(4 * calm);
     assertThat(fleet.members()).anyMatch(member -> complains(member, key));
@@ -167,14 +167,14 @@ class DamageTest {
         .map(harm -> Arguments.of(Stream.concat(Stream.of(key.get()), Stream.of(harm)).toArray())));
   }
 
-  /** A key of the node n3, and how many nodes keep their leases without it. */
+  /** Returns a test case: a key to damage, and how many nodes or actors must be unaffected. */
   private static Arguments key(String name, int unharmed, BiFunction<Keys, ActorHost, Bytes> key) {
     return Arguments.of(name, unharmed, key);
   }
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofTheCluster")
-  void theOthersKeepTheirLeasesAndTheirActors(
+  void members_unrelated_to_a_damaged_key_keep_their_leases_and_actors(
       String name, int unharmed, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
     int calm = begunInAMinute();
     Bytes key = of.apply(fleet.keys(), process(3));
@@ -190,7 +190,7 @@ class DamageTest {
   }
 
   @Test
-  void aDamagedVoteOnADeadNodeKeepsItFromNothing() {
+  void a_damaged_failure_vote_does_not_prevent_the_removal_of_a_dead_node() {
     Bytes key = fleet.keys().suspicion(n(3).node(), n(1).node());
     n(3).crash();
     put(key, new Suspicion(1, new Heartbeat(1, 1)).encode().slice(0, 5));
@@ -202,7 +202,7 @@ class DamageTest {
   }
 
   @Test
-  void aDamagedVoteOnANodeThatLivesKeepsNothingWaiting() {
+  void a_damaged_failure_vote_against_a_live_node_does_not_block_failover() {
     int calm = begunInAMinute();
     Bytes key = fleet.keys().suspicion(n(3).node(), n(2).node());
     put(key, Bytes.of((byte) 99));
@@ -216,7 +216,7 @@ class DamageTest {
 
   @ParameterizedTest
   @EnumSource(Harm.class)
-  void withoutAReadableOfficeNobodyIsElectedAndViewsGoOn(Harm harm) {
+  void a_damaged_primary_record_blocks_elections_but_not_joins(Harm harm) {
     Bytes key = fleet.keys().primary();
     Bytes sound = get(key);
     harm(key, harm);
@@ -246,7 +246,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofActors")
-  void theOtherActorsOfAMemberThatDiesMove(
+  void the_undamaged_actors_of_a_crashed_member_are_migrated(
       String name, int moving, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
     int calm = begunInAMinute();
     Bytes key = of.apply(fleet.keys(), process(3));
@@ -258,7 +258,7 @@ class DamageTest {
         .passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 2 * EACH + moving, MINUTE))
         .as("moved").isPresent();
     if (counter) {
-      // Its process is gone and nothing is placed there any more.
+      // The counter is removed, because its process is gone and has no actors left.
       assertThat(fleet.passUntil(() -> get(key) == null && !complains(Code.DAMAGED_KEY), MINUTE)).isPresent();
       assertThat(heard).contains("n1 damaged " + Keys.describe(key));
     } else {
@@ -268,7 +268,7 @@ class DamageTest {
   }
 
   @Test
-  void aStrayArrivalIsLeftAloneAndOthersAreActivated() {
+  void a_stray_arrival_key_is_reported_and_does_not_block_other_activations() {
     Bytes key = fleet.keys().actors().arrival(process(1), ActorId.of("n2-actor0"));
     put(key, Bytes.EMPTY);
     int calm = begunInAMinute();
@@ -282,7 +282,7 @@ class DamageTest {
   }
 
   @Test
-  void moreStrayArrivalsThanAreReadAtOnceKeepNoneBehindThemWaiting() {
+  void more_than_a_batch_of_stray_arrival_keys_does_not_block_other_activations() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -294,7 +294,7 @@ class DamageTest {
   }
 
   @Test
-  void moreDamagedPlacementsThanMoveAtOnceKeepNoneBehindThemWaiting() {
+  void more_than_a_batch_of_damaged_placements_does_not_block_other_migrations() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -308,7 +308,7 @@ class DamageTest {
   }
 
   @Test
-  void actorsThatNobodyMovesAreComplainedOfByThePrimary() {
+  void the_primary_reports_an_actor_that_cannot_be_migrated() {
     harm(fleet.keys().actors().placement(LOST), Harm.TRUNCATED);
     n(3).crash();
     fleet.time().pass(MINUTE);
@@ -328,7 +328,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("readByAJoin")
-  void aJoinThatCannotReadAKeyFailsWithItsNameAndLeavesNothingBehind(
+  void a_join_that_reads_a_damaged_key_fails_with_its_name_and_leaves_no_node_record(
       String name, int ignored, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
     Bytes key = of.apply(fleet.keys(), process(3));
     Bytes sound = get(key);
@@ -350,7 +350,7 @@ class DamageTest {
 
   @ParameterizedTest
   @EnumSource(Harm.class)
-  void whoCannotReadHowManyActorsItHasLeavesInTheEnd(Harm harm) {
+  void a_member_with_a_damaged_actor_counter_eventually_leaves(Harm harm) {
     harm(fleet.keys().actors().host(process(3)), harm);
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, SETTINGS.drainTimeout().plus(MINUTE))).isPresent();

@@ -26,7 +26,7 @@ class DoctorOnFleetTest {
   private final World world = new World();
 
   @Test
-  void a_cluster_that_lived_through_a_storm_is_sound() {
+  void the_doctor_finds_no_defect_after_an_hour_of_random_faults() {
     Simulation storm = new Simulation(
         new ScheduleGenerator(7, Duration.ofHours(1), ScheduleGenerator.RATES).generate(1), MemberActions.STANDARD,
         false);
@@ -48,7 +48,7 @@ class DoctorOnFleetTest {
 
   @ParameterizedTest
   @MethodSource("strayKeys")
-  void once_a_stray_key_is_removed_it_stops_no_member(Bytes key) {
+  void the_cluster_recovers_after_the_doctor_removes_a_stray_key(Bytes key) {
     MembershipConfig config = MembershipConfig.DEFAULT;
     Fleet fleet = new Fleet(world.store, config, MemberSettings.of(config), Fleet.Listener.SILENT, 1);
     List.of(1, 2, 3).forEach(i -> fleet.add().start());
@@ -62,7 +62,7 @@ class DoctorOnFleetTest {
     fleet.time().pass(Duration.ofMinutes(1));
     world.run("doctor", "--cluster", Fleet.CLUSTER, "--remove", "--yes");
     if (joined.isCompletedExceptionally()) {
-      // The key was one that a join reads: somebody had to act, and did.
+      // The join failed on the stray key, so it must be retried after the repair.
       assertThatThrownBy(joined::join).hasMessageContaining(Keys.describe(key));
       n4.rejoin();
     }

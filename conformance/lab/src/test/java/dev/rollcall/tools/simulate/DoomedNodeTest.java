@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A dead node that enough nodes suspect is on no node's ring any more, and is failed all the same. */
+/** Tests that a dead node with enough failure votes is marked as failed, although no node monitors it any more. */
 class DoomedNodeTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -38,7 +38,7 @@ class DoomedNodeTest {
   }
 
   @Test
-  void itIsFailedByThoseWithAQuorumThoughAnotherWithoutOneSuspectedItFirst() {
+  void the_majority_marks_a_dead_node_as_failed_even_if_an_isolated_node_suspected_it_first() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       Fleet fleet = started(seed);
       FleetMember alone = fleet.members().get(NODES - 2);
@@ -54,7 +54,7 @@ class DoomedNodeTest {
   }
 
   @Test
-  void aVoteIsCastOnceHoweverLongItWaitsForOthers() {
+  void a_failure_vote_is_not_repeated_while_further_votes_are_missing() {
     VirtualCluster cluster = VirtualCluster.of(3, false, MembershipConfig.DEFAULT.withVotes(2), 1);
     cluster.node(2).crash();
     cluster.node(3).crash();

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Production as it was at an earlier commit. Its classes have the names of today's, so they have a class loader of
- * their own. Both share only the stores, whose interfaces any build must be able to use. The script {@code
- * resources/earlier/build} makes the jar. Thread-safe.
+ * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
+ * the store packages are shared. The script {@code resources/earlier/build} creates the jar. Thread-safe.
  */
 final class EarlierBuild implements MemberBuild {
   private final Loader loader;
@@ -30,7 +29,7 @@ final class EarlierBuild implements MemberBuild {
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
         "PlacementStrategy", strategy -> create("LeastLoaded")));
     this.toToday = toEarlier.back(EarlierBuild.class.getClassLoader(), Map.of(
-        // No check needs it, and it is no plain value.
+        // The heartbeat history cannot be copied as a plain value, and no check needs it.
         "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE));
   }
 
@@ -41,7 +40,7 @@ final class EarlierBuild implements MemberBuild {
     return toToday.as(MemberBuild.Driver.class, driver);
   }
 
-  /** Returns an object of this build behind an interface that has some of its methods, in today's terms. */
+  /** Instantiates a class of the earlier release, and adapts it to an interface that uses the current types. */
   <T> T open(Class<T> as, String type, Object... arguments) {
     return toToday.as(as, create(type, arguments));
   }
@@ -57,7 +56,7 @@ final class EarlierBuild implements MemberBuild {
     });
   }
 
-  /** Calls a static method of this build. */
+  /** Calls a static method of the earlier release. */
   private Object call(String type, String method, Object... arguments) {
     return Translation.unchecked(() -> Translation.method(loader.type(type), method, arguments.length)
         .invoke(null, arguments));
@@ -67,7 +66,7 @@ final class EarlierBuild implements MemberBuild {
     return Translation.unchecked(() -> loader.type(type).getField(name).get(null));
   }
 
-  /** Takes the stores and all that is not Rollcall from its parent, and nothing else. */
+  /** Loads Rollcall's classes from the earlier jar, except for the store packages, which come from the parent. */
   private static final class Loader extends URLClassLoader {
     Loader(URL jar) {
       super(new URL[] {jar}, EarlierBuild.class.getClassLoader());

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that stand for elections while nodes fail, come back, leave and resign: their journal is a behaviour. */
+/** Validates the journal of elections against the specification while nodes crash, restart, leave and resign. */
 class ElectionJournalTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final List<String> ELECTIONS = List.of("cleanup", "mails", "reports");
@@ -60,7 +60,7 @@ class ElectionJournalTest {
     });
   }
 
-  /** A job that is done once. Who has it resigns, or fails before. */
+  /** Campaigns in a single-use election. The leader either resigns or keeps the role until it fails. */
   private void doesOnce(FleetMember member, String job, boolean resigns) {
     campaign(member, job);
     fleet.time().pass(Duration.ofSeconds(1));
@@ -69,7 +69,7 @@ class ElectionJournalTest {
     }
   }
 
-  /** One of the things that happen to members; each lasts for a while. */
+  /** Applies one random temporary fault, leave or resignation to a random member. */
   private void happens(SplittableRandom random) {
     FleetMember member = fleet.members().get(random.nextInt(fleet.members().size()));
     Duration lasts = Duration.ofMillis(random.nextLong(1_000, 40_000));
@@ -108,7 +108,7 @@ class ElectionJournalTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void when_leaders_come_and_go_then_their_journal_is_a_behaviour_of_the_specification(long seed) {
+  void the_journal_of_elections_under_faults_is_a_behaviour_of_the_specification(long seed) {
     fleet.keep(Journal.keeping(Duration.ofDays(1)));
     fleet.installed((node, time) -> (context, settings, environment) -> {
       MemberDriver driver =

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A hundred members learn at one instant that the office is vacant, and hear of the next primary a slot too late. */
+/** Tests that 100 members take turns to replace the primary, even if watches fire one election slot late. */
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final Duration SLOT = SETTINGS.electionSlot();
   private static final Duration LONG = Duration.ofMinutes(2);
-  /** The one elected, and those whose turn comes before they hear of it. */
+  /** The allowed election attempts: the winner's, plus those of members whose turn comes before they are notified. */
   private static final int FEW = 3;
 
   private final List<String> elections = new ArrayList<>();
@@ -54,7 +54,7 @@ class ElectionOrderTest {
     elections.clear();
   }
 
-  /** Returns the members that are to follow when this one is gone: the first in order, then the second, and so on. */
+  /** Returns the other members in the order in which they would try to succeed this primary. */
   private List<FleetMember> successors(FleetMember primary) {
     long term = primary.process().primaryTerm();
     SortedSet<NodeId> rest = new TreeSet<>(primary.process().view().members());
@@ -80,7 +80,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void when_the_primary_leaves_then_the_first_in_order_is_elected_and_hardly_anybody_else_tries(long seed) {
+  void a_leaving_primary_is_replaced_by_its_first_successor_with_few_competing_attempts(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     FleetMember first = successors(primary).get(0);
@@ -92,7 +92,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void when_the_primary_dies_then_a_member_that_finds_it_silent_is_elected_and_hardly_anybody_else_tries(long seed) {
+  void a_crashed_primary_is_replaced_by_a_member_that_monitors_it_with_few_competing_attempts(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     List<NodeId> ring = List.copyOf(primary.process().view().members());
@@ -105,7 +105,7 @@ class ElectionOrderTest {
   }
 
   @Test
-  void when_primaries_leave_one_after_the_other_then_each_term_has_another_order() {
+  void the_order_of_succession_changes_with_each_term() {
     start(6);
     List<NodeId> primaries = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -121,12 +121,12 @@ class ElectionOrderTest {
   }
 
   @Test
-  void when_the_first_in_order_are_gone_too_then_each_costs_a_slot() {
+  void each_paused_successor_delays_the_election_by_one_slot() {
     start(7);
     FleetMember primary = fleet.primary().orElseThrow();
     List<FleetMember> successors = successors(primary);
     int gone = 3;
-    // When the primary leaves, these are members still, and cannot try.
+    // Paused successors keep their turns when the primary leaves, but cannot use them.
     successors.subList(0, gone).forEach(FleetMember::pause);
     primary.driver().leave();
     assertThat(fleet.passUntil(this::isVacant, LONG)).isPresent();

@@ -17,7 +17,7 @@ class ElectionStormTest {
   }
 
   @Test
-  void when_members_stand_for_elections_in_storms_then_each_has_one_leader_and_in_the_end_has_one() {
+  void elections_have_at_most_one_leader_under_random_faults_and_one_after_recovery() {
     long campaigns = LongStream.rangeClosed(1, 60).mapToObj(seed -> run(seed, Map.of(ScheduledAction.CAMPAIGN, 10.0)))
         .peek(result -> assertThat(result.violations()).as("seed " + result.schedule().seed()).isEmpty())
         .mapToLong(result -> result.happened().getOrDefault(ScheduledAction.CAMPAIGN, 0L)).sum();
@@ -25,7 +25,7 @@ class ElectionStormTest {
   }
 
   @Test
-  void when_no_elections_are_asked_for_then_random_schedules_have_none() {
+  void random_schedules_have_no_elections_by_default() {
     assertThat(ScheduleGenerator.RATES).doesNotContainKeys(ScheduledAction.CAMPAIGN, ScheduledAction.RESIGN);
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A simulated link with a round trip of 100 ms. A write has its version at 100, its read at 200, its reply at 300. */
+/** Tests a link with a 100 ms round trip: the read version arrives at 100 ms, reads at 200, and the commit at 300. */
 class FaultyStoreTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes OTHER = Bytes.utf8("other");
@@ -79,7 +79,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void a_commit_that_was_sent_before_a_cut_arrives_without_a_reply() {
+  void a_commit_sent_just_before_the_link_is_cut_is_applied_with_an_unknown_outcome() {
     at(210, member::cut);
     assertThat(run()).containsExactly("Unknown at 300");
     assertThat(stored()).isEqualTo(KEY);
@@ -105,7 +105,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void the_change_of_a_commit_leaves_out_what_others_commit_during_its_round_trip() {
+  void the_recorded_effect_of_a_commit_excludes_concurrent_commits() {
     Bytes third = Bytes.utf8("third");
     at(240, () -> fleet.store().run(transaction -> transaction.set(third, KEY)));
     at(260, () -> fleet.store().run(transaction -> transaction.set(third, OTHER)));
@@ -115,7 +115,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void a_round_trip_outside_an_appointment_is_refused() {
+  void a_delayed_store_call_outside_a_scheduled_task_is_rejected() {
     assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("only an appointment may sleep");
   }
 }

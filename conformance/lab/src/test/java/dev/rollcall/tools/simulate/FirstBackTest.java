@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** All nodes lose the store, and one gets it back a while before the others, whose processes still answer its probes. */
+/** Tests a store outage after which one node reconnects well before the others, which still answer its probes. */
 class FirstBackTest {
   private static final int NODES = 5;
   private static final int ACTORS = 10;
@@ -30,7 +30,7 @@ class FirstBackTest {
   @ParameterizedTest(name = "{0} s ahead, node {1}, probes {2}")
   @CsvSource({
       "40, 5, true", "120, 5, true", "40, 5, false", "120, 5, false", "40, 1, true", "120, 1, true", "40, 1, false"})
-  void theFirstOneIsPrimaryAndServesUntilTheOthersAreBack(int ahead, int first, boolean probing) {
+  void the_first_node_to_reconnect_becomes_primary_and_runs_all_actors(int ahead, int first, boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, 1);
     FleetMember member = cluster.node(first);
     member.heal();
@@ -43,7 +43,7 @@ class FirstBackTest {
 
   @ParameterizedTest(name = "{0} s ahead, votes {1}, probes {2}")
   @CsvSource({"12, 1, true", "20, 1, true", "12, 1, false", "20, 1, false", "12, 2, true", "20, 2, false"})
-  void whoeverIsFirstAllAreMembersInTheEnd(int ahead, int votes, boolean probing) {
+  void all_nodes_are_members_again_after_reconnecting_at_different_times(int ahead, int votes, boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, votes);
     cluster.node(NODES).heal();
     cluster.pass(Duration.ofSeconds(ahead));
@@ -52,7 +52,7 @@ class FirstBackTest {
 
   @ParameterizedTest(name = "{0} s ahead, probes {1}")
   @CsvSource({"40, true", "120, true", "40, false", "120, false"})
-  void whereTwoVotesAreWantedTheFirstOneWaits(int ahead, boolean probing) {
+  void the_first_node_to_reconnect_cannot_take_over_if_failures_need_two_votes(int ahead, boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, 2);
     FleetMember first = cluster.node(NODES);
     assertThat(first.isPrimary()).isFalse();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node whose process crashes soon after each start disturbs the others ever less. */
+/** Tests the rejoin backoff of a node that crashes soon after each start. */
 class FlappingTest {
   private static final int NODES = 5;
   private static final Duration UP = Duration.ofSeconds(5);
@@ -44,7 +44,7 @@ class FlappingTest {
   }
 
   @Test
-  void aNodeThatKeepsCrashingChangesTheViewEverMoreRarely() {
+  void rejoin_backoff_limits_the_view_changes_caused_by_a_crash_loop() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
     long undamped = viewsWhileOneCrashes(cluster(settings.withRejoinDelay(Duration.ZERO)), HOUR);
     VirtualCluster cluster = cluster(settings);
@@ -55,7 +55,7 @@ class FlappingTest {
   }
 
   @Test
-  void aNodeThatWasWellForAWhileIsNotDelayed() {
+  void rejoin_backoff_is_reset_after_a_stable_period() {
     VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     FleetMember flapping = cluster.other();
     for (int i = 0; i < 5; i++) {
@@ -71,7 +71,7 @@ class FlappingTest {
   }
 
   @Test
-  void powerCyclesInARowDelayNobody() {
+  void repeated_restarts_of_the_whole_cluster_cause_no_rejoin_backoff() {
     VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     for (int i = 0; i < 6; i++) {
       cluster.members().forEach(FleetMember::crash);
@@ -83,7 +83,7 @@ class FlappingTest {
   }
 
   @Test
-  void nodesThatKeepFailingStillReplaceAPrimaryThatIsDead() {
+  void nodes_in_a_crash_loop_still_replace_a_dead_primary() {
     VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     for (int i = 0; i < 8; i++) {
       List<FleetMember> failing = cluster.members().stream().filter(member -> !member.isPrimary()).toList();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Actors at members that run by themselves, in virtual time. */
+/** Tests actor placement and migration in a simulated cluster. */
 class FleetActorsTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -64,7 +64,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void anActorRunsWhereItIsActivatedAndNowhereElse() {
+  void an_actor_runs_only_at_the_member_that_activated_it() {
     n(2).driver().actors().activate(CART);
     assertThat(runsAtOneOf(CART, n(1), n(2), n(3))).isTrue();
     assertThatThrownBy(() -> n(1).driver().actors().activate(CART).join()).cause()
@@ -78,7 +78,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void theActorsOfACrashedMemberRunAtTheOthersAfterwards() {
+  void the_actors_of_a_crashed_member_are_spread_over_the_survivors() {
     activate(n(3), 250);
     n(3).crash();
     assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
@@ -87,7 +87,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void theActorsOfACrashedPrimaryAreMovedByItsSuccessor() {
+  void the_actors_of_a_crashed_primary_are_migrated_by_its_successor() {
     activate(n(1), 10);
     assertThat(n(1).isPrimary()).isTrue();
     n(1).crash();
@@ -96,7 +96,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void whatAPrimaryHadNotMovedWhenItDiedItsSuccessorMoves() {
+  void a_new_primary_completes_the_migration_that_its_crashed_predecessor_began() {
     fleet.add().start();
     fleet.add().start();
     fleet.time().pass(MINUTE);
@@ -117,7 +117,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void oneThatIsCutOffRunsNothingOnceItsLeaseIsOverAndHearsSoWhenItIsBack() {
+  void a_member_cut_off_from_the_store_loses_its_actors_and_is_notified_on_reconnecting() {
     n(3).driver().actors().activate(CART);
     n(3).cut();
     fleet.time().pass(CONFIG.leaseDuration());
@@ -130,7 +130,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void when_a_member_leaves_then_it_stops_its_actors_first_and_they_run_elsewhere_at_once() {
+  void a_leaving_member_stops_its_actors_first_and_they_restart_elsewhere_immediately() {
     n(3).driver().actors().activate(CART);
     heard.clear();
     CompletableFuture<Void> left = n(3).leave();
@@ -141,9 +141,9 @@ class FleetActorsTest {
   }
 
   @Test
-  void when_all_others_are_dead_then_a_member_keeps_its_actors_and_leaves_in_the_end_and_they_are_not_lost() {
+  void a_member_whose_peers_are_all_dead_eventually_leaves_without_losing_its_actors() {
     n(1).driver().actors().activate(CART);
-    // Their records stay Active, since no other node may fail them.
+    // The crashed nodes stay Active in the store, since no other node may mark them as failed.
     n(2).crash();
     n(3).crash();
     fleet.time().pass(CONFIG.failureTimeout());
@@ -158,7 +158,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void theLastMemberDoesNotWaitForOthersToTakeItsActors() {
+  void the_last_member_leaves_without_waiting_to_hand_over_its_actors() {
     assertThat(fleet.passUntil(n(2).leave()::isDone, MINUTE)).isPresent();
     assertThat(fleet.passUntil(n(3).leave()::isDone, MINUTE)).isPresent();
     fleet.time().pass(MINUTE);
@@ -169,7 +169,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void oneThatWasPausedAccusesNobodyUntilItsOwnHeartbeatsAreOnTimeAgain() {
+  void a_resumed_member_reports_its_pause_until_its_heartbeats_are_on_time_again() {
     n(3).pause();
     n(2).pause();
     fleet.time().pass(CONFIG.leaseDuration().minusSeconds(1));

@@ -38,7 +38,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void when_callbacks_are_slow_throw_and_call_the_member_then_all_properties_hold_and_the_run_repeats() {
+  void a_run_with_faulty_callbacks_satisfies_all_properties_and_is_repeatable() {
     Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
         at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
         at(5, ScheduledAction.CALL_API, 40), at(30, ScheduledAction.HEAL_CALLBACKS, null)};
@@ -51,7 +51,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void when_a_member_reports_no_expiry_of_its_lease_then_the_simulation_fails() {
+  void the_simulation_detects_an_unreported_lease_expiry() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
     MemberBuild silent = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
         new MemberEnvironment(MembershipListener.SILENT, all.actorListener(), all.metrics(), all.callbackExecutor(),
@@ -63,7 +63,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void when_a_member_grants_locks_that_the_store_places_elsewhere_then_the_simulation_fails() {
+  void the_simulation_detects_a_lock_granted_at_the_wrong_member() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
     List<MemberBuild.Driver> drivers = new ArrayList<>();
     simulation.fleet().installed((node, time) -> (context, settings, all) -> {
@@ -77,7 +77,7 @@ class FleetApplicationsTest {
     assertThat(simulation.run().broken()).contains("WorksOnlyWhilePlaced");
   }
 
-  /** All members lose their leases for a while, and keep their actors. */
+  /** Returns the properties violated during an outage in which all leases expire but no actor moves. */
   private static Stream<String> brokenByAnOutage(MemberBuild build) {
     List<Entry> entries =
         List.of(at(1, ScheduledAction.CALL_API, 1), at(5, ScheduledAction.PLACE_ACTOR, ActorId.of("a")),
@@ -92,7 +92,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void when_leases_expire_then_the_simulation_fails_only_if_the_workers_of_factories_stay_open() {
+  void the_simulation_detects_workers_that_stay_open_after_the_lease_expires() {
     MemberBuild likeListener = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
         all.actorFactory().map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
             all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
@@ -120,7 +120,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void when_a_random_schedule_has_applications_then_its_other_faults_stay_the_same() {
+  void adding_applications_to_a_random_schedule_does_not_change_its_other_faults() {
     Schedule with = new ScheduleGenerator(5, LASTS, ScheduleGenerator.WITH_APPLICATIONS).generate(1);
 
     assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)

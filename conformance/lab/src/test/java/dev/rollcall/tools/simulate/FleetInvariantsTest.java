@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a fleet's invariants notice, each of them. */
+/** Shows that the simulator's invariant checks can fail. */
 class FleetInvariantsTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -54,7 +54,7 @@ class FleetInvariantsTest {
     }
   }
 
-  /** Puts all keys back to what they are now. */
+  /** Backs up the store, and returns an action that restores the backup. */
   private Runnable backup() {
     try (Transaction transaction = store.begin()) {
       List<KeyValue> backup = List.copyOf(transaction.getRange(KeyRange.ALL));
@@ -66,7 +66,7 @@ class FleetInvariantsTest {
   }
 
   @Test
-  void every_property_is_asked_and_holds_where_nothing_is_broken() {
+  void every_invariant_is_evaluated_and_holds_in_a_healthy_cluster() {
     Fleet fleet = fleet(Protocol.standard());
     FleetInvariants invariants = started(fleet);
     assertThat(invariants.violations()).isEmpty();
@@ -76,9 +76,9 @@ class FleetInvariantsTest {
     assertThat(invariants.asked(FleetInvariants.Property.NO_SPLIT_BRAIN)).isEqualTo(invariants.checked());
   }
 
-  /** A member that was failed while it paused renews its lease when it goes on, and acts beside its successor. */
+  /** The mutant lets a paused primary renew its lease after it was marked as failed and replaced. */
   @Test
-  void a_lease_for_who_was_failed_breaks_all_that_rests_on_leases() {
+  void renewing_the_lease_of_a_failed_node_violates_the_invariants_that_depend_on_leases() {
     Fleet fleet = fleet(Protocol.standard().with(GuardedAction.without(new SendHeartbeat() {
       @Override
       protected boolean isStillPrimary(Attempt attempt) {
@@ -99,9 +99,9 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).hasSize(6).first().asString().startsWith("NoSplitBrain: n1 and n");
   }
 
-  /** What docs/operating/outages.md warns of: numbers that were used are given out once more. */
+  /** Restoring a backup reuses terms and view numbers, as docs/operating/outages.md warns. */
   @Test
-  void a_store_put_back_to_an_old_backup_breaks_what_rests_on_history() {
+  void restoring_an_old_backup_violates_the_invariants_on_terms_and_view_numbers() {
     Fleet fleet = fleet(Protocol.standard());
     FleetInvariants invariants = started(fleet);
     Runnable restore = backup();
@@ -121,7 +121,7 @@ class FleetInvariantsTest {
   }
 
   @Test
-  void a_view_number_that_is_given_out_twice_is_noticed() {
+  void a_reused_view_number_is_detected() {
     Fleet fleet = fleet(Protocol.standard());
     FleetInvariants invariants = started(fleet);
     Runnable restore = backup();
@@ -139,7 +139,7 @@ class FleetInvariantsTest {
   }
 
   @Test
-  void a_primary_without_a_record_is_noticed() {
+  void a_primary_without_a_node_record_is_detected() {
     Fleet fleet = fleet(Protocol.standard());
     FleetInvariants invariants = started(fleet);
     Bytes record = fleet.keys().node(fleet.primary().orElseThrow().node());

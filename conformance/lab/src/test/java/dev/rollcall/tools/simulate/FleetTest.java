@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Members that run by themselves, in virtual time. */
+/** Tests joins, failover and partitions in a simulated cluster. */
 class FleetTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -42,14 +42,14 @@ class FleetTest {
   }
 
   @Test
-  void threeMembersJoinAndOneIsPrimary() {
+  void three_members_join_and_the_first_becomes_primary() {
     started(3);
     assertThat(fleet.primary()).contains(fleet.members().get(0));
     assertThat(heard).containsOnlyOnce("0 n1: joined n1", "0 n3: joined n3");
   }
 
   @Test
-  void when_a_primary_crashes_then_another_is_elected_within_the_bound_and_it_is_failed_later() {
+  void a_crashed_primary_is_replaced_within_the_failover_bound_and_later_marked_as_failed() {
     started(3);
     FleetMember primary = fleet.primary().orElseThrow();
     fleet.time().pass(MINUTE);
@@ -63,7 +63,7 @@ class FleetTest {
   }
 
   @Test
-  void aMemberThatIsAskedToJoinWhileItLeavesIsGoneFirst() {
+  void a_join_requested_during_a_leave_takes_effect_after_the_leave() {
     FleetMember member = started(3).get(2);
     heard.clear();
     CompletableFuture<Void> left = member.leave();
@@ -75,7 +75,7 @@ class FleetTest {
   }
 
   @Test
-  void anActivationOfUnknownOutcomeIsNotForgottenWhenTheStoreIsAwayAsItIsTriedAgain() {
+  void an_activation_with_an_unknown_outcome_survives_an_outage_during_its_retry() {
     Queue<Fault> faults = new ArrayDeque<>();
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
@@ -85,7 +85,7 @@ class FleetTest {
     member.start();
     faulty.time().pass(MINUTE);
     ActorId actor = ActorId.of("actor");
-    // The activation, the look for arrivals that comes before it is tried again, and that try.
+    // The faults apply to the activation, the following poll for arriving actors, and the retry.
     faults.addAll(List.of(Fault.UNKNOWN_COMMITTED, Fault.NONE, Fault.UNAVAILABLE));
     assertThat(member.driver().actors().activate(actor)).isCompletedExceptionally()
         .failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
@@ -95,7 +95,7 @@ class FleetTest {
   }
 
   @Test
-  void anActorThatIsDeactivatedWhileItsActivationIsUnsettledIsPlacedNowhere() {
+  void deactivation_removes_an_actor_whose_activation_had_an_unknown_outcome() {
     Queue<Fault> faults = new ArrayDeque<>();
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
@@ -112,7 +112,7 @@ class FleetTest {
   }
 
   @Test
-  void aPartialPartitionNeitherFlapsNorEvicts() {
+  void a_partial_partition_causes_no_failover_and_no_eviction() {
     List<FleetMember> members = started(3);
     fleet.time().pass(MINUTE);
     heard.clear();
@@ -123,7 +123,7 @@ class FleetTest {
   }
 
   @Test
-  void aPrimaryAloneOnItsSideResignsAndTheOthersElectOneOfTheirs() {
+  void an_isolated_primary_is_replaced_by_a_member_of_the_majority() {
     List<FleetMember> members = started(3);
     fleet.partition(members.get(0), members.get(1));
     fleet.partition(members.get(0), members.get(2));

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What many members do at the same time they do not go on doing at the same time. */
+/** Tests that jitter prevents a thundering herd after events that affect all members at once. */
 class HerdTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
@@ -54,7 +54,7 @@ class HerdTest {
   }
 
   @Test
-  void neitherAJoinNorAnOutageNorAChangeBringsMembersIntoStep() {
+  void store_load_stays_spread_out_after_joins_view_changes_and_outages() {
     start();
     noSecondSeesMoreThanTwiceTheMean("after all joined together");
     fleet.add().start();

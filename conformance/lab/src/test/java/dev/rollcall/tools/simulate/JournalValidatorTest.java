@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Journals of clusters in virtual time, with all faults that the simulator has, and the same with one thing forged. */
+/** Validates the journals of simulated runs under random faults, both unchanged and with one forged event. */
 class JournalValidatorTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final int VOTES = 2;
@@ -64,7 +64,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void when_members_stand_for_elections_then_each_simulated_run_is_a_behaviour_of_the_spec() {
+  void each_simulated_run_with_elections_is_a_behaviour_of_the_spec() {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 20.0);
     List<List<JournalEvent>> journals = journals(new ScheduleGenerator(5, Duration.ofMinutes(5), rates), 20).toList();
@@ -84,7 +84,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void a_journal_can_begin_anywhere_if_what_the_store_held_is_known() {
+  void validation_can_start_in_the_middle_of_a_journal_given_a_snapshot() {
     List<JournalEvent> journal = FIRST;
     for (int first : List.of(1, journal.size() / 3, journal.size() / 2)) {
       List<Change> before = journal.subList(0, first).stream().flatMap(event -> event.changes().stream()).toList();
@@ -96,7 +96,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void nodes_need_not_be_known_before() {
+  void the_validator_discovers_nodes_from_the_journal() {
     List<JournalEvent> journal = FIRST;
     Result found = JournalValidator.validate(SPEC, Set.of(), VOTES, JournalSnapshot.EMPTY, journal.iterator());
     assertThat(found.rejection()).isEmpty();
@@ -104,7 +104,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void an_incarnation_is_not_given_twice_though_another_node_appears() {
+  void a_new_node_that_reuses_an_incarnation_number_is_rejected() {
     List<JournalEvent> journal = FIRST;
     JournalEvent join = journal.stream().filter(event -> event.action().equals("NodeJoin")).skip(1).findFirst().get();
     NodeId other = NodeId.of("other");
@@ -117,7 +117,7 @@ class JournalValidatorTest {
     assertThat(found.rejection()).get().asString().contains("the latest that joined is ");
   }
 
-  /** What can be done to the first event of each action. One in three, because a rejection takes long to be sure. */
+  /** Returns forgeries of each action's first event. Only every third is kept, because rejections are slow. */
   private static List<Forgery> forgeries(List<JournalEvent> journal) {
     Set<String> actions = new TreeSet<>(Set.of("SendHeartbeat", "ElectPrimary", "NodeForget"));
     List<Forgery> forgeries = new ArrayList<>();
@@ -131,7 +131,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void forged_events_are_found_at_once_or_change_nothing() {
+  void forged_events_are_rejected_promptly_unless_they_are_harmless() {
     List<JournalEvent> journal = FIRST.stream().filter(JournalValidatorTest::isOfMembership).toList();
     List<String> late = new ArrayList<>();
     List<Forgery> forgeries = forgeries(journal);
@@ -147,15 +147,15 @@ class JournalValidatorTest {
       }
       return late;
     });
-    // A primary that is cut off from the store steps down without a change there.
+    // A primary that is cut off from the store steps down without writing to it.
     assertThat(late).as("what is missing shows only where it is missed")
         .allMatch(what -> what.startsWith("drop ") || what.equals("no OfPrimary PrimaryStepDown"));
     assertThat(late.size()).as("exact in 95 of 100 cases").isLessThanOrEqualTo(forgeries.size() / 20);
   }
 
   /**
-   * Returns whether another run can have gone so: events of two nodes in another order, a vote less or twice, a failed
-   * record that another process of its node closes, or a last event that did not happen yet.
+   * Returns whether the forged journal could come from another valid run: events of two nodes are swapped, a vote is
+   * dropped or repeated, another process of a failed node recovers its record, or the last election is missing.
    */
   private static boolean comesToTheSame(Forgery forged, Map<Object, Object> end) {
     boolean isSame = Forgeries.end(forged.journal()).equals(end);

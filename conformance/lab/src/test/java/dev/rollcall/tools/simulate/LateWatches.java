@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A store that tells of changes only after a while of virtual time: as long as a real one and its clients take. */
+/** A store whose watches fire after a delay in virtual time, as those of a real store do. */
 final class LateWatches implements Store {
   private final Store store;
   private final Duration late;

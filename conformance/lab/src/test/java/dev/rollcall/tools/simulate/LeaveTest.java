@@ -8,14 +8,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members with actors leave where others are dead, or leave too. */
+/** Tests graceful leaves of members with actors while other members are dead or leaving too. */
 class LeaveTest {
   private static final int ACTORS = 10;
   private static final int FEW = 5;
 
   @ParameterizedTest(name = "probes {0}, the primary leaves {1}")
   @CsvSource({"true, false", "true, true", "false, false", "false, true"})
-  void theLastOfThreeTakesTheActorsOfTheOneThatLeaves(boolean probing, boolean primaryLeaves) {
+  void the_last_remaining_member_takes_over_the_actors_of_a_leaving_one(boolean probing, boolean primaryLeaves) {
     VirtualCluster cluster = VirtualCluster.of(3, probing);
     cluster.dieOneByOne(List.of(cluster.node(3)));
     FleetMember leaver = primaryLeaves ? cluster.primary() : cluster.other();
@@ -33,7 +33,7 @@ class LeaveTest {
 
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {2, 3, 5, 9})
-  void whereAllLeaveTogetherNobodyWaitsForItsActorsToMove(int nodes) {
+  void members_that_all_leave_together_do_not_wait_to_hand_over_their_actors(int nodes) {
     VirtualCluster cluster = VirtualCluster.of(nodes, true);
     cluster.members().forEach(member -> cluster.placeActors(member, ACTORS));
     List<CompletableFuture<Void>> left = cluster.members().stream().map(FleetMember::leave).toList();
@@ -48,7 +48,7 @@ class LeaveTest {
 
   @ParameterizedTest(name = "node {0} stays, probes {1}")
   @CsvSource({"1, true", "5, true", "9, true", "1, false"})
-  void nodesThatLeaveDoNotHideDeadOnesFromTheLastMember(int staying, boolean probing) {
+  void leaving_nodes_do_not_keep_the_last_member_from_detecting_dead_ones(int staying, boolean probing) {
     VirtualCluster cluster = VirtualCluster.of(9, probing);
     cluster.members().forEach(member -> cluster.placeActors(member, 2));
     for (int after = 1; after <= 8; after++) {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A build whose listeners are checked: each view must follow the one before, and the changes that listeners are told
- * must lead from one to the next. Not thread-safe.
+ * Wraps a build to check its membership events: each view must follow the previous one, and the reported changes must
+ * account for the difference between them. Not thread-safe.
  */
 final class ListenerChecks implements MemberBuild {
   private final MemberBuild build;
@@ -27,12 +27,12 @@ final class ListenerChecks implements MemberBuild {
     this.build = build;
   }
 
-  /** Returns what listeners were told wrongly. */
+  /** Describes each inconsistent event that a listener received. */
   List<String> violations() {
     return violations;
   }
 
-  /** Returns how many views did not have the next number, because changes are missing in the store. */
+  /** Returns how often view numbers were skipped because of a gap in the store's change log. */
   int skipped() {
     return skipped;
   }
@@ -75,7 +75,7 @@ final class ListenerChecks implements MemberBuild {
       skipped += begins || after.number() == before.number() + 1 ? 0 : 1;
       view = after;
       members.clear();
-      // The other members of the first view are not news.
+      // No join events are delivered for the other members of the first view.
       members.addAll(begins ? after.members() : before.members());
     }
 

@@ -9,13 +9,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Neighbours on the ring of ids die together, more of them than a member watches: as if a zone had lost power. */
+/** Tests the simultaneous crash of more adjacent nodes on the ring than one member monitors, as in a zone outage. */
 class MassFailureTest {
   @ParameterizedTest(name = "{1} of {0} die, probes {2}, votes {3}")
   @CsvSource({
       "9, 5, true, 1", "9, 7, true, 2", "20, 12, true, 1", "20, 12, false, 2", "40, 13, true, 2", "40, 36, true, 1",
       "40, 36, false, 2", "40, 38, true, 2"})
-  void aRunOfDeadNodesThatIsLongerThanTheWindowIsFoundWithinTwoTimeouts(
+  void the_cluster_recovers_in_time_when_more_adjacent_nodes_crash_than_a_member_monitors(
       int nodes, int dying, boolean probing, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     assertThat(dying).isGreaterThan(config.successors());
@@ -30,7 +30,7 @@ class MassFailureTest {
 
   @ParameterizedTest(name = "{0} nodes, votes {1}")
   @CsvSource({"150, 1", "150, 2"})
-  void twoOfManySurviveAndAreWholeAfterOneMoreLookForEachTimeTheyWatchMore(int nodes, int votes) {
+  void two_survivors_of_a_large_cluster_recover_within_the_bound(int nodes, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     VirtualCluster cluster = VirtualCluster.of(nodes, true, config, 1);
     List<FleetMember> members = cluster.members();

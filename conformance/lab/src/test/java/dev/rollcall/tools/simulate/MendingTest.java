@@ -56,7 +56,7 @@ class MendingTest {
     fleet.time().pass(Duration.ofMinutes(1));
   }
 
-  /** The key is damaged, noticed by members or not, and named by the doctor. */
+  /** Damages the key, lets the cluster run, and asserts that the doctor reports the key. */
   private void damage(Bytes key, Bytes value) {
     put(key, value);
     pass();
@@ -80,7 +80,7 @@ class MendingTest {
     return Bytes.of((byte) 1).concat(Bytes.bigEndian(number));
   }
 
-  /** Writes while no process runs. */
+  /** Repairs the key while all processes are stopped, then restarts them and awaits recovery. */
   private void mendStopped(Bytes key, Bytes value) {
     List<FleetMember> stopped = fleet.members().stream().filter(FleetMember::isRunning).toList();
     stopped.forEach(FleetMember::crash);
@@ -107,13 +107,13 @@ class MendingTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aRecord(int node) {
+  void a_damaged_node_record_can_be_repaired(int node) {
     damage(keys.node(n(node).node()), JUNK);
     mendStopped(keys.node(n(node).node()), null);
   }
 
   @Test
-  void theHeartbeatOfANodeThatLives() {
+  void the_damaged_heartbeat_of_a_live_node_can_be_repaired() {
     damage(keys.heartbeat(AT_N2.node()), JUNK);
     put(keys.heartbeat(AT_N2.node()), heartbeat());
     mustBecomeWhole();
@@ -121,7 +121,7 @@ class MendingTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void theHeartbeatOfANodeThatIsGone(boolean isMissing) {
+  void the_damaged_or_missing_heartbeat_of_a_dead_node_can_be_repaired(boolean isMissing) {
     n(2).crash();
     damage(keys.heartbeat(AT_N2.node()), isMissing ? null : JUNK);
     put(keys.heartbeat(AT_N2.node()), heartbeat());
@@ -134,35 +134,35 @@ class MendingTest {
   }
 
   @Test
-  void thePrimary() {
+  void a_damaged_primary_record_can_be_repaired() {
     damage(keys.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
     mendStopped(keys.primary(), new PrimaryRecord(UNUSED, Optional.empty()).encode());
     assertThat(new Registry(world.store.snapshot(), keys).primary().term()).isGreaterThan(UNUSED);
   }
 
   @Test
-  void aPrimaryThatIsNotActive() {
+  void a_primary_record_that_names_an_inactive_node_can_be_repaired() {
     damage(keys.primary(),
         new PrimaryRecord(UNUSED, Optional.of(new PrimaryRecord.Holder(NodeId.of("n4"), 1, 0))).encode());
     mendStopped(keys.primary(), new PrimaryRecord(UNUSED + 1, Optional.empty()).encode());
   }
 
   @Test
-  void theViewNumber() {
+  void a_damaged_view_number_can_be_repaired() {
     damage(keys.viewNumber(), number(-1));
     mendStopped(keys.viewNumber(), number(UNUSED));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 1})
-  void theCounterOfIncarnations(long damaged) {
+  void a_damaged_incarnation_counter_can_be_repaired(long damaged) {
     put(keys.incarnation(), number(damaged));
     assertThat(world.run("doctor", "--cluster", Fleet.CLUSTER).exit()).isEqualTo(1);
     mendStopped(keys.incarnation(), number(UNUSED));
   }
 
   @Test
-  void theFormat() {
+  void a_damaged_format_version_can_be_repaired() {
     damage(keys.format(), number(0));
     FleetMember n4 = fleet.add();
     n4.start();
@@ -174,14 +174,14 @@ class MendingTest {
   }
 
   @Test
-  void aFormatThatIsMissing() {
+  void a_missing_format_version_is_restored_by_the_next_join() {
     damage(keys.format(), null);
     fleet.add().start();
     mustBecomeWhole();
   }
 
   @Test
-  void aPlacement() {
+  void a_damaged_placement_can_be_repaired() {
     damage(keys.actors().placement(CART), JUNK);
     n(2).crash();
     put(keys.actors().placement(CART), new PlacementRecord(UNUSED, Optional.empty()).encode());
@@ -194,7 +194,7 @@ class MendingTest {
   }
 
   @Test
-  void anActorThatTheIndexLacks() {
+  void a_missing_entry_in_the_actor_index_can_be_repaired() {
     damage(keys.actors().placed(AT_N2, CART), null);
     put(keys.actors().placed(AT_N2, CART), Bytes.EMPTY);
     n(2).crash();
@@ -202,7 +202,7 @@ class MendingTest {
   }
 
   @Test
-  void aCounterOfAProcessThatRuns() {
+  void a_wrong_actor_counter_of_a_running_process_can_be_repaired() {
     damage(keys.actors().host(AT_N2), Bytes.littleEndian(5));
     n(2).crash();
     n(2).start();
@@ -212,7 +212,7 @@ class MendingTest {
   }
 
   @Test
-  void aCounterOfAProcessThatIsGone() {
+  void a_missing_actor_counter_of_a_dead_process_can_be_repaired() {
     n(2).crash();
     damage(keys.actors().host(AT_N2), null);
     put(keys.actors().host(AT_N2), Bytes.littleEndian(1));

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Two members of an earlier build and two of this one, which use one lock or election. Not thread-safe. */
+/** Two members of an earlier release and two current ones that contend for a lock or election. Not thread-safe. */
 final class MixedContention {
   private static final String NAME = "shared";
   private static final Duration HOLD = Duration.ofMillis(20);
 
   final VirtualCluster cluster;
-  /** In the order of the grants. */
+  /** All grants so far, oldest first. */
   final List<Grant> grants = new ArrayList<>();
   final List<String> violations = new ArrayList<>();
   private final boolean isLock;
@@ -38,7 +38,7 @@ final class MixedContention {
     return cluster.members().indexOf(grant.member) < 2 ? "old" : "new";
   }
 
-  /** Has the member request the name again whenever it has released it. */
+  /** Makes the member acquire and release the lock or leadership in a loop. */
   void contend(FleetMember member) {
     request(member, () -> release(HOLD, () -> contend(member)));
   }

@@ -47,7 +47,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Members with production's threads, in virtual time, each a round trip away from one embedded store. */
+/** A cluster in virtual time that models production's thread pools and the network latency to the store. */
 final class NetworkedCluster implements AutoCloseable {
   static final Duration LEASE = Duration.ofSeconds(3);
   private static final int THREADS_OF_A_POOL = 4;
@@ -60,7 +60,7 @@ final class NetworkedCluster implements AutoCloseable {
   MembershipConfig config = MembershipConfig.builder().leaseDuration(LEASE).build();
   PlacementStrategy placement = new LeastLoaded();
   long transactions;
-  /** The time that all members together have waited for the store. */
+  /** The total time that all members have spent waiting for the store. */
   Duration waited = Duration.ZERO;
 
   private final VirtualTime time = new VirtualTime();
@@ -103,7 +103,7 @@ final class NetworkedCluster implements AutoCloseable {
     time.pass(duration);
   }
 
-  /** Returns how long it takes until the condition holds, to a tenth of a round trip. */
+  /** Advances time until the condition holds, and returns the elapsed time to a tenth of a round trip. */
   Duration until(BooleanSupplier condition) {
     Duration began = time.now();
     Duration step = latency.roundTrip().isZero() ? Duration.ofMillis(5) : latency.roundTrip().dividedBy(10);
@@ -122,14 +122,14 @@ final class NetworkedCluster implements AutoCloseable {
     return members.stream().filter(member -> !member.isDead);
   }
 
-  /** Lets the stacks end that sleep in a round trip. */
+  /** Crashes all members, and advances time so that threads blocked in a round trip can finish. */
   @Override
   public void close() {
     members.forEach(Member::crash);
     pass(config.leaseDuration());
   }
 
-  /** One process. It is also its own connection to the store, its timer and its metrics. */
+  /** One process, which also serves as its own store connection, timer and metrics. */
   final class Member implements Store, DelayedStore.Timer, MemberMetrics {
     final MemberDriver driver;
     final Set<ActorId> open = new HashSet<>();

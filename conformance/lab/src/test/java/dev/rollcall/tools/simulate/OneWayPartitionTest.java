@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections can be made in one direction only. */
+/** Tests partitions in which connections can be made in only one direction. */
 class OneWayPartitionTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -27,7 +27,7 @@ class OneWayPartitionTest {
     heard.add(fleet.time().now().toMillis() + " " + member.node() + ": " + event + " " + about);
   }
 
-  /** Starts members, waits until they are settled, and returns the primary. */
+  /** Starts members, waits until the cluster is stable, and returns the primary. */
   private FleetMember started(int count) {
     for (int i = 0; i < count; i++) {
       fleet.add().start();
@@ -45,7 +45,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void aPrimaryThatNoNodeCanConnectToIsReplacedWithinThreePolls(int count) {
+  void a_primary_that_no_node_can_connect_to_is_replaced_within_three_polls(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -56,7 +56,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void aPrimaryThatCanConnectToNoNodeIsReplacedWithinThreePolls(int count) {
+  void a_primary_that_can_connect_to_no_node_is_replaced_within_three_polls(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(primary, other));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -67,7 +67,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void aPrimaryThatMostNodesCanConnectToStays(int count) {
+  void a_primary_that_a_majority_can_connect_to_keeps_its_role(int count) {
     FleetMember primary = started(count);
     others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.partitionOneWay(other, primary));
     fleet.time().pass(MINUTE.multipliedBy(10));
@@ -76,7 +76,7 @@ class OneWayPartitionTest {
   }
 
   @Test
-  void anyMemberThatNoNodeCanConnectToStaysAMemberAndAnyPrimaryStays() {
+  void an_unreachable_ordinary_member_causes_no_eviction_and_no_failover() {
     FleetMember primary = started(9);
     FleetMember member = others(primary).get(3);
     others(member).forEach(other -> fleet.partitionOneWay(other, member));
@@ -86,7 +86,7 @@ class OneWayPartitionTest {
   }
 
   @Test
-  void whenTheLinksHealTheFormerPrimaryCanBeElectedAgain() {
+  void a_former_primary_can_be_elected_again_after_the_partition_heals() {
     FleetMember primary = started(3);
     others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();

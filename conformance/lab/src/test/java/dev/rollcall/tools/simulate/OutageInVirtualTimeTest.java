@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What members do while their store is away, counted. */
+/** Tests which transactions members attempt, and which events they report, during a store outage. */
 class OutageInVirtualTimeTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -51,7 +51,7 @@ class OutageInVirtualTimeTest {
   }
 
   @Test
-  void onlyHeartbeatsAreTriedWhileTheStoreIsAway() {
+  void members_retry_only_heartbeats_during_a_store_outage() {
     threeMembersJoin();
     down = true;
     fleet.time().pass(CONFIG.leaseDuration().multipliedBy(3));
@@ -62,7 +62,7 @@ class OutageInVirtualTimeTest {
   }
 
   @Test
-  void anOutageEndsAllLeasesAndNoMembership() {
+  void a_store_outage_expires_all_leases_but_removes_no_member() {
     threeMembersJoin();
     List<Long> before = incarnations();
     long term = fleet.primary().orElseThrow().process().primaryTerm();
@@ -87,7 +87,7 @@ class OutageInVirtualTimeTest {
   }
 
   @Test
-  void thatTheLeaseIsOverIsToldThoughTheLatestHeartbeatsOutcomeIsUnknown() {
+  void a_lease_expiry_is_reported_even_if_the_last_heartbeat_has_an_unknown_outcome() {
     threeMembersJoin();
     unknown = true;
     assertThat(fleet.passUntil(() -> down, MINUTE)).isPresent();
@@ -96,7 +96,7 @@ class OutageInVirtualTimeTest {
     assertThat(heard).contains("n1: leaseLost", "n2: leaseLost", "n3: leaseLost");
   }
 
-  /** Away while it is down, which begins with a commit of unknown outcome if so asked. */
+  /** A store with a switchable outage, which can begin with a commit whose outcome is unknown. */
   private final class Unreliable implements Store {
     private final Store store;
     private final Store unsure;

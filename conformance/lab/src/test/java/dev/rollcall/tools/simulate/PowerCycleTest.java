@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** All nodes lose power at once, and not all come back: those that do are a cluster. */
+/** Tests recovery after all nodes lose power at once and only some of them restart. */
 class PowerCycleTest {
   private static final Duration OFF = Duration.ofSeconds(5);
 
@@ -24,7 +24,7 @@ class PowerCycleTest {
   @CsvSource({
       "3, 1, true, 1", "5, 1, true, 1", "7, 1, true, 1", "3, 1, false, 1", "5, 1, false, 1", "7, 1, false, 1",
       "3, 1, true, 2", "5, 1, true, 2", "7, 1, true, 2", "2, 1, true, 1", "5, 3, true, 2", "5, 4, true, 1"})
-  void thereIsAPrimaryThoughMachinesDoNotComeBack(int nodes, int missing, boolean probing, int votes) {
+  void a_primary_is_elected_after_a_power_failure_even_if_some_nodes_never_restart(int nodes, int missing, boolean probing, int votes) {
     VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
     cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
     cluster.mustBecomeWhole();
@@ -35,7 +35,7 @@ class PowerCycleTest {
   @CsvSource({
       "3, 2, true, 1", "7, 6, true, 1", "7, 6, false, 1", "7, 5, true, 2", "7, 5, false, 2", "15, 14, true, 1",
       "40, 36, true, 1", "40, 36, false, 1", "40, 38, true, 2"})
-  void fewSurvivorsAreAWholeClusterWithinTheBound(int nodes, int missing, boolean probing, int votes) {
+  void a_few_survivors_of_a_power_failure_recover_within_the_bound(int nodes, int missing, boolean probing, int votes) {
     VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
     cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(cluster.config, missing));
     cluster.mustHaveBeenSafe();

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Some nodes are dead, and the primary reaches few of the others: it decides, or another does. */
+/** Tests progress when some nodes are dead and the primary is partitioned from some of the survivors. */
 class PrimaryOfHalfTest {
   private static final int NODES = 9;
   private static final int DEAD = 3;
@@ -15,7 +15,7 @@ class PrimaryOfHalfTest {
 
   @ParameterizedTest(name = "the primary cannot reach {0} of the living")
   @CsvSource({"1", "2", "3", "4"})
-  void anActorOfAMemberThatLeavesRunsElsewhereSoon(int unreached) {
+  void a_leaving_member_hands_over_its_actors_although_the_primary_is_partly_partitioned(int unreached) {
     VirtualCluster cluster = VirtualCluster.of(NODES, true);
     FleetMember primary = cluster.primary();
     List<FleetMember> others =

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Which histories of a fenced register are linearizable. */
+/** Tests the linearizability checker for fenced registers. */
 class RegisterHistoryTest {
   private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -36,7 +36,7 @@ class RegisterHistoryTest {
   }
 
   @Test
-  void calls_that_overlap_may_take_effect_in_either_order_but_all_see_the_same_one() {
+  void concurrent_writes_may_take_effect_in_either_order_but_all_reads_must_agree() {
     assertThat(isLinearizable(write(1, 7, 1, 9), write(1, 8, 1, 9), read(8, 10, 11))).isTrue();
     assertThat(isLinearizable(write(1, 7, 1, 9), write(1, 8, 1, 9), read(7, 10, 11))).isTrue();
     assertThat(isLinearizable(write(1, 7, 1, 9), write(1, 8, 1, 9), read(7, 10, 11), read(8, 12, 13))).isFalse();
@@ -51,7 +51,7 @@ class RegisterHistoryTest {
   }
 
   @Test
-  void a_write_of_unknown_outcome_takes_effect_later_or_never_but_once() {
+  void a_write_with_an_unknown_outcome_takes_effect_at_most_once() {
     Call unknown = write(1, 7, 1, UNKNOWN);
     assertThat(isLinearizable(unknown, read(0, 2, 3), read(7, 4, 5))).isTrue();
     assertThat(isLinearizable(unknown, read(0, 2, 3), write(2, 8, 4, 5))).isTrue();
@@ -59,9 +59,9 @@ class RegisterHistoryTest {
     assertThat(isLinearizable(unknown, read(7, 2, 3), write(1, 8, 4, 5), read(7, 6, 7))).as("twice").isFalse();
   }
 
-  /** Each call takes effect at some instant of its time, so the history is linearizable, until one read is changed. */
+  /** The history is linearizable by construction, until a stale read is appended. */
   @Test
-  void long_histories_are_decided_soon() {
+  void a_history_of_two_thousand_calls_can_be_checked() {
     SplittableRandom random = new SplittableRandom(1);
     List<Call> calls = new ArrayList<>();
     long value = 0;

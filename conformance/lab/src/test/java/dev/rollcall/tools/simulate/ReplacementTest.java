@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that are killed are replaced under new ids, as pods of a Deployment are. */
+/** Tests replacing killed nodes with nodes that have new ids, as a Kubernetes Deployment does. */
 class ReplacementTest {
   private static final int REPLACED = 20;
   private static final Duration BETWEEN = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ class ReplacementTest {
 
   @ParameterizedTest(name = "{0} nodes, probes {1}")
   @CsvSource({"3, true", "5, true", "3, false", "5, false"})
-  void aClusterWhoseNodesAreReplacedOneByOneIsNeverBlocked(int nodes, boolean probing) {
+  void the_cluster_recovers_each_time_a_node_is_replaced_under_a_new_id(int nodes, boolean probing) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     for (int i = 1; i <= REPLACED; i++) {
       replace(cluster, cluster.node(i));
@@ -39,7 +39,7 @@ class ReplacementTest {
 
   @ParameterizedTest(name = "{0} nodes, probes {1}")
   @CsvSource({"3, true", "5, true", "7, true", "3, false", "5, false", "7, false"})
-  void thereIsAPrimaryAfterAllNodesAreReplacedAtOnce(int nodes, boolean probing) {
+  void a_primary_is_elected_after_all_nodes_are_replaced_at_once(int nodes, boolean probing) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     cluster.placeActors(cluster.node(1), nodes);
     List<FleetMember> old = cluster.members();
@@ -51,7 +51,7 @@ class ReplacementTest {
   }
 
   @Test
-  void recordsOfFailedNodesAreGoneAfterAWhile() {
+  void the_records_of_failed_nodes_are_removed_after_the_retention_period() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
     assertThat(settings.forgetAfter()).isEqualTo(Duration.ofDays(1));
     Duration hour = Duration.ofHours(1);
@@ -75,7 +75,7 @@ class ReplacementTest {
 
   @ParameterizedTest(name = "they are killed: {0}")
   @ValueSource(booleans = {true, false})
-  void nothingStaysInTheStoreOfNodesThatAreGone(boolean killed) {
+  void departed_nodes_eventually_leave_no_keys_in_the_store(boolean killed) {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT).withForgetAfter(Duration.ofHours(1));
     VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     for (int i = 0; i < 3; i++) {
@@ -103,7 +103,7 @@ class ReplacementTest {
   }
 
   @Test
-  void nothingStaysInTheStoreOfActorsThatAreGone() {
+  void deactivated_actors_eventually_leave_no_keys_in_the_store() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT).withForgetAfter(Duration.ofHours(1));
     VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     cluster.fleet.add().start();
@@ -112,7 +112,7 @@ class ReplacementTest {
     FleetMember host = cluster.other();
     cluster.placeActors(host, 1);
     ActorId stays = host.driver().actors().running().keySet().iterator().next();
-    // After its first start, a host writes its availability.
+    // Wait for the availability record, which a host writes after it first starts an actor.
     cluster.pass(BETWEEN);
     List<String> before = keys(cluster);
     cluster.placeActors(host, 1_000);
@@ -127,7 +127,7 @@ class ReplacementTest {
     cluster.mustHaveBeenSafe();
   }
 
-  /** Without the log of changes, which keeps the latest thousand. */
+  /** Returns the cluster's keys, except for the change log, which retains its latest thousand entries. */
   private static List<String> keys(VirtualCluster cluster) {
     try (Transaction transaction = cluster.fleet.store().begin()) {
       return transaction.snapshot().getRange(cluster.fleet.keys().all()).stream()

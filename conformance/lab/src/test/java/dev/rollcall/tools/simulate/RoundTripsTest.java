@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each operation stays within its budget of sequential round trips, and takes no more than the manual says. */
 class RoundTripsTest {
   private static final Path PAGE = Path.of("../../docs/reference/performance.md");
-  /** So short that an operation seldom meets a heartbeat. */
+  /** The round trip is short, so that a measured operation rarely overlaps a heartbeat. */
   private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 
   private final NetworkedCluster cluster = new NetworkedCluster(1);
@@ -81,14 +81,14 @@ class RoundTripsTest {
 
     holds("a heartbeat, with any number of members and elections", longest("SendHeartbeat performed"::equals), 3);
     assertThat(cluster.transactions - transactions).isBetween(16L * members, 17L * members);
-    // The only host of an actor may check its balance.
+    // The tolerance allows for the actor's host checking whether to rebalance.
     assertThat(cluster.roundTrips(cluster.waited.minus(waited)) / (cluster.transactions - transactions))
         .isBetween(1.95, 2.05);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void every_other_step_takes_at_most_three(boolean hasJournal) throws IOException {
+  void every_protocol_step_takes_at_most_three_round_trips(boolean hasJournal) throws IOException {
     cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
     cluster.placement = new LeastLoaded(100);
     start(5);
@@ -113,7 +113,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void the_primary_role_is_handed_over_in_seven() throws IOException {
+  void the_primary_role_is_handed_over_in_seven_round_trips() throws IOException {
     start(5);
     Member primary = cluster.members.get(0);
 
@@ -123,9 +123,9 @@ class RoundTripsTest {
     holds("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
   }
 
-  /** The median leaves out the placements that meet a heartbeat. */
+  /** Uses the median, to exclude placements that overlap a heartbeat. */
   @Test
-  void a_placed_actor_is_open_after_ten() throws IOException {
+  void a_placed_actor_opens_within_ten_round_trips() throws IOException {
     start(5);
     List<Duration> took = new ArrayList<>();
 
@@ -154,7 +154,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void the_other_half_of_a_group_does_not_wait_for_a_name_that_fails() {
+  void a_damaged_placement_does_not_delay_the_other_half_of_its_batch() {
     start(3);
     cluster.damage(ActorId.of("a100"));
     Member member = cluster.members.get(0);
@@ -184,14 +184,14 @@ class RoundTripsTest {
         cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
   }
 
-  /** Returns the median, which leaves out the operations that meet a heartbeat. */
+  /** Returns the median round trips of five operations, to exclude those that overlap a heartbeat. */
   private double median(IntFunction<CompletableFuture<?>> operation) {
     return IntStream.range(0, 5).mapToDouble(i -> await(operation.apply(i))).sorted().toArray()[2];
   }
 
   @ParameterizedTest
   @ValueSource(ints = {6, 20})
-  void a_free_lock_takes_two_and_a_hand_over_seven(int members) throws IOException {
+  void acquiring_a_free_lock_takes_two_round_trips_and_a_hand_over_seven(int members) throws IOException {
     start(members);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     List<CompletableFuture<Long>> campaigns = new ArrayList<>();
@@ -214,7 +214,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void a_member_that_waits_for_many_names_reads_which_one_is_free() throws IOException {
+  void a_hand_over_to_a_member_that_waits_for_many_locks_takes_seven_round_trips() throws IOException {
     start(2);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     for (Member member : cluster.members) {

@@ -13,12 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Schedules in files. */
 class ScheduleFileTest {
   private static final String HEAD = "{\"seed\":7,\"nodes\":5,\"votes\":2,\"probes\":true,\"lasts\":\"PT5M\",";
 
   @Test
-  void a_schedule_is_read_as_it_was_written() {
+  void a_schedule_is_unchanged_by_writing_and_reading_it() {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     for (long seed = 1; seed <= 200; seed++) {
       Schedule schedule = generator.generate(seed);
@@ -29,7 +28,7 @@ class ScheduleFileTest {
   }
 
   @Property(tries = 1000)
-  void when_a_schedule_is_damaged_then_it_is_read_or_refused_by_name(
+  void a_corrupted_schedule_is_either_parsed_or_rejected_with_its_file_name(
       @ForAll @IntRange(max = 150) int at, @ForAll @IntRange(max = 3) int lost, @ForAll char inserted) {
     StringBuilder text = new StringBuilder(HEAD + "\"entries\":[{\"at\":\"PT1S\",\"action\":\"DriftClock\",\"nodes\":"
         + "[\"n1\"],\"drift\":0.1},{\"at\":\"PT2S\",\"action\":\"NodeCrash\"}]}");
@@ -50,13 +49,13 @@ class ScheduleFileTest {
   @ValueSource(strings = {
       "[]", "7", "[{'roundTrip':'PT1S'}]", "[{'roundTrip':'P2D','readVersion':'PT0S'}]",
       "[{'roundTrip':'PT1S','readVersion':'PT0S','jitter':1}]"})
-  void malformed_links_are_refused(String links) {
+  void malformed_link_latencies_are_rejected(String links) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + ("'entries':[],'links':" + links + "}")
         .replace('\'', '"'))).isInstanceOf(BadScheduleException.class).hasMessageStartingWith("s.json: links is ");
   }
 
   @Test
-  void a_schedule_may_have_another_lease_and_failure_timeout() {
+  void a_schedule_can_set_the_lease_and_the_failure_timeout() {
     String text =
         HEAD.replace("\"lasts\"", "\"lease\":\"PT2S\",\"failureTimeout\":\"PT4S\",\"lasts\"") + "\"entries\":[\n]}\n";
     Schedule schedule = ScheduleFile.read("s.json", text);
@@ -76,7 +75,7 @@ class ScheduleFileTest {
       "{'at':'PT1S','action':'SlowStore'} | s.json, entry 1: latency is missing; give a duration from PT0.001S to PT1M",
       "{'at':'PT1S','action':'DriftClock','drift':11} | s.json, entry 1: drift is 11; give a number from -0.9 to 10",
       "7 | s.json, entry 1: action is missing; give one of "})
-  void an_entry_that_is_none_is_refused_with_file_entry_and_remedy(String entry, String message) {
+  void an_invalid_entry_is_rejected_with_its_location_and_a_remedy(String entry, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + "\"entries\":[" + entry.replace('\'', '"') + "]}"))
         .isInstanceOf(BadScheduleException.class).hasMessageStartingWith(message);
   }
@@ -87,7 +86,7 @@ class ScheduleFileTest {
       "{'nodes':0} | s.json: nodes is 0; give a whole number from 1 to 100",
       "{'nodes':3} | s.json: entries is missing; give a list",
       "{'node':3} | s.json has an unknown field node; remove it, or use one of [entries, failureTimeout, lasts, "})
-  void a_text_that_is_no_schedule_is_refused(String text, String message) {
+  void an_invalid_schedule_file_is_rejected(String text, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", text.replace('\'', '"')))
         .isInstanceOf(BadScheduleException.class).hasMessageStartingWith(message);
   }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the user is told of simulations. */
+/** Tests the options and output of {@code rollcall simulate}. */
 class SimulateCommandTest {
   @TempDir
   private Path temp;
@@ -20,7 +20,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void what_happened_is_counted() {
+  void the_summary_counts_the_injected_faults() {
     CommandRun run = simulate("--seeds 5");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(run.out()).contains("fault or request", "NodeCrash", "ok   0 of 5 schedules failed; ",
@@ -28,7 +28,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void a_schedule_that_fails_is_made_smaller_and_saved_and_fails_again() throws IOException {
+  void a_failing_schedule_is_shrunk_and_saved_and_reproduces_the_failure() throws IOException {
     CommandRun run = simulate("--seeds 4 --without SendHeartbeat.alive");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VIOLATION);
     assertThat(run.out()).contains("minimized in ", "Timeline in s", "VIOLATED ", "FailedMeansLeaseOver");
@@ -61,7 +61,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void a_schedule_beyond_the_assumptions_is_called_so() throws IOException {
+  void a_schedule_that_violates_the_assumptions_of_the_protocol_prints_a_warning() throws IOException {
     Path file = Files.writeString(temp.resolve("drift.json"), """
         {"seed":1,"nodes":3,"votes":1,"probes":true,"lasts":"PT1M","entries":[
         {"at":"PT10S","action":"DriftClock","nodes":["n1"],"drift":0.5}]}
@@ -70,7 +70,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void a_run_can_be_had_as_a_journal() throws IOException {
+  void the_journal_of_a_run_can_be_written_to_a_file() throws IOException {
     Path journal = temp.resolve("journal.jsonl");
     CommandRun run = simulate("--seed 1 --lasts 1m --journal " + journal);
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
@@ -78,14 +78,14 @@ class SimulateCommandTest {
   }
 
   @Test
-  void new_states_are_searched_for_as_long_as_the_user_says() {
+  void a_time_limited_search_reports_the_number_of_visited_states() {
     CommandRun run = simulate("--minutes 0.05 --lasts 1m");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(run.out()).containsPattern("[\\d,]+ abstract states visited");
   }
 
   @Test
-  void a_bad_schedule_is_refused_in_one_line() throws IOException {
+  void an_invalid_schedule_is_rejected_with_a_one_line_error() throws IOException {
     Path file = Files.writeString(temp.resolve("bad.json"), "{\"nodes\":3}");
     CommandRun run = simulate("--schedule " + file);
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);

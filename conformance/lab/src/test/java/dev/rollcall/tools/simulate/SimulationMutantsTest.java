@@ -11,9 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Guards whose loss the simulator notices within some seeds, each by a promise that breaks. It does not notice the
- * others so soon, because the runtime asks the same just before the step, or, for {@code NodeForget} and
- * {@code ForgetActors}, because no run lasts a day.
+ * Lists the mutants that the simulator kills within a few seeds. The others survive because the runtime checks the same
+ * condition just before the step or, for {@code NodeForget} and {@code ForgetActors}, because no run lasts a day.
  */
 class SimulationMutantsTest {
   private static final int SEEDS = 40;
@@ -24,7 +23,7 @@ class SimulationMutantsTest {
       "SendHeartbeat.alive, FailedMeansLeaseOver", "MarkNodeFailed.quorum, MinorityDecidesNothing",
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
       "ActivateActor.placed, RunsWherePlaced"})
-  void a_missing_guard_breaks_a_promise(String guard, String promise) {
+  void removing_a_guard_violates_the_expected_property(String guard, String promise) {
     // Few schedules kill MarkNodeFailed.quorum. With these rates, seed 22 does.
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.remove(ScheduledAction.SLOW_READ_VERSION);
@@ -38,9 +37,9 @@ class SimulationMutantsTest {
         .anySatisfy(failure -> assertThat(failure.broken()).contains(promise));
   }
 
-  /** A member deactivates only what it holds. So this guard matters only for a retry, which few schedules have. */
+  /** A member deactivates only its own actors, so the guard matters only for retries, which few schedules have. */
   @Test
-  void when_a_deactivation_is_repeated_after_another_member_took_the_actor_then_its_guard_keeps_the_promise() {
+  void a_guard_keeps_a_retried_deactivation_from_removing_the_actor_at_its_new_host() {
     Schedule schedule = ScheduleFile.read("retry.json", """
         {"seed":1,"nodes":3,"votes":1,"probes":false,"lasts":"PT1M","entries":[
         {"at":"PT20S","action":"ActivateActor","nodes":["n1"],"actor":"actor1"},

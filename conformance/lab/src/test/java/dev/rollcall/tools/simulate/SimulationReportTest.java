@@ -30,7 +30,7 @@ class SimulationReportTest {
   }
 
   @Test
-  void a_simulated_failure_is_played_up_to_the_broken_promise() throws IOException {
+  void the_report_replays_a_failing_schedule_up_to_the_violation() throws IOException {
     Path schedule = Files.writeString(folder.resolve("slow.json"), """
         {"seed":4,"nodes":2,"votes":1,"probes":true,"lasts":"PT5M","entries":[
         {"at":"PT1M24.81S","action":"SlowStore","nodes":["n2"],"latency":"PT1.6S"}
@@ -43,7 +43,7 @@ class SimulationReportTest {
   }
 
   @Test
-  void a_rejected_journal_is_played_up_to_the_impossible_event() throws IOException {
+  void the_report_replays_an_invalid_journal_up_to_the_rejected_event() throws IOException {
     Path journal = folder.resolve("journal.jsonl");
     CommandRun.of("simulate", "--seed", "2", "--journal", journal.toString());
     assertThat(played(journal.toString())).doesNotContain("\"divergence\"");

@@ -6,15 +6,12 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Many random schedules, as {@code scripts/rollcall simulate} runs them. Only one in ten has applications, which take
- * time.
- */
+/** Runs random schedules like {@code rollcall simulate}. Only one in ten has applications, because they are slow. */
 class SimulationRunsTest {
   private static final int SEEDS = 250;
 
   @Test
-  void members_withstand_the_schedules_of_250_seeds() {
+  void the_random_schedules_of_250_seeds_violate_no_property() {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
     ScheduleGenerator withApplications =
         new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs of the simulator: repeatable, with every fault, and able to see what goes wrong. */
+/** Tests that simulations are repeatable, inject every kind of fault, and detect violations. */
 class SimulationTest {
   private static final Duration MINUTES = Duration.ofMinutes(5);
   private static final ScheduleGenerator GENERATOR = new ScheduleGenerator(5, MINUTES, ScheduleGenerator.RATES);
@@ -65,7 +65,7 @@ class SimulationTest {
   }
 
   @Test
-  void a_seed_gives_the_same_bytes_in_any_process() throws IOException {
+  void a_seed_gives_the_same_timeline_in_another_jvm() throws IOException {
     String here = Timelines.ofSomeSeeds();
     assertThat(here).contains("* all faults end", "* the cluster has recovered");
     assertThat(timelinesOfAnotherProcess()).isEqualTo(here);
@@ -77,7 +77,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void each_fault_happens_by_itself_and_members_withstand_it(ScheduledAction fault) {
+  void each_kind_of_fault_can_be_injected_alone_and_violates_no_property(ScheduledAction fault) {
     ScheduleGenerator only = new ScheduleGenerator(3, MINUTES, Map.of(fault, 1.0));
     long happened = 0;
     for (long seed = 1; seed <= 10; seed++) {
@@ -89,7 +89,7 @@ class SimulationTest {
   }
 
   @Test
-  void an_entry_that_finds_nothing_to_do_does_nothing_and_is_counted() {
+  void a_schedule_entry_that_does_not_apply_is_ignored_and_counted() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_RESUME, null), at(70, ScheduledAction.NODE_CRASH,
         null, N1), at(80, ScheduledAction.NODE_CRASH, null, N1)));
     assertThat(result.violations()).isEmpty();
@@ -99,22 +99,22 @@ class SimulationTest {
   }
 
   @Test
-  void what_an_entry_causes_at_once_is_told_after_it() {
+  void the_timeline_lists_an_entry_before_the_events_that_it_causes() {
     List<String> timeline = run(schedule(at(60, ScheduledAction.NODE_LEAVE, null, N1))).timeline();
     assertThat(timeline.subList(timeline.indexOf("   60.00  * NodeLeave n1"), timeline.size()))
         .contains("   60.00  primaryLost n1 term 1, says n1", "   60.10  left n1, says n1");
   }
 
-  /** They were once counted as survivors, because they had not heard yet what they were asked. */
+  /** A paused process has not yet received its leave request, but will leave as soon as it resumes. */
   @Test
-  void processes_that_leave_as_soon_as_they_go_on_are_no_survivors() {
+  void paused_processes_with_a_pending_leave_do_not_count_as_survivors() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_PAUSE, null),
         at(299, ScheduledAction.NODE_LEAVE, null)));
     assertThat(result.violations()).isEmpty();
   }
 
   @Test
-  void random_schedules_keep_to_the_assumptions() {
+  void random_schedules_stay_within_the_assumptions_of_the_protocol() {
     for (long seed = 1; seed <= 500; seed++) {
       assertThat(GENERATOR.generate(seed).beyondAssumptions()).isEmpty();
     }
@@ -140,23 +140,23 @@ class SimulationTest {
   }
 
   @Test
-  void shrinking_keeps_the_latency() {
+  void shrinking_a_schedule_preserves_its_link_latencies() {
     Schedule slow = schedule(at(60, ScheduledAction.NODE_CRASH, null, N1));
     List<Latency> links = List.of(new Latency(Duration.ofMillis(1), Duration.ZERO));
     assertThat(Shrinker.shrink(slow.withLinks(links), any -> true).links()).isEqualTo(links);
   }
 
   @Test
-  void a_process_whose_node_was_started_elsewhere_meanwhile_finds_out() {
+  void a_paused_process_learns_that_a_new_process_of_its_node_has_superseded_it() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_PAUSE, 2, N1),
         at(65, ScheduledAction.NODE_START_ELSEWHERE, null, N1), at(120, ScheduledAction.NODE_RESUME, null, N1)));
     assertThat(result.violations()).isEmpty();
     assertThat(result.timeline()).anyMatch(line -> line.endsWith("n1 superseded"));
   }
 
-  /** The lease rests on clocks that keep to maxDrift. The fence rests on nothing but the store. */
+  /** Leases assume that clock drift stays within {@code maxDrift}, whereas fences depend only on the store. */
   @Test
-  void a_clock_beyond_the_assumptions_makes_two_primaries_but_no_stale_write_takes_effect() {
+  void excessive_clock_drift_causes_two_primaries_but_fences_reject_the_stale_writes() {
     Schedule beyond = schedule(at(60, ScheduledAction.DRIFT_CLOCK, -0.9, N1),
         at(61, ScheduledAction.CUT_STORE, null, N1), at(90, ScheduledAction.HEAL_STORE, null, N1));
     assertThat(beyond.beyondAssumptions())

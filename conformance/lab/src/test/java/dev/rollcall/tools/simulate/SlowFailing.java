@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * A store where failing one node comes to nothing for a while after somebody first tried: as if it took so long to read
- * all records, so that others find the node silent meanwhile.
+ * A store that rejects marking a chosen node as failed for some time after the first attempt. This models a slow
+ * transaction, during which other members also detect the failure.
  */
 final class SlowFailing implements Store {
   private static final long NOT_TRIED = -1;
@@ -29,7 +29,7 @@ final class SlowFailing implements Store {
     this.time = time;
   }
 
-  /** Makes it so for the node whose heartbeat has this key; null for none. */
+  /** Chooses the affected node by its heartbeat key. Null chooses none. */
   void keep(Bytes ofNode) {
     heartbeat = ofNode;
     firstTriedNanos = NOT_TRIED;

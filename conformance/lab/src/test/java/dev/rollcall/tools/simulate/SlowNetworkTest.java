@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leases and failover with production's threads, up to a round trip of a twelfth of the lease. */
+/** Tests leases and failover with store round trips of up to a twelfth of the lease. */
 class SlowNetworkTest {
   private static final int TRIALS = 7;
 
@@ -68,7 +68,7 @@ class SlowNetworkTest {
         .allMatch(took -> took.compareTo(MemberSettings.of(config).failoverBound(config, roundTrip)) <= 0);
   }
 
-  /** A step times out after 1,000 ms. */
+  /** The delays lie below and above the step timeout of 1,000 ms. */
   @ParameterizedTest
   @ValueSource(ints = {700, 900, 60_000})
   void failover_completes_however_slow_read_versions_are(int millis) {
@@ -82,7 +82,7 @@ class SlowNetworkTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 20})
-  void at_a_twelfth_of_the_lease_all_work_completes_and_a_heartbeat_waits_for_one_step_at_most(int members) {
+  void on_a_slow_network_all_work_completes_and_a_heartbeat_waits_for_at_most_one_step(int members) {
     try (NetworkedCluster cluster = new NetworkedCluster(1)) {
       cluster.start(members);
       cluster.roundTrip(LEASE.dividedBy(12));
@@ -101,7 +101,7 @@ class SlowNetworkTest {
       all.get(0).crash();
       cluster.until(allRun);
 
-      // The longest step conflicts on a stale version, and is repeated.
+      // In the worst case a step conflicts on a stale read version and is retried.
       Duration longestGap = LEASE.dividedBy(4).plus(cluster.latency.roundTrip().multipliedBy(5));
       assertThat(cluster.living()).allSatisfy(member -> {
         assertThat(member.leasesLost).isZero();

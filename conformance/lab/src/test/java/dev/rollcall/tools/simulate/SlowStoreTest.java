@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Five members with the default settings, on a store that is slow for all of them. */
+/** Tests five members with the default settings on a store that is slow for all of them. */
 class SlowStoreTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration LASTS = Duration.ofMinutes(2);
@@ -43,10 +43,10 @@ class SlowStoreTest {
     assertThat(result.violations()).isEmpty();
   }
 
-  /** A poll that waits for its timeout delays the next heartbeat, until the latest version is too old to read at. */
+  /** A poll that blocks until its timeout could delay the next heartbeat until the cached read version is too old. */
   @ParameterizedTest
   @CsvSource({"10, 30000", "10, 30600", "10, 31200", "10, 31800", "30, 30000"})
-  void members_keep_their_leases_whenever_read_versions_stop(int leaseSeconds, long fromMillis) {
+  void members_keep_their_leases_while_read_version_requests_hang(int leaseSeconds, long fromMillis) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(leaseSeconds)).build();
     Latency fast = new Latency(Duration.ofMillis(2), Duration.ZERO);
     Simulation simulation = new Simulation(new Schedule(1, 5, config, true, LASTS, List.of(), List.of(fast)),

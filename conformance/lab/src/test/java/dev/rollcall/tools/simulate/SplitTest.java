@@ -12,12 +12,12 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A network splits for long while all sides reach the store; the primary is on the smaller side. */
+/** Tests a long partition with the primary in the minority, while both sides can reach the store. */
 class SplitTest {
 
   @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
   @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2", "9, 11, 1", "9, 11, 2", "9, 11, 3", "3, 17, 1", "19, 21, 1"})
-  void theLargerSideElectsOnceAndTheSmallerNever(int smaller, int larger, long seed) {
+  void after_a_partition_the_majority_elects_one_primary_and_the_minority_none(int smaller, int larger, long seed) {
     VirtualCluster cluster = VirtualCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
     List<FleetMember> others = new ArrayList<>(cluster.members());
     others.remove(cluster.primary());

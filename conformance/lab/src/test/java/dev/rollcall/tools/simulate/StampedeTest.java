@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Many members watch one primary. When it dies, its neighbours on the ring fail it, and not all of them. */
+/** Tests that only a crashed primary's ring neighbours try to mark it as failed, although all members monitor it. */
 class StampedeTest {
   private static final int MEMBERS = 300;
   private static final int ROUNDS = 3;
@@ -63,13 +63,13 @@ class StampedeTest {
   }
 
   @Test
-  void whereFailingTakesAWhileOnlyNeighboursOfThePrimaryTry() {
+  void only_ring_neighbours_try_to_mark_a_crashed_primary_as_failed_even_if_that_is_slow() {
     start();
     for (int i = 0; i < ROUNDS; i++) {
       FleetMember primary = primaryAtAnyMoment();
       store.keep(new Keys(Fleet.CLUSTER).heartbeat(primary.node()));
       succeed(primary);
-      // The node is failed later than its office passes.
+      // The old primary is marked as failed only some time after the failover.
       fleet.time().pass(CONFIG.failureTimeout());
       assertThat(tries.get("MarkNodeFailed")).as("of round " + i + ": " + tries)
           .isBetween(1, 2 * CONFIG.successors());
@@ -78,7 +78,7 @@ class StampedeTest {
   }
 
   @Test
-  void thePrimaryIsSucceededWithinTheBoundAndALittleLaterWhereItsNeighboursAreGoneToo() {
+  void failover_meets_its_bound_and_takes_at_most_three_more_polls_if_ring_neighbours_crash_too() {
     start();
     for (int i = 0; i < ROUNDS; i++) {
       assertThat(succeed(primaryAtAnyMoment())).isLessThanOrEqualTo(SETTINGS.failoverBound(CONFIG).plus(TICK));

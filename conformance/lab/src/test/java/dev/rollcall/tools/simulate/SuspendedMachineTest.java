@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The primary's machine is suspended, its monotonic clock included; only the wall clock goes on. */
+/** Tests suspending the primary's machine, which stops its monotonic clock but not its wall clock. */
 class SuspendedMachineTest {
   private static final int SEEDS = 40;
   private static final Duration SUSPENDED = Duration.ofMinutes(1);
@@ -17,7 +17,7 @@ class SuspendedMachineTest {
 
   @ParameterizedTest(name = "cut off from the store when it wakes up: {0}")
   @ValueSource(booleans = {false, true})
-  void thereAreNeverTwoPrimaries(boolean cut) {
+  void resuming_a_suspended_primary_never_results_in_two_primaries(boolean cut) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       VirtualCluster cluster = VirtualCluster.of(3, true, MembershipConfig.DEFAULT, seed);
       cluster.pass(Duration.ofMillis(new SplittableRandom(seed).nextInt(20_000)));

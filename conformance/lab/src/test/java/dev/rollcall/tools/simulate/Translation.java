@@ -25,13 +25,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Gives objects of one build of Rollcall to another one, whose classes have the same names but another class loader.
- * Records, enums and exceptions are copied by name. An object behind an interface stays where it is: the other build
- * gets a proxy that translates each call. Thread-safe.
+ * Converts objects between two builds of Rollcall that have the same class names in different class loaders. Records,
+ * enums and exceptions are copied by name. Interfaces are wrapped in a proxy that translates each call. Thread-safe.
  */
 final class Translation {
   static final String ROOT = "dev.rollcall.";
-  /** The names that methods have in earlier builds. */
+  /** Maps current method names to their names in earlier releases. */
   private static final Map<String, String> RENAMED = Map.of("acquireAsync", "request");
 
   private final ClassLoader target;
@@ -40,20 +39,20 @@ final class Translation {
   private final Map<Call, Optional<Method>> methods = new ConcurrentHashMap<>();
   private Translation back;
 
-  /** @param special what to give where a class of this name is wanted, below the root package */
+  /** @param special custom converters, keyed by the target's class name relative to the root package */
   Translation(ClassLoader target, Map<String, UnaryOperator<Object>> special) {
     this.target = target;
     this.special = special;
   }
 
-  /** Returns the translation the other way round. */
+  /** Creates the translation for the opposite direction. */
   Translation back(ClassLoader source, Map<String, UnaryOperator<Object>> special) {
     back = new Translation(source, special);
     back.back = this;
     return back;
   }
 
-  /** Returns whether each build has a class of this name for itself. */
+  /** Returns whether each build loads its own copy of the named class. */
   static boolean isTranslated(String name) {
     return name.startsWith(ROOT) && !name.startsWith(ROOT + "store.");
   }
@@ -62,15 +61,15 @@ final class Translation {
 
   private record Result(Object original, Object translated) {}
 
-  /** The constructor of a record, and for each of its components the accessor of the record that is translated. */
+  /** The target record's constructor, and the source record's accessor for each of its components. */
   private record Shape(Constructor<?> constructor, Type[] types, List<Optional<Method>> accessors) {}
 
-  /** Returns the same value of the class with the same name. */
+  /** Converts the value to the target build's class of the same name. */
   Object same(Object value) {
     return unchecked(() -> to(target.loadClass(value.getClass().getName()), value));
   }
 
-  /** Returns the object behind an interface of the other build. */
+  /** Wraps the object in a proxy that implements an interface of the target build. */
   <T> T as(Class<T> type, Object object) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(object)));
   }
@@ -128,7 +127,7 @@ final class Translation {
     return unchecked(() -> new Shape(type.getDeclaredConstructor(raw), types, accessors));
   }
 
-  /** A number that the source does not have is 0, a flag is false, a list is empty, and a predicate never holds. */
+  /** Copies a record. Components that the source lacks default to 0, false, an empty list or a false predicate. */
   private Object copy(Shape shape, Object value) throws ReflectiveOperationException {
     Object[] arguments = new Object[shape.types.length];
     for (int i = 0; i < arguments.length; i++) {
@@ -147,7 +146,7 @@ final class Translation {
         : type.getTypeName().startsWith("java.util.List<") ? List.of() : to(type, null);
   }
 
-  /** Returns the public method of this name with so many parameters; null if there is none. */
+  /** Returns the public method with the given name and parameter count, or null if there is none. */
   static Method method(Class<?> type, String name, int parameters) {
     for (Method method : type.getMethods()) {
       if (method.getName().equals(name) && method.getParameterCount() == parameters && !method.isBridge()) {
@@ -168,10 +167,10 @@ final class Translation {
     }
   }
 
-  /** Calls of an object of the source, made by the target. */
+  /** Forwards the target build's calls to an object of the source build. */
   private final class Calls implements InvocationHandler {
     private final Object object;
-    /** For each method its latest result, as most calls ask for what has not changed. */
+    /** Caches each method's latest translated result, because most calls return an unchanged object. */
     private final Map<Method, Result> latest = new ConcurrentHashMap<>();
 
     Calls(Object object) {

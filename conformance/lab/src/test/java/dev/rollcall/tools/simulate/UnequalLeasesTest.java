@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** One node is configured with a much longer lease than the others. */
+/** Tests a cluster in which one node has a much longer lease than the others. */
 class UnequalLeasesTest {
   private static final MembershipConfig SHORT = new MembershipConfig(
       Duration.ofMillis(400), Duration.ofMillis(600), 0.01, Duration.ofMillis(400), 1, 4);
@@ -16,7 +16,7 @@ class UnequalLeasesTest {
   private static final int CLUSTERS = 20;
   private static final int SAMPLES = 25;
 
-  /** The first of three nodes is primary, and has the long lease. */
+  /** Returns a cluster of three nodes, of which the first is primary and has the long lease. */
   private static VirtualCluster cluster(long seed) {
     VirtualCluster cluster = VirtualCluster.of(SHORT, MemberSettings.of(SHORT), true, seed);
     FleetMember patient = cluster.fleet.add(LONG, MemberSettings.of(LONG));
@@ -30,7 +30,7 @@ class UnequalLeasesTest {
   }
 
   @Test
-  void nobodyElseIsPrimaryWhileTheLongLeaseLasts() {
+  void nodes_with_short_leases_do_not_replace_a_primary_whose_long_lease_is_valid() {
     int both = 0;
     for (long seed = 1; seed <= CLUSTERS; seed++) {
       VirtualCluster cluster = cluster(seed);
@@ -46,7 +46,7 @@ class UnequalLeasesTest {
   }
 
   @Test
-  void anotherIsPrimaryOnceTheLongLeaseIsOver() {
+  void a_crashed_primary_is_replaced_once_its_long_lease_has_expired() {
     VirtualCluster cluster = cluster(1);
     cluster.node(1).crash();
     Duration took = cluster.mustCome("another is primary", () -> cluster.fleet.primary().isPresent(),

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A member joins a queue, and does not learn whether its commit was applied. */
+/** Tests entering a lock's queue with a commit whose outcome is unknown. */
 class UnknownQueueEntryTest {
-  /** Enough that the last one is behind the part of the queue that each visit reads. */
+  /** Enough members that the last waiter lies beyond the prefix of the queue that a transaction reads. */
   private static final int MEMBERS = 18;
 
   @Test
-  void when_it_gives_up_at_the_end_of_a_long_queue_then_it_leaves_no_entry_that_turns_tries_away() {
+  void a_cancelled_request_at_the_end_of_a_long_lock_queue_leaves_no_stale_entry() {
     VirtualCluster cluster = VirtualCluster.of(MEMBERS, false);
     FleetMember last = cluster.node(MEMBERS);
     List<CompletableFuture<ClusterLock.Held>> ahead = cluster.members().subList(0, MEMBERS - 1).stream()
         .map(member -> member.driver().lock("a").acquireAsync()).toList();
-    // The first wait of a member sets its watch, which would give the retry a fresh read version.
+    // Wait for another lock first: a member's first wait sets a watch, which would refresh the retry's read version.
     cluster.node(1).driver().lock("other").acquireAsync();
     cluster.pass(cluster.polls(1));
     last.driver().lock("other").acquireAsync();

@@ -14,11 +14,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * A random schedule in which nodes change from an earlier build to today's, or back, one after the other. A process that
- * starts for another reason runs what its node has installed at the time. A seed decides everything. Not thread-safe.
+ * A random fault schedule with rolling upgrades and downgrades between an earlier release and the current build. Any
+ * restarted process runs the build that its node has installed at that time. Deterministic; not thread-safe.
  */
 final class UpgradeStorm {
-  /** Among the {@link #steps}: a process leads an election whose last leader ran the other build. */
+  /** A marker in {@link #steps}: a process won an election whose previous leader ran the other build. */
   static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
 
   private static final int NODES = 5;
@@ -29,16 +29,16 @@ final class UpgradeStorm {
   private final MemberBuild earlier;
   private final SplittableRandom random;
   private final boolean earlierFirst;
-  /** When each change of the build reaches the first node. */
+  /** The start time of each rolling upgrade or downgrade. */
   private final List<Duration> changes = new ArrayList<>();
-  /** From one node to the next. */
+  /** The delay between the upgrades of two consecutive nodes. */
   private final Duration gap;
   private final Schedule schedule;
   private final Map<Boolean, Set<String>> steps = Map.of(true, new TreeSet<>(), false, new TreeSet<>());
   private MemoryStore store;
   private ListenerChecks listeners;
 
-  /** @param rates of faults and requests, as {@link ScheduleGenerator#RATES} */
+  /** @param rates the relative frequencies of faults and requests, like {@link ScheduleGenerator#RATES} */
   UpgradeStorm(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
     this.earlier = earlier;
     this.random = new SplittableRandom(seed);
@@ -70,7 +70,7 @@ final class UpgradeStorm {
     }
   }
 
-  /** These processes go on after their leases are over, when others may already do their work. */
+  /** Adds pauses that outlast the lease, so that processes resume after others may have taken over. */
   private void pauseSome(List<Entry> entries, Duration lease) {
     for (int left = PAUSES; left > 0; left--) {
       List<NodeId> node = List.of(NodeId.of("n" + (1 + random.nextInt(NODES))));
@@ -126,10 +126,7 @@ final class UpgradeStorm {
     }));
   }
 
-  /**
-   * A paused process that lost its office goes on at the worst moment: right after the election, and before the new
-   * primary can do anything else.
-   */
+  /** Resumes a paused former primary at the worst moment: right after its successor's election commits. */
   private static void wakeFormerPrimary(Fleet fleet, FleetMember elected) {
     for (FleetMember former : fleet.members()) {
       if (former != elected && former.isPaused() && former.process().believesPrimary()) {
@@ -143,22 +140,22 @@ final class UpgradeStorm {
     }
   }
 
-  /** Returns the steps that processes of the earlier build took, by true, and those of today's, by false. */
+  /** Returns the steps performed by the earlier release (key true) and by the current build (key false). */
   Map<Boolean, Set<String>> steps() {
     return steps;
   }
 
-  /** Returns the checks of the listeners of today's build, in the latest run. */
+  /** Returns the latest run's checks of the current build's membership events. */
   ListenerChecks listeners() {
     return listeners;
   }
 
-  /** Returns what the latest run left. */
+  /** Returns the store's contents at the end of the latest run. */
   MemoryStore store() {
     return store;
   }
 
-  /** Returns the timeline of the smallest part of the schedule that fails alike. */
+  /** Shrinks the failing schedule, and returns its timeline. */
   String explain(SimulationResult failure) {
     Schedule smallest = Shrinker.shrink(schedule, part -> run(part, false).broken().equals(failure.broken()));
     SimulationResult result = run(smallest, true);

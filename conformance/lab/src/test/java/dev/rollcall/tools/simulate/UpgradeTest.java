@@ -28,23 +28,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that are upgraded from each release node by node, and go back: gracefully, and under random faults. */
+/** Tests rolling upgrades from each earlier release and rollbacks to it, both graceful and under random faults. */
 class UpgradeTest {
   private static final int SEEDS = 60;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
   private static final EarlierBuild FIRST = new EarlierBuild("e7b0a50f");
 
-  /** The doctor of any build. */
+  /** An interface for calling the {@code Doctor} of an earlier release. */
   private interface AnyDoctor {
     Optional<Examination> examine();
   }
 
-  /** The status reader of any build. */
+  /** An interface for calling the {@code StatusReader} of an earlier release. */
   private interface AnyStatusReader {
     Optional<ClusterStatus> read();
   }
 
-  /** An earlier doctor may meet keys that it does not know, and must leave them alone. */
+  /** Asserts that an earlier release's tools can read the store, and that its doctor would not remove unknown keys. */
   private static void earlierToolsRead(EarlierBuild build, MemoryStore store) {
     List<Defect> defects = build.open(AnyDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER)
         .examine().orElseThrow().defects();
@@ -59,9 +59,9 @@ class UpgradeTest {
   }
 
   /**
-   * Runs random schedules in which nodes change their build, and checks all properties.
+   * Runs random schedules with rolling upgrades and downgrades, and checks all properties.
    *
-   * @param more what processes of each build must have taken besides the usual steps
+   * @param more additional steps that each build must have performed
    * @return how many views followed a gap in the change log
    */
   private static int mix(EarlierBuild build, int seeds, Map<ScheduledAction, Double> rates, String... more) {
@@ -84,23 +84,23 @@ class UpgradeTest {
   }
 
   @Test
-  void when_nodes_change_between_e7b0a50f_and_this_build_under_faults_then_all_promises_hold() {
+  void rolling_upgrades_from_the_first_release_violate_no_property_under_faults() {
     assertThat(mix(FIRST, 2 * SEEDS / 3, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
   }
 
-  /** These releases have elections, and write the change log. */
+  /** Unlike the first release, these have elections and write the change log. */
   @ParameterizedTest
   @ValueSource(strings = {"5cb8cbb0", "9e963e32"})
-  void when_nodes_change_between_a_later_release_and_this_build_under_faults_then_all_promises_hold(String commit) {
+  void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
     assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, UpgradeStorm.SUCCEEDS_OTHER_BUILD))
         .as("views that follow a gap").isZero();
   }
 
-  /** A process of e7b0a50f goes on claiming to be primary after another one was elected. */
+  /** A process of release e7b0a50f keeps acting as primary after a successor has been elected. */
   @Test
-  void when_records_of_the_earlier_build_state_todays_level_then_two_nodes_are_primary_at_once() {
+  void an_old_release_that_falsely_advertises_the_current_protocol_level_causes_two_primaries() {
     MemberBuild posing = (context, settings, environment) -> FIRST.start(
         new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
             context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
@@ -115,7 +115,7 @@ class UpgradeTest {
   @ParameterizedTest
   @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
       "9e963e32, false"})
-  void when_nodes_change_their_build_one_by_one_then_all_actors_run_and_no_node_fails(String commit, boolean probing) {
+  void a_graceful_rolling_upgrade_and_rollback_keep_all_actors_and_fail_no_node(String commit, boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
     VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
@@ -142,7 +142,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void when_both_builds_contend_for_a_name_then_one_member_holds_it_and_both_make_progress(
+  void old_and_new_members_that_contend_for_a_lock_or_election_take_turns_without_overlap(
       String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
 
@@ -159,7 +159,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void when_a_name_is_released_then_a_waiter_of_the_other_build_takes_it_without_a_poll(String commit, boolean isLock) {
+  void a_lock_or_election_passes_between_old_and_new_members_without_waiting_for_a_poll(String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
     VirtualCluster cluster = mixed.cluster;
     mixed.request(cluster.node(1), () -> {});

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Watches that fail, or fire for nothing, cost a member some time until it learns of a change, and no more. */
+/** Tests that watches that fail or fire spuriously only delay a member's notification of changes. */
 class UselessWatchesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -43,7 +43,7 @@ class UselessWatchesTest {
     return begun;
   }
 
-  /** Those that are open, too: an idle member sets no new ones. */
+  /** Makes all watches complete like the given one, including open ones, because an idle member sets no new ones. */
   private void allWatchesBecome(CompletableFuture<Void> watch) {
     useless = watch;
     watch.whenComplete((fired, failure) -> List.copyOf(open).forEach(told -> {
@@ -55,7 +55,7 @@ class UselessWatchesTest {
     }));
   }
 
-  /** Two tasks of both members poll again and again, with pauses of half a poll interval on average. */
+  /** Asserts that load stays bounded: two tasks per member poll, on average every half poll interval. */
   private void itIsNotMuchBusierWith(CompletableFuture<Void> watch) {
     twoMembersJoin();
     int before = begunInAMinute();
@@ -66,7 +66,7 @@ class UselessWatchesTest {
   }
 
   @Test
-  void watchesThatFailAtOnceAreAskedForAgainAfterAPause() {
+  void watches_that_fail_immediately_are_retried_after_a_delay() {
     itIsNotMuchBusierWith(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
     assertThat(fleet.members()).allMatch(member -> member.driver().health().complaints().stream()
         .anyMatch(complaint -> complaint.code() == Complaint.Code.WATCH_FAILED
@@ -74,13 +74,13 @@ class UselessWatchesTest {
   }
 
   @Test
-  void watchesThatFireForNothingAreAskedForAgainAfterAPause() {
+  void watches_that_fire_spuriously_are_set_again_after_a_delay() {
     itIsNotMuchBusierWith(CompletableFuture.completedFuture(null));
     assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
   }
 
   @Test
-  void aMemberWhoseWatchesFailLearnsOfAChangeAndIsWellAgainWithThem() {
+  void a_member_with_failing_watches_still_sees_changes_and_is_healthy_once_they_work() {
     twoMembersJoin();
     allWatchesBecome(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
     fleet.time().pass(MINUTE);

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** A fleet in virtual time whose members have joined, and what tests about recovery ask of it. */
+/** A simulated cluster with helpers and assertions for recovery tests. */
 final class VirtualCluster {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -48,7 +48,7 @@ final class VirtualCluster {
     return new VirtualCluster(config, settings, probing, seed);
   }
 
-  /** Members that have joined, and have been well for a while. */
+  /** Returns a cluster whose members have all joined and then run for a minute. */
   static VirtualCluster of(int nodes, boolean probing, MembershipConfig config, long seed) {
     VirtualCluster cluster = of(config, MemberSettings.of(config), probing, seed);
     for (int i = 0; i < nodes; i++) {
@@ -71,7 +71,7 @@ final class VirtualCluster {
     return fleet.primary().orElseThrow();
   }
 
-  /** Some member that is not primary. */
+  /** Returns a running member that is not the primary. */
   FleetMember other() {
     return fleet.members().stream().filter(m -> m.isRunning() && !m.isPrimary()).findFirst().orElseThrow();
   }
@@ -88,7 +88,7 @@ final class VirtualCluster {
     return settings.pollInterval().multipliedBy(count);
   }
 
-  /** So many failure timeouts, and so many polls. */
+  /** Returns the sum of the given numbers of failure timeouts and poll intervals. */
   Duration timeouts(int timeouts, int polls) {
     return config.failureTimeout().multipliedBy(timeouts).plus(polls(polls));
   }
@@ -101,7 +101,7 @@ final class VirtualCluster {
     mustCome("the cluster is whole", this::isWhole, timeouts(4, 0));
   }
 
-  /** Lets time pass until it holds, which must be in time. */
+  /** Advances time until the condition holds, and fails the test on timeout. */
   Duration mustCome(String what, BooleanSupplier holds, Duration within) {
     return fleet.passUntil(holds, within).orElseThrow(() -> new AssertionError(
         "within " + within + " it did not come to be that " + what + "; it lacks " + fleet.lacks() + "; " + fleet));
@@ -121,7 +121,7 @@ final class VirtualCluster {
     return fleet.arePlacedActorsRunning();
   }
 
-  /** The node kills its process for good, and the others have time to fail it. */
+  /** Crashes the members one at a time, leaving enough time for each to be marked as failed. */
   void dieOneByOne(List<FleetMember> members) {
     for (FleetMember member : members) {
       member.crash();
