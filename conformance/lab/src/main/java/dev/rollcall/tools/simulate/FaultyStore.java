@@ -7,26 +7,27 @@ import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.DelayedStore;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,9 +38,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
   /** The longest delay of a late commit. */
   private static final long LATE_NANOS = Duration.ofSeconds(4).toNanos();
-  private static final Set<String> READS = Set.of("get", "getAll", "getRange", "prefetch");
-  private static final Set<String> WRITES =
-      Set.of("set", "clear", "clearRange", "add", "setVersionstampedKey", "addWriteConflict");
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -94,7 +92,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     Transaction transaction = underneath.get();
     receive(deadline);
     return delayed != null || faults.any() || fleet.keepsWatches()
-        ? proxy(Transaction.class, new Calls(transaction, deadline)) : transaction;
+        ? new FaultyTransaction(transaction, deadline) : transaction;
   }
 
   /** Returns the link's current latency. A late commit has already been delayed, so it gets none. */
@@ -233,46 +231,58 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return strikes;
   }
 
-  private static <T> T proxy(Class<T> type, InvocationHandler calls) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
-  }
-
   /** Injects faults into one transaction. Only reads and the commit make a round trip to the store. */
-  private final class Calls implements InvocationHandler {
-    private final Object target;
+  private final class FaultyTransaction extends ForwardingTransaction {
     private final long deadline;
-    private boolean writes;
 
-    Calls(Object target, long deadline) {
-      this.target = target;
+    FaultyTransaction(Transaction transaction, long deadline) {
+      super(transaction);
       this.deadline = deadline;
     }
 
+    private <T> T roundTrip(Supplier<T> read) {
+      call(deadline);
+      T result = read.get();
+      receive(deadline);
+      return result;
+    }
+
     @Override
-    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-      String name = method.getName();
-      if (name.equals("commit")) {
-        return InvocationHandler.invokeDefault(proxy, method, arguments);
-      } else if (name.equals("tryCommit")) {
-        return FaultyStore.this.commit((Transaction) target, writes, deadline);
-      } else if (name.equals("watch")) {
-        return watches.add(((Transaction) target).watch((Bytes) arguments[0]), faults.any());
-      } else if (name.equals("snapshot")) {
-        return proxy(ReadView.class, new Calls(((Transaction) target).snapshot(), deadline));
-      } else if (name.equals("close") && late.contains(target)) {
-        return null;
-      } else if (READS.contains(name)) {
-        call(deadline);
-      }
-      writes |= WRITES.contains(name);
-      try {
-        Object result = method.invoke(target, arguments);
-        if (READS.contains(name)) {
-          receive(deadline);
-        }
-        return result;
-      } catch (InvocationTargetException e) {
-        throw e.getCause();
+    protected Bytes get(ReadView view, Bytes key) {
+      return roundTrip(() -> view.get(key));
+    }
+
+    @Override
+    protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
+      return roundTrip(() -> view.getAll(keys));
+    }
+
+    @Override
+    protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
+      return roundTrip(() -> view.getRange(range, limit, reverse));
+    }
+
+    @Override
+    protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
+      call(deadline);
+      view.prefetch(reads);
+      receive(deadline);
+    }
+
+    @Override
+    public CompletableFuture<Void> watch(Bytes key) {
+      return watches.add(delegate.watch(key), faults.any());
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      return FaultyStore.this.commit(delegate, hasWrites(), deadline);
+    }
+
+    @Override
+    public void close() {
+      if (!late.contains(delegate)) {
+        delegate.close();
       }
     }
   }

@@ -18,6 +18,7 @@ import dev.rollcall.protocol.schema.Suspicion;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -358,20 +359,14 @@ class DamageTest {
         MINUTE)).isPresent();
   }
 
-  private final class Counting implements Store {
-    private final Store store;
-
+  private final class Counting extends ForwardingStore {
     Counting(Store store) {
-      this.store = store;
+      super(store);
     }
 
     @Override
-    public Transaction begin() {
+    protected void beforeBegin() {
       begun++;
-      return store.begin();
     }
-
-    @Override
-    public void close() {}
   }
 }

@@ -7,7 +7,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,23 +72,17 @@ class HerdTest {
     down = false;
   }
 
-  private final class Counted implements Store {
-    private final Store store;
-
+  private final class Counted extends ForwardingStore {
     Counted(Store store) {
-      this.store = store;
+      super(store);
     }
 
     @Override
-    public Transaction begin() {
+    protected void beforeBegin() {
       begun++;
       if (down) {
-        throw StoreUnavailableException.withoutStackTrace("away");
+        throw StoreUnavailableException.withoutStackTrace("simulated outage");
       }
-      return store.begin();
     }
-
-    @Override
-    public void close() {}
   }
 }

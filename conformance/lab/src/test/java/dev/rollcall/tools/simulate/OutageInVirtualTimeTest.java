@@ -9,10 +9,9 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,37 +96,32 @@ class OutageInVirtualTimeTest {
   }
 
   /** A store with a switchable outage, which can begin with a commit whose outcome is unknown. */
-  private final class Unreliable implements Store {
-    private final Store store;
-    private final Store unsure;
-
+  private final class Unreliable extends ForwardingStore {
     Unreliable(Store store) {
-      this.store = store;
-      this.unsure = new ScriptedStore(store, transaction -> Fault.UNKNOWN_NOT_COMMITTED);
+      super(store);
     }
 
     @Override
-    public Transaction begin() {
+    protected void beforeBegin() {
       begun++;
       if (down) {
-        throw StoreUnavailableException.withoutStackTrace("away");
+        throw StoreUnavailableException.withoutStackTrace("simulated outage");
       }
-      return unknown ? unsureOnce() : store.begin();
-    }
-
-    private Transaction unsureOnce() {
-      Transaction transaction = unsure.begin();
-      return (Transaction) Proxy.newProxyInstance(
-          Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, (proxy, method, arguments) -> {
-            Object result = method.invoke(transaction, arguments);
-            if (result instanceof CommitOutcome.Unknown) {
-              down = true;
-            }
-            return result;
-          });
     }
 
     @Override
-    public void close() {}
+    protected Transaction wrap(Transaction transaction) {
+      return !unknown ? transaction : new ForwardingTransaction(transaction) {
+        @Override
+        public CommitOutcome tryCommit() {
+          if (!hasWrites()) {
+            return super.tryCommit();
+          }
+          delegate.close();
+          down = true;
+          return CommitOutcome.Unknown.INSTANCE;
+        }
+      };
+    }
   }
 }

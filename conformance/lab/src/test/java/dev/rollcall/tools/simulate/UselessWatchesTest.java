@@ -6,12 +6,13 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,35 +95,29 @@ class UselessWatchesTest {
     assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
   }
 
-  private final class Watchless implements Store {
-    private final Store store;
-
+  private final class Watchless extends ForwardingStore {
     Watchless(Store store) {
-      this.store = store;
+      super(store);
     }
 
     @Override
-    public Transaction begin() {
+    protected void beforeBegin() {
       begun++;
-      Transaction transaction = store.begin();
-      return (Transaction) Proxy.newProxyInstance(
-          Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, (proxy, method, arguments) -> {
-            if (useless != null && method.getName().equals("watch")) {
-              return useless;
-            }
-            try {
-              Object answer = method.invoke(transaction, arguments);
-              if (answer instanceof CompletableFuture<?> watch) {
-                open.add(watch);
-              }
-              return answer;
-            } catch (InvocationTargetException e) {
-              throw e.getCause();
-            }
-          });
     }
 
     @Override
-    public void close() {}
+    protected Transaction wrap(Transaction transaction) {
+      return new ForwardingTransaction(transaction) {
+        @Override
+        public CompletableFuture<Void> watch(Bytes key) {
+          if (useless != null) {
+            return useless;
+          }
+          CompletableFuture<Void> watch = super.watch(key);
+          open.add(watch);
+          return watch;
+        }
+      };
+    }
   }
 }
