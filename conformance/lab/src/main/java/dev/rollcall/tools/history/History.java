@@ -13,13 +13,13 @@ import java.util.function.Supplier;
 
 /**
  * Puts the events of all applications in a cluster into one total order, and checks each as it is recorded.
- * Thread-safe. Its lock also guards the state of the {@link Sampler samplers}.
+ * Thread-safe. Its lock also guards the state of the {@link MemberSampler samplers}.
  */
 public final class History {
   private final Function<Name, PlacementRecord> store;
   private final Consumer<Event> log;
   private final HistoryChecker checker = new HistoryChecker();
-  private final List<Sampler> samplers = new ArrayList<>();
+  private final List<MemberSampler> samplers = new ArrayList<>();
   private final Set<Name> names = new LinkedHashSet<>();
   private BiConsumer<Property, String> onViolation = (property, why) -> {};
   private int numbers;
@@ -47,7 +47,7 @@ public final class History {
     checker.checksAtRest.add(check);
   }
 
-  synchronized void add(Sampler sampler) {
+  synchronized void add(MemberSampler sampler) {
     samplers.add(sampler);
   }
 
@@ -67,21 +67,21 @@ public final class History {
     PlacementRecord placement = store.apply(name);
     synchronized (this) {
       names.add(name);
-      samplers.forEach(Sampler::lookAtClocks);
+      samplers.forEach(MemberSampler::sampleClocks);
     }
     return placement;
   }
 
   /** Samples every member's fence and the stored placement for every known actor and election. */
   public void look() {
-    List<Sampler> all;
+    List<MemberSampler> all;
     List<Name> known;
     synchronized (this) {
       all = List.copyOf(samplers);
       known = List.copyOf(names);
-      all.forEach(Sampler::lookAtClocks);
+      all.forEach(MemberSampler::sampleClocks);
     }
-    all.forEach(sampler -> known.forEach(sampler::look));
+    all.forEach(sampler -> known.forEach(sampler::sample));
   }
 
   /** See {@link HistoryChecker#violations}. */

@@ -60,8 +60,8 @@ public final class HistoryChecker {
     boolean hasLease;
     /** While the process has a lease, the latest position in the history at which it may have had none. */
     int leaselessAt;
-    boolean isToldLost;
-    boolean owesReport;
+    boolean isLossReported;
+    boolean isLossReportDue;
     boolean isLeaving;
     boolean isLeaveOverdue;
     int askedToLeaveAt;
@@ -109,14 +109,14 @@ public final class HistoryChecker {
       case LEASE_EXPIRED, LEASE_BROKEN -> {
         member.hasLease = false;
         // A leaving member gives up its lease deliberately, so it need not report the loss.
-        member.owesReport |= event.fact() == Fact.LEASE_EXPIRED && !member.isToldLost && !member.isLeaving;
+        member.isLossReportDue |= event.fact() == Fact.LEASE_EXPIRED && !member.isLossReported && !member.isLeaving;
       }
       case LEASE_LOST, LEASE_REGAINED -> {
         boolean isLost = event.fact() == Fact.LEASE_LOST;
-        findings.require(member.isToldLost != isLost, Property.EVERY_EXPIRY_IS_REPORTED,
+        findings.require(member.isLossReported != isLost, Property.EVERY_EXPIRY_IS_REPORTED,
             () -> "leaseLost and leaseRegained do not alternate: " + event);
-        member.isToldLost = isLost;
-        member.owesReport = member.owesReport && !isLost;
+        member.isLossReported = isLost;
+        member.isLossReportDue = member.isLossReportDue && !isLost;
         member.leaselessAt = isLost ? position : member.leaselessAt;
       }
       case ASKED_TO_LEAVE -> {
@@ -170,13 +170,14 @@ public final class HistoryChecker {
 
   private void requirePlaced(Worker worker, Work work, PlacementRecord placement) {
     findings.require(
-        isPlaced(worker.source, work.epoch, placement) || isExcused(worker.source, worker.name, work.epoch, work.since),
+        isPlaced(worker.source, work.epoch, placement)
+            || mayOutlastPlacement(worker.source, worker.name, work.epoch, work.since),
         Property.WORKS_ONLY_WHILE_PLACED, () -> worker.source + " works for " + worker.name + " in epoch " + work.epoch
             + ", but it is " + Event.describe(placement));
   }
 
   /** Returns whether work may outlast its placement, because the lease has expired or the drain has timed out. */
-  boolean isExcused(Source source, Name name, long epoch, int since) {
+  boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
     return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch));
   }
 
@@ -211,7 +212,7 @@ public final class HistoryChecker {
     findings.require(!source.isExact() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
         Property.STARTS_ONLY_UNDER_LEASE,
         () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
-    findings.require(!member.isToldLost || !source.isSerial() || event.name().isElection() || member.waits > 0,
+    findings.require(!member.isLossReported || !source.isSerial() || event.name().isElection() || member.waits > 0,
         Property.STARTS_ONLY_UNDER_LEASE, () -> event + " after leaseLost");
     Work before = latestStarts.put(worker, new Work(event.epoch(), position, Stage.STARTS));
     if (before != null) {
@@ -235,7 +236,7 @@ public final class HistoryChecker {
   public Map<Property, String> violationsAtRest() {
     Findings atRest = new Findings();
     atRest.found.putAll(findings.found);
-    members.forEach((source, member) -> atRest.require(!member.owesReport || member.isClosed,
+    members.forEach((source, member) -> atRest.require(!member.isLossReportDue || member.isClosed,
         Property.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
     works.forEach((worker, work) -> atRest.require(
         work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,

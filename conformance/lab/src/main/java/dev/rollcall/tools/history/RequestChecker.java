@@ -71,7 +71,7 @@ final class RequestChecker {
       Request request = byNumber.get(answer.number());
       request.answer = answer;
       request.answeredAt = position;
-      findings.require(request.is(Outcome.GRANTED) ? isTrue(request) : !request.is(Outcome.UNDOCUMENTED),
+      findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
           Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
     } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
@@ -79,7 +79,7 @@ final class RequestChecker {
   }
 
   /** Checks a result against the store, which may be newer than the result but never older. */
-  private boolean isTrue(Request request) {
+  private boolean matchesStore(Request request) {
     Called call = request.call;
     Answered answer = request.answer;
     Member member = history.member(call.source());
@@ -114,7 +114,8 @@ final class RequestChecker {
       if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
         long epoch = request.answer.epoch();
         findings.require(
-            history.hasStarted(source, name, epoch) || history.isExcused(source, name, epoch, request.calledAt),
+            history.hasStarted(source, name, epoch)
+                || history.mayOutlastPlacement(source, name, epoch, request.calledAt),
             Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }
     }

@@ -26,22 +26,22 @@ final class AbstractStates {
 
   AbstractStates(Fleet fleet) {
     this.fleet = fleet;
-    fleet.afterEachRun(this::look);
+    fleet.afterEachRun(this::sample);
   }
 
   Set<Long> seen() {
     return seen;
   }
 
-  private void look() {
+  private void sample() {
     try (Transaction transaction = fleet.store().begin()) {
       Registry registry = new Registry(transaction.snapshot(), fleet.keys());
       List<FleetMember> members = fleet.members();
       Map<NodeId, Long> byNode = new HashMap<>();
-      members.forEach(member -> byNode.merge(member.node(), alone(member, registry), Long::sum));
+      members.forEach(member -> byNode.merge(member.node(), localHash(member, registry), Long::sum));
       long[] related = new long[members.size()];
       for (int i = 0; i < related.length; i++) {
-        related[i] = withOthers(members.get(i), registry, byNode);
+        related[i] = hashWithPeers(members.get(i), registry, byNode);
       }
       Arrays.sort(related);
       seen.add(Arrays.stream(related).reduce(0, AbstractStates::mix));
@@ -49,7 +49,7 @@ final class AbstractStates {
   }
 
   /** Hashes the parts of a process's state and node record that do not refer to other nodes. */
-  private static long alone(FleetMember member, Registry registry) {
+  private static long localHash(FleetMember member, Registry registry) {
     ProcessState process = member.process();
     ClockReading now = member.reading();
     NodeRecord record = registry.record(member.node());
@@ -63,7 +63,7 @@ final class AbstractStates {
   }
 
   /** Extends a process's local hash with its view, the nodes that suspect it, and its silent or partitioned peers. */
-  private long withOthers(FleetMember member, Registry registry, Map<NodeId, Long> byNode) {
+  private long hashWithPeers(FleetMember member, Registry registry, Map<NodeId, Long> byNode) {
     long hash = byNode.get(member.node());
     hash = mix(hash, sum(member.process().view().members(), byNode));
     hash = mix(hash, sum(registry.voters(member.node()), byNode));

@@ -17,7 +17,7 @@ import java.util.Set;
 final class DecisionChecks {
   private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");
   /** The time after which a member must have detected a partition. */
-  private static final Duration KNOWN = Duration.ofSeconds(10);
+  private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
 
   private final Fleet fleet;
   private final boolean probes;
@@ -48,7 +48,7 @@ final class DecisionChecks {
     }
     Electorate electorate = before.electorate(votes);
     if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other))) {
-      violated("MinorityDecidesNothing", member.node() + " took " + action + " though it reaches too few of "
+      violated("MinorityDecidesNothing", member.node() + " performed " + action + " although it reaches too few of "
           + electorate.council(member.node()));
     }
     for (NodeId node : electorate.active()) {
@@ -61,7 +61,7 @@ final class DecisionChecks {
 
   /** A peer counts as reachable until a probe of it has failed, so a new process reaches all peers. */
   private boolean reaches(FleetMember member, NodeId other) {
-    return !fleet.isCutFor(member.node(), other, KNOWN) || !fleet.isUnanswered(member, other);
+    return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other);
   }
 
   private void violated(String property, String why) {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
   /** The longest delay of a late commit. */
-  private static final long LATE_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long MAX_COMMIT_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -63,7 +63,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     this.member = member;
     this.faults = member.storeFaults();
     this.random = random;
-    this.watches = new FaultyWatches(fleet.time(), random, this::strikes);
+    this.watches = new FaultyWatches(fleet.time(), random, this::shouldInject);
   }
 
   @Override
@@ -74,10 +74,10 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   @Override
   public Transaction begin(Duration timeout) {
     if (delayed == null && !latency().equals(Latency.NONE)) {
-      delayed = new DelayedStore(fleet.way(), this::latency, this);
+      delayed = new DelayedStore(fleet.wrappedStore(), this::latency, this);
     }
     long deadline = nanos() + timeout.toNanos();
-    return begin(deadline, delayed == null ? fleet.way()::begin : () -> delayed.begin(timeout));
+    return begin(deadline, delayed == null ? fleet.wrappedStore()::begin : () -> delayed.begin(timeout));
   }
 
   @Override
@@ -86,12 +86,12 @@ final class FaultyStore implements Store, DelayedStore.Timer {
         .map(transaction -> begin(nanos() + timeout.toNanos(), () -> transaction));
   }
 
-  private Transaction begin(long deadline, Supplier<Transaction> underneath) {
+  private Transaction begin(long deadline, Supplier<Transaction> opener) {
     List.copyOf(late).forEach(this::commitLate);
     call(deadline);
-    Transaction transaction = underneath.get();
+    Transaction transaction = opener.get();
     receive(deadline);
-    return delayed != null || faults.any() || fleet.keepsWatches()
+    return delayed != null || faults.any() || fleet.tracksWatches()
         ? new FaultyTransaction(transaction, deadline) : transaction;
   }
 
@@ -133,12 +133,12 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   /** Injects the pause and delay of one store call, then throws if the store is unreachable. */
   private void call(long deadline) {
     if (!ended && faults.callsUntilPause > 0 && --faults.callsUntilPause == 0) {
-      fleet.struck(ScheduledAction.NODE_PAUSE);
+      fleet.countFault(ScheduledAction.NODE_PAUSE);
       member.pause();
     }
     long delay = faults.latencyNanos == 0 ? 0 : random.nextLong(faults.latencyNanos);
     if (delay > 0) {
-      fleet.struck(ScheduledAction.SLOW_STORE);
+      fleet.countFault(ScheduledAction.SLOW_STORE);
       fleet.time().sleep(delay);
     }
     receive(deadline);
@@ -164,7 +164,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   /** Wakes the calls that are blocked because the process was paused. */
-  void goOn() {
+  void resume() {
     stopped.forEach(self -> fleet.time().wake(self, fleet.time().nowNanos()));
     stopped.clear();
   }
@@ -173,23 +173,23 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   void end() {
     ended = true;
     Optional.ofNullable(delayed).ifPresent(DelayedStore::close);
-    goOn();
+    resume();
   }
 
   private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
     call(deadline);
     committed = null;
-    if (writes && strikes(CONFLICT_COMMITS)) {
+    if (writes && shouldInject(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
     }
-    if (writes && strikes(UNKNOWN_NOT_COMMITTED)) {
+    if (writes && shouldInject(UNKNOWN_NOT_COMMITTED)) {
       transaction.close();
       return CommitOutcome.Unknown.INSTANCE;
     }
-    if (writes && strikes(UNKNOWN_COMMITTED_LATER)) {
+    if (writes && shouldInject(UNKNOWN_COMMITTED_LATER)) {
       late.add(transaction);
-      after(random.nextLong(LATE_NANOS), () -> commitLate(transaction));
+      after(random.nextLong(MAX_COMMIT_DELAY_NANOS), () -> commitLate(transaction));
       return CommitOutcome.Unknown.INSTANCE;
     }
     long sent = nanos();
@@ -199,7 +199,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
       return outcome;
     }
-    committed = strikes(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? null : change;
+    committed = shouldInject(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? null : change;
     return committed == null ? CommitOutcome.Unknown.INSTANCE : outcome;
   }
 
@@ -222,13 +222,13 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   /** Decides at random whether to inject the fault into the next commit or watch, and counts it if so. */
-  private boolean strikes(ScheduledAction fault) {
+  private boolean shouldInject(ScheduledAction fault) {
     Double rate = faults.rates.get(fault);
-    boolean strikes = rate != null && random.nextDouble() < rate;
-    if (strikes) {
-      fleet.struck(fault);
+    boolean shouldInject = rate != null && random.nextDouble() < rate;
+    if (shouldInject) {
+      fleet.countFault(fault);
     }
-    return strikes;
+    return shouldInject;
   }
 
   /** Injects faults into one transaction. Only reads and the commit make a round trip to the store. */

@@ -20,70 +20,70 @@ import java.util.function.Predicate;
  */
 final class FaultyWatches {
   private static final List<ScheduledAction> FAULTS = List.of(DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES, LOSE_WATCHES);
-  private static final long LATE_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long MAX_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final VirtualTime time;
   private final SplittableRandom random;
-  private final Predicate<ScheduledAction> strikes;
+  private final Predicate<ScheduledAction> shouldInject;
   private final Set<Watch> open = new LinkedHashSet<>();
 
   /** @param shouldInject decides whether to inject a fault into the next watch */
-  FaultyWatches(VirtualTime time, SplittableRandom random, Predicate<ScheduledAction> strikes) {
+  FaultyWatches(VirtualTime time, SplittableRandom random, Predicate<ScheduledAction> shouldInject) {
     this.time = time;
     this.random = random;
-    this.strikes = strikes;
+    this.shouldInject = shouldInject;
   }
 
   /** Wraps a watch of the store, and returns the future that the process sees. */
-  CompletableFuture<Void> add(CompletableFuture<Void> real, boolean meetsFaults) {
+  CompletableFuture<Void> add(CompletableFuture<Void> real, boolean hasFaults) {
     Watch watch = new Watch(real);
-    if (meetsFaults) {
-      watch.meetFaults();
+    if (hasFaults) {
+      watch.injectFaults();
     }
-    return watch.told;
+    return watch.delivered;
   }
 
   /** Applies the currently active faults to all open watches. */
-  void meetFaults() {
-    List.copyOf(open).forEach(Watch::meetFaults);
+  void injectFaults() {
+    List.copyOf(open).forEach(Watch::injectFaults);
   }
 
   private final class Watch {
-    private final CompletableFuture<Void> told = new CompletableFuture<>();
+    private final CompletableFuture<Void> delivered = new CompletableFuture<>();
     private ScheduledAction fault;
 
     Watch(CompletableFuture<Void> real) {
       open.add(this);
-      told.whenComplete((fired, failure) -> {
+      delivered.whenComplete((fired, failure) -> {
         open.remove(this);
         real.cancel(false);
       });
       real.whenComplete((fired, notCommitted) -> {
         if (notCommitted != null) {
-          told.completeExceptionally(notCommitted);
+          delivered.completeExceptionally(notCommitted);
         } else if (fault == null) {
-          told.complete(null);
+          delivered.complete(null);
         } else if (fault == DELAY_WATCHES) {
-          in(random.nextLong(LATE_NANOS), () -> told.complete(null));
+          after(random.nextLong(MAX_DELAY_NANOS), () -> delivered.complete(null));
         }
       });
     }
 
-    void meetFaults() {
-      long later = random.nextLong(LATE_NANOS);
+    void injectFaults() {
+      long later = random.nextLong(MAX_DELAY_NANOS);
       if (fault != null) {
         return;
       }
-      fault = FAULTS.stream().filter(strikes).findFirst().orElse(null);
+      fault = FAULTS.stream().filter(shouldInject).findFirst().orElse(null);
       if (fault == FIRE_WATCHES) {
-        in(later, () -> told.complete(null));
+        after(later, () -> delivered.complete(null));
       } else if (fault == FAIL_WATCHES) {
-        in(later, () -> told.completeExceptionally(
+        after(later, () -> delivered.completeExceptionally(
             StoreUnavailableException.withoutStackTrace("the connection to the store was lost")));
       }
     }
 
-    private void in(long nanos, Runnable action) {
+    private void after(long nanos, Runnable action) {
       time.at(time.nowNanos() + nanos, action);
     }
   }

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 final class FencedClients {
   private static final String PRIMARY = "primary";
-  private static final long BETWEEN_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long MEAN_INTERVAL_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final Fleet fleet;
   private final SplittableRandom random;
@@ -42,7 +42,7 @@ final class FencedClients {
 
   /** Starts a client that reads and writes at random intervals whenever the node has a running process. */
   void start(FleetMember member) {
-    fleet.time().at(fleet.time().nowNanos() + 1 + random.nextLong(2 * BETWEEN_NANOS), () -> {
+    fleet.time().at(fleet.time().nowNanos() + 1 + random.nextLong(2 * MEAN_INTERVAL_NANOS), () -> {
       start(member);
       work(member);
     });

@@ -40,27 +40,27 @@ public final class Fleet {
   private final VirtualTime time;
   private final Keys keys = new Keys(CLUSTER);
   private final MemoryStore store;
-  private final Store way;
+  private final Store wrappedStore;
   private final MembershipConfig config;
   private final MemberSettings settings;
   private final Listener listener;
   private final SplittableRandom random;
   private final List<FleetMember> members = new ArrayList<>();
-  private final List<FleetMember> membersForAll = Collections.unmodifiableList(members);
+  private final List<FleetMember> membersView = Collections.unmodifiableList(members);
   private final Map<NodeId, FleetMember> byNode = new HashMap<>();
   /** The virtual time at which each partitioned link was cut. */
   private final Map<Link, Long> cut = new HashMap<>();
   private final Map<FleetMember, SimulatedProbes> probes = new HashMap<>();
   private final FleetElections elections = new FleetElections(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
-  private final Map<ScheduledAction, Long> struck = new EnumMap<>(ScheduledAction.class);
+  private final Map<ScheduledAction, Long> injectedFaults = new EnumMap<>(ScheduledAction.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
   private MemberMetrics metrics = MemberMetrics.NONE;
   private Journal journal = Journal.OFF;
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
   private boolean probing = true;
-  private boolean keepsWatches;
+  private boolean tracksWatches;
 
   /** Returns an empty embedded store whose clock stands still, so that no transaction becomes too old. */
   public static MemoryStore newStore() {
@@ -80,18 +80,18 @@ public final class Fleet {
    * @param seed determines all random choices
    */
   public Fleet(
-      MemoryStore store, UnaryOperator<Store> trouble, MembershipConfig config, MemberSettings settings,
+      MemoryStore store, UnaryOperator<Store> wrapper, MembershipConfig config, MemberSettings settings,
       Listener listener, long seed) {
-    this(new VirtualTime(), store, trouble.apply(store), config, settings, listener, seed);
+    this(new VirtualTime(), store, wrapper.apply(store), config, settings, listener, seed);
   }
 
   /** Creates a fleet that shares its virtual clock with the caller. */
   Fleet(
-      VirtualTime time, MemoryStore store, Store way, MembershipConfig config, MemberSettings settings,
+      VirtualTime time, MemoryStore store, Store wrappedStore, MembershipConfig config, MemberSettings settings,
       Listener listener, long seed) {
     this.time = time;
     this.store = store;
-    this.way = way;
+    this.wrappedStore = wrappedStore;
     this.config = config;
     this.settings = settings;
     this.listener = listener;
@@ -108,7 +108,7 @@ public final class Fleet {
      * @param event the name of the {@link dev.rollcall.MembershipListener} method
      * @param about a description of the node, view or actor concerned; may be empty
      */
-    void heard(FleetMember member, String event, String about);
+    void onEvent(FleetMember member, String event, String about);
   }
 
   /** A directed network link, which carries one node's probes to another and the replies. */
@@ -147,7 +147,7 @@ public final class Fleet {
 
   /** Returns an unmodifiable view of all members, in the order in which they were added. */
   public List<FleetMember> members() {
-    return membersForAll;
+    return membersView;
   }
 
   public FleetElections elections() {
@@ -230,8 +230,8 @@ public final class Fleet {
   }
 
   /** Returns the store that members use, including any wrapper. */
-  Store way() {
-    return way;
+  Store wrappedStore() {
+    return wrappedStore;
   }
 
   Listener listener() {
@@ -244,7 +244,7 @@ public final class Fleet {
    * members have exactly these members in their view. Every placed actor runs, if any member hosts actors, and every
    * election with a candidate has a leader.
    */
-  public Optional<String> lacks() {
+  public Optional<String> recoveryBlocker() {
     List<NodeId> primaries = members.stream().filter(FleetMember::isPrimary).map(FleetMember::node).toList();
     if (primaries.size() != 1) {
       return Optional.of(primaries.isEmpty() ? "no primary" : "primaries " + primaries);
@@ -265,7 +265,7 @@ public final class Fleet {
         .map(member -> member.node() + " has " + member.process().view() + ", but the members are " + nodes)
         .or(() -> arePlacedActorsRunning() || staying.stream().noneMatch(member -> member.simulated().hostsActors())
             ? Optional.empty() : Optional.of(ACTOR_STOPPED))
-        .or(elections::lacks);
+        .or(elections::recoveryBlocker);
   }
 
   /** Returns whether every placed actor runs at a member with a valid lease. */
@@ -290,11 +290,11 @@ public final class Fleet {
     afterEachStep = afterEachStep.andThen(action);
   }
 
-  void hasPerformed(FleetMember member, String action) {
+  void onStep(FleetMember member, String action) {
     afterEachStep.accept(member, action);
   }
 
-  void hasRun() {
+  void onRun() {
     afterEachRun.forEach(Runnable::run);
   }
 
@@ -304,17 +304,17 @@ public final class Fleet {
   }
 
   /** Sets the journal in which processes started from now on record their steps. */
-  public void keep(Journal events) {
+  public void useJournal(Journal events) {
     journal = events;
   }
 
   /** Replaces the standard protocol actions for processes started from now on. */
   public void perform(MemberActions others) {
-    installed((node, time) -> others);
+    useBuilds((node, time) -> others);
   }
 
   /** Sets the function that chooses each new process's build, given its node and its start time. */
-  void installed(BiFunction<NodeId, Duration, MemberBuild> nodesBuilds) {
+  void useBuilds(BiFunction<NodeId, Duration, MemberBuild> nodesBuilds) {
     builds = nodesBuilds;
   }
 
@@ -326,22 +326,22 @@ public final class Fleet {
     return journal;
   }
 
-  void struck(ScheduledAction fault) {
-    struck.merge(fault, 1L, Long::sum);
+  void countFault(ScheduledAction fault) {
+    injectedFaults.merge(fault, 1L, Long::sum);
   }
 
   /** Tracks all new watches, so that a fault that begins later can affect them. This slows the simulation. */
-  void keepWatches() {
-    keepsWatches = true;
+  void trackWatches() {
+    tracksWatches = true;
   }
 
-  boolean keepsWatches() {
-    return keepsWatches;
+  boolean tracksWatches() {
+    return tracksWatches;
   }
 
   /** Returns how often each fault was injected. */
-  Map<ScheduledAction, Long> struck() {
-    return Collections.unmodifiableMap(struck);
+  Map<ScheduledAction, Long> injectedFaults() {
+    return Collections.unmodifiableMap(injectedFaults);
   }
 
   /** Disables probes for processes started from now on. They treat every node with recent heartbeats as reachable. */
@@ -376,9 +376,9 @@ public final class Fleet {
   }
 
   /** Returns whether one node's probes of another have timed out. */
-  boolean lacksAnswers(NodeId from, NodeId to) {
+  boolean hasProbeTimedOut(NodeId from, NodeId to) {
     SimulatedProbes own = probes.get(byNode.get(from));
-    return own != null && own.lacksAnswers(to);
+    return own != null && own.hasTimedOut(to);
   }
 
   @Override

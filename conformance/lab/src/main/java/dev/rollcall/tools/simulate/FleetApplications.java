@@ -43,11 +43,11 @@ final class FleetApplications {
       List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
   private static final List<String> LOCKS = List.of("a", "a", "a", "b");
   /** The longest time for which a lock is held. It exceeds the default lease. */
-  private static final long LONGEST_HOLD_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long MAX_HOLD_NANOS = Duration.ofSeconds(30).toNanos();
   private static final int BATCH = 12;
-  private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long MAX_GAP_NANOS = Duration.ofSeconds(2).toNanos();
   /** Rate-limits calls from callbacks. They cause more callbacks, which could keep virtual time from advancing. */
-  private static final long BETWEEN_REENTRIES_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long REENTRY_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Fleet fleet;
   private final SplittableRandom random;
@@ -58,7 +58,7 @@ final class FleetApplications {
   private final Set<Runnable> sleepers = new LinkedHashSet<>();
   private final Map<String, Violation> violations = new TreeMap<>();
   private long nextReentryNanos;
-  private boolean isOver;
+  private boolean isHealed;
 
   FleetApplications(Fleet fleet, long seed) {
     this.fleet = fleet;
@@ -73,18 +73,18 @@ final class FleetApplications {
   }
 
   /** Returns a listener that forwards lease events to the application and injects callback faults into them. */
-  MembershipListener ofLease(SimulatedProcess process, Application application) {
+  MembershipListener leaseListener(SimulatedProcess process, Application application) {
     return new MembershipListener() {
       @Override
       public void leaseLost() {
         application.leaseLost();
-        during(process, application, pick(ACTORS));
+        inCallback(process, application, pick(ACTORS));
       }
 
       @Override
       public void leaseRegained() {
         application.leaseRegained();
-        during(process, application, pick(ACTORS));
+        inCallback(process, application, pick(ACTORS));
       }
     };
   }
@@ -101,15 +101,15 @@ final class FleetApplications {
   /** Creates the application of a new process. */
   Application start(FleetMember member, SimulatedProcess process, boolean isSerial) {
     return new Application(history, member.node(), true, isSerial,
-        (application, name, isStart) -> during(process, application, name));
+        (application, name, isStart) -> inCallback(process, application, name));
   }
 
   /** Injects the entry's fault into the node's callbacks from now on. */
-  void harm(FleetMember member, Entry fault) {
+  void inject(FleetMember member, Entry fault) {
     faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
   }
 
-  boolean isHarmed(FleetMember member) {
+  boolean hasFaults(FleetMember member) {
     return faults.containsKey(member.node());
   }
 
@@ -120,7 +120,7 @@ final class FleetApplications {
 
   /** Ends all callback faults, stops making calls, and releases all held locks. */
   void healAll() {
-    isOver = true;
+    isHealed = true;
     faults.clear();
     List.copyOf(sleepers).forEach(Runnable::run);
     locks.open().stream().filter(LockHistory.Request::isGranted).forEach(LockHistory.Request::end);
@@ -131,12 +131,12 @@ final class FleetApplications {
     List<FleetMember> running = fleet.members().stream().filter(FleetMember::isRunning).toList();
     for (int left = requests; left > 0; left--) {
       SimulatedProcess process = pick(running).simulated();
-      afterAWhile(process, () -> {
-        if (!isOver) {
+      afterRandomDelay(process, () -> {
+        if (!isHealed) {
           LockHistory.Request request = locks.request(process.application(), process.driver().lock(pick(LOCKS)),
-              random.nextInt(4) == 0, granted -> afterAWhile(process, granted::end));
+              random.nextInt(4) == 0, granted -> afterRandomDelay(process, granted::end));
           if (random.nextInt(3) == 0) {
-            afterAWhile(process, request::end);
+            afterRandomDelay(process, request::end);
           }
         }
       });
@@ -144,8 +144,8 @@ final class FleetApplications {
   }
 
   /** The delays span four orders of magnitude, so that they race with round trips as well as with leases. */
-  private void afterAWhile(SimulatedProcess process, Runnable task) {
-    long delay = isOver ? 0 : random.nextLong(LONGEST_HOLD_NANOS >> random.nextInt(14));
+  private void afterRandomDelay(SimulatedProcess process, Runnable task) {
+    long delay = isHealed ? 0 : random.nextLong(MAX_HOLD_NANOS >> random.nextInt(14));
     fleet.time().at(fleet.time().nowNanos() + delay, () -> process.inBackground(task));
   }
 
@@ -156,11 +156,11 @@ final class FleetApplications {
   /** Makes random API calls at a process. Half of them immediately follow the previous call, on the same name. */
   void call(SimulatedProcess process, int count) {
     Name name = pick(random.nextBoolean() ? ACTORS : ELECTIONS);
-    for (int left = count; left > 0 && !isOver && !process.isEnded(); left--) {
+    for (int left = count; left > 0 && !isHealed && !process.isEnded(); left--) {
       callAny(process, name);
       if (random.nextBoolean()) {
         int later = left - 1;
-        fleet.time().at(fleet.time().nowNanos() + random.nextLong(LONGEST_GAP_NANOS),
+        fleet.time().at(fleet.time().nowNanos() + random.nextLong(MAX_GAP_NANOS),
             () -> process.inBackground(() -> call(process, later)));
         return;
       }
@@ -200,37 +200,37 @@ final class FleetApplications {
     return options.get(random.nextInt(options.size()));
   }
 
-  private void during(SimulatedProcess process, Application application, Name name) {
+  private void inCallback(SimulatedProcess process, Application application, Name name) {
     Map<ScheduledAction, Entry> own = faults.getOrDefault(application.node(), Map.of());
-    if (fleet.time().nowNanos() >= nextReentryNanos && strikes(own.get(ScheduledAction.REENTER_CALLBACKS))) {
-      nextReentryNanos = fleet.time().nowNanos() + BETWEEN_REENTRIES_NANOS;
+    if (fleet.time().nowNanos() >= nextReentryNanos && shouldInject(own.get(ScheduledAction.REENTER_CALLBACKS))) {
+      nextReentryNanos = fleet.time().nowNanos() + REENTRY_INTERVAL_NANOS;
       callAny(process, random.nextBoolean() ? name : pick(ACTORS));
       Application.Request request = application.latest().orElse(null);
       for (int rounds = random.nextInt(4); rounds > 0 && request != null && !request.future().isDone(); rounds--) {
         application.beginToAwait(request, random.nextInt(4) > 0);
-        sleep(process, BETWEEN_REENTRIES_NANOS);
+        sleep(process, REENTRY_INTERVAL_NANOS);
       }
     }
     Entry slow = own.get(ScheduledAction.SLOW_CALLBACKS);
     if (slow != null) {
-      fleet.struck(ScheduledAction.SLOW_CALLBACKS);
+      fleet.countFault(ScheduledAction.SLOW_CALLBACKS);
       sleep(process, random.nextLong(slow.time().toNanos()));
       // Poll health, as a monitor would, while the callback is still blocked.
       process.driver().health();
     }
-    if (strikes(own.get(ScheduledAction.FAIL_CALLBACKS))) {
+    if (shouldInject(own.get(ScheduledAction.FAIL_CALLBACKS))) {
       // Poll health, as a monitor would, before the member has released the failed actor.
       process.inBackground(process.driver()::health);
       throw new Application.Failure();
     }
   }
 
-  private boolean strikes(Entry fault) {
-    boolean strikes = fault != null && !isOver && random.nextDouble() < fault.number();
-    if (strikes) {
-      fleet.struck(fault.action());
+  private boolean shouldInject(Entry fault) {
+    boolean shouldInject = fault != null && !isHealed && random.nextDouble() < fault.number();
+    if (shouldInject) {
+      fleet.countFault(fault.action());
     }
-    return strikes;
+    return shouldInject;
   }
 
   private void sleep(SimulatedProcess process, long nanos) {
@@ -244,7 +244,7 @@ final class FleetApplications {
       }
     };
     sleepers.add(wake);
-    fleet.time().at(fleet.time().nowNanos() + (isOver ? 0 : nanos), wake);
+    fleet.time().at(fleet.time().nowNanos() + (isHealed ? 0 : nanos), wake);
     fleet.time().sleep(self);
     process.store().awaitResumption();
   }

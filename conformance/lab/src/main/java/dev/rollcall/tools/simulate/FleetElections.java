@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 public final class FleetElections {
   private final Fleet fleet;
   private final Map<FleetMember, Set<ActorId>> candidacies = new HashMap<>();
-  private final Map<MemberBuild.Driver, Set<ActorId>> heard = new HashMap<>();
+  private final Map<MemberBuild.Driver, Set<ActorId>> subscriptions = new HashMap<>();
   /** For each election, the processes that have received {@code gained} but not yet {@code lost}. */
   private final Map<ActorId, Map<MemberBuild.Driver, FleetMember>> services = new TreeMap<>();
   private final Map<String, Violation> violations = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class FleetElections {
     }
     candidacies.computeIfAbsent(member, any -> new TreeSet<>()).add(election);
     if (member.isRunning()) {
-      member.request(() -> stand(member, election));
+      member.request(() -> enterElection(member, election));
     }
   }
 
@@ -56,17 +56,17 @@ public final class FleetElections {
   }
 
   void started(FleetMember member) {
-    of(member).forEach(election -> stand(member, election));
+    of(member).forEach(election -> enterElection(member, election));
   }
 
-  private void stand(FleetMember member, ActorId id) {
+  private void enterElection(FleetMember member, ActorId id) {
     MemberBuild.Driver process = member.driver();
     Election election = process.election(id.value());
-    if (heard.computeIfAbsent(process, any -> new HashSet<>()).add(id)) {
+    if (subscriptions.computeIfAbsent(process, any -> new HashSet<>()).add(id)) {
       election.listen(new ElectionListener() {
         @Override
         public void gained(long term) {
-          begins(id, process, member);
+          onGained(id, process, member);
         }
 
         @Override
@@ -78,7 +78,7 @@ public final class FleetElections {
     election.campaign();
   }
 
-  private void begins(ActorId election, MemberBuild.Driver process, FleetMember member) {
+  private void onGained(ActorId election, MemberBuild.Driver process, FleetMember member) {
     Map<MemberBuild.Driver, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
     running.forEach((other, at) -> require(other != at.driver() || !at.process().lease().isLive(at.reading()),
         "ServicesDoNotOverlap", () -> member.node() + " begins to lead " + election + " while " + at.node()
@@ -90,7 +90,8 @@ public final class FleetElections {
     Placements placements = new Placements(fleet.store().snapshot(), fleet.keys().elections());
     Map<ActorId, FleetMember> leaders = new HashMap<>();
     for (FleetMember member : fleet.members()) {
-      for (ActorId election : member.isRunning() ? heard.getOrDefault(member.driver(), Set.of()) : Set.<ActorId>of()) {
+      for (ActorId election
+          : member.isRunning() ? subscriptions.getOrDefault(member.driver(), Set.of()) : Set.<ActorId>of()) {
         Optional<Fence> fence = member.driver().election(election.value()).fence();
         if (fence.isPresent()) {
           FleetMember other = leaders.put(election, member);
@@ -128,7 +129,7 @@ public final class FleetElections {
   }
 
   /** Describes the elections that have a candidate but no leader, or returns empty if there are none. */
-  public Optional<String> lacks() {
+  public Optional<String> recoveryBlocker() {
     Set<ActorId> vacant = new TreeSet<>();
     candidacies.forEach((member, elections) -> {
       if (member.isRunning() && !member.isAskedToLeave() && fleet.member(member.node()) == member) {

@@ -123,7 +123,7 @@ public final class FleetInvariants {
     if (changed) {
       unlessDamaged(this::historyOnlyGrows);
     }
-    processes.forEach(this::ofProcess);
+    processes.forEach(this::checkProcess);
   }
 
   /** Runs a check, but skips it if it reads damaged data. */
@@ -182,7 +182,7 @@ public final class FleetInvariants {
     });
   }
 
-  private void ofProcess(ObservedProcess process) {
+  private void checkProcess(ObservedProcess process) {
     consistent(process.state().view(), process.name());
     // A check whose premise is false does not count as an evaluation of its property.
     if (process.hasValidLease()) {

@@ -49,7 +49,7 @@ public final class FleetMember {
   /** Starts a process for this node and asks it to join. */
   public CompletableFuture<MembershipView> start() {
     if (process != null) {
-      throw new IllegalStateException(node + " runs already");
+      throw new IllegalStateException(node + " is already running");
     }
     process = new SimulatedProcess(fleet, this, config, settings, random);
     fleet.elections().started(this);
@@ -145,7 +145,7 @@ public final class FleetMember {
     paused = false;
     // Keep a reference, because the process may be killed while it resumes.
     SimulatedProcess resumed = process;
-    resumed.goOn();
+    resumed.resume();
     resumed.wake();
   }
 
@@ -159,7 +159,7 @@ public final class FleetMember {
   public void wakeUp() {
     suspended = false;
     clock.resume();
-    process.goOn();
+    process.resume();
   }
 
   /** Changes the speed of the machine's clocks; see {@link MachineClock#drift}. */

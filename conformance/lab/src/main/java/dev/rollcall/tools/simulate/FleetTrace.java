@@ -37,13 +37,13 @@ final class FleetTrace {
   FleetTrace(Fleet fleet) {
     this.fleet = fleet;
     fleet.afterEachStep((member, action) -> add(action, List.of(member.node())));
-    fleet.afterEachRun(() -> look(false));
+    fleet.afterEachRun(() -> sample(false));
   }
 
   /** Records a state for a fault or request, even if no variable has changed. */
-  void tell(Entry entry) {
+  void record(Entry entry) {
     add(entry.action().toString(), entry.nodes());
-    look(true);
+    sample(true);
   }
 
   private void add(String what, List<NodeId> nodes) {
@@ -51,7 +51,7 @@ final class FleetTrace {
     params = nodes.isEmpty() ? Map.of() : Map.of("p", nodes.size() == 1 ? name(nodes.get(0)) : names(nodes));
   }
 
-  private void look(boolean always) {
+  private void sample(boolean always) {
     Map<String, Value> now = now();
     if (always || !now.equals(latest)) {
       latest = now;

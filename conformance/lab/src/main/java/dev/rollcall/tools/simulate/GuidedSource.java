@@ -15,17 +15,17 @@ import java.util.SplittableRandom;
  */
 public final class GuidedSource {
   /** The corpus size. The oldest schedules are evicted, because early runs find new states too easily. */
-  private static final int MOST_KEPT = 24;
-  private static final int MOST_CHANGES = 6;
-  private static final int MOST_ENTRIES = 400;
+  private static final int MAX_CORPUS_SIZE = 24;
+  private static final int MAX_MUTATIONS = 6;
+  private static final int MAX_ENTRIES = 400;
 
   private final ScheduleGenerator generator;
   private final SplittableRandom random;
-  private final List<Found> kept = new ArrayList<>();
+  private final List<CorpusEntry> corpus = new ArrayList<>();
   private final Set<Long> states = new HashSet<>();
 
   /** A schedule in the corpus, with the number of new states that it reached. */
-  private record Found(Schedule schedule, int fresh) {}
+  private record CorpusEntry(Schedule schedule, int fresh) {}
 
   public GuidedSource(ScheduleGenerator generator, long seed) {
     this.generator = generator;
@@ -34,18 +34,18 @@ public final class GuidedSource {
 
   public Schedule next() {
     long seed = random.nextLong();
-    if (kept.size() < 2 || random.nextInt(4) == 0) {
+    if (corpus.size() < 2 || random.nextInt(4) == 0) {
       return generator.generate(seed);
     }
     Schedule parent = best();
     List<Entry> entries = new ArrayList<>(parent.entries());
     for (Entry entry : best().entries()) {
-      if (entries.size() < MOST_ENTRIES && random.nextBoolean()) {
+      if (entries.size() < MAX_ENTRIES && random.nextBoolean()) {
         entries.add(entry);
       }
     }
-    for (int changes = random.nextInt(MOST_CHANGES); changes > 0; changes--) {
-      change(entries, parent.lasts());
+    for (int changes = random.nextInt(MAX_MUTATIONS); changes > 0; changes--) {
+      mutate(entries, parent.lasts());
     }
     return ScheduleGenerator.withLatency(
         new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries));
@@ -53,19 +53,19 @@ public final class GuidedSource {
 
   /** Selects a schedule by tournament: of three random ones, the one that reached the most new states. */
   private Schedule best() {
-    Found best = kept.get(random.nextInt(kept.size()));
+    CorpusEntry best = corpus.get(random.nextInt(corpus.size()));
     for (int others = 2; others > 0; others--) {
-      Found other = kept.get(random.nextInt(kept.size()));
+      CorpusEntry other = corpus.get(random.nextInt(corpus.size()));
       best = other.fresh > best.fresh ? other : best;
     }
     return best.schedule;
   }
 
-  private void change(List<Entry> entries, Duration lasts) {
+  private void mutate(List<Entry> entries, Duration lasts) {
     Duration at = Duration.ofMillis(random.nextLong(lasts.toMillis()));
     if (entries.isEmpty() || random.nextInt(2) == 0) {
       Duration near = entries.isEmpty() || random.nextBoolean() ? at : entries.get(any(entries)).at();
-      entries.addAll(generator.another(random, near));
+      entries.addAll(generator.randomFault(random, near));
       return;
     }
     int index = any(entries);
@@ -90,9 +90,9 @@ public final class GuidedSource {
     int before = states.size();
     states.addAll(result.states());
     if (states.size() > before) {
-      kept.add(new Found(result.schedule(), states.size() - before));
-      if (kept.size() > MOST_KEPT) {
-        kept.remove(0);
+      corpus.add(new CorpusEntry(result.schedule(), states.size() - before));
+      if (corpus.size() > MAX_CORPUS_SIZE) {
+        corpus.remove(0);
       }
     }
   }

@@ -38,7 +38,7 @@ final class MachineClock {
   }
 
   /** Returns the virtual time at which the monotonic clock will reach the given reading. */
-  long whenShows(long nanos) {
+  long virtualTimeOf(long nanos) {
     long left = Math.max(0, nanos - nanos());
     return time.nowNanos() + (rate == 1 ? left : (long) Math.ceil(left / rate));
   }

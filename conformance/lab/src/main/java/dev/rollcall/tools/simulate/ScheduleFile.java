@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class ScheduleFile {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
-  private static final Duration LONGEST = Duration.ofDays(30);
+  private static final Duration MAX_TIME = Duration.ofDays(30);
 
   private ScheduleFile() {}
 
@@ -110,7 +110,7 @@ public final class ScheduleFile {
     boolean probes =
         head.get("probes", "true or false", flag -> Argument.checked(flag, flag.isBoolean()).booleanValue());
     return new Schedule(seed, nodes, config(file, head, nodes), probes,
-        head.get("lasts", "a duration from PT0S to " + LONGEST, ScheduleFile::time), entries,
+        head.get("lasts", "a duration from PT0S to " + MAX_TIME, ScheduleFile::time), entries,
         !json.has("links") ? Schedule.NO_LATENCY
             : head.get("links", "a list of objects with a roundTrip and a readVersion up to P1D", ScheduleFile::links));
   }
@@ -129,7 +129,7 @@ public final class ScheduleFile {
       config.leaseDuration(head.get("lease", Argument.LEASE.range(), json -> (Duration) Argument.LEASE.read(json)));
     }
     if (head.json.has("failureTimeout")) {
-      config.failureTimeout(head.get("failureTimeout", "a duration up to " + LONGEST, ScheduleFile::time));
+      config.failureTimeout(head.get("failureTimeout", "a duration up to " + MAX_TIME, ScheduleFile::time));
     }
     try {
       return config.build();
@@ -146,7 +146,7 @@ public final class ScheduleFile {
     Set<String> known = new TreeSet<>(Set.of("at", "action", "nodes"));
     action.argument().ifPresent(argument -> known.add(argument.toString()));
     fields.onlyHas(known);
-    Duration at = fields.get("at", "a duration from PT0S to " + LONGEST, ScheduleFile::time);
+    Duration at = fields.get("at", "a duration from PT0S to " + MAX_TIME, ScheduleFile::time);
     List<NodeId> nodes = !fields.json.has("nodes") ? List.of()
         : fields.get("nodes", "a list of nodes from n1 to n999, or no such field for all", Argument::nodes);
     Argument argument = action.argument().orElse(null);
@@ -156,7 +156,7 @@ public final class ScheduleFile {
   }
 
   private static Duration time(JsonNode json) {
-    return Argument.duration(json, Duration.ZERO, LONGEST);
+    return Argument.duration(json, Duration.ZERO, MAX_TIME);
   }
 
   /** A JSON object, with its location in the file for error messages. */

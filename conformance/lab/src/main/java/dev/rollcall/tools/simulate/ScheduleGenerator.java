@@ -37,25 +37,25 @@ public final class ScheduleGenerator {
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
 
   /** The actions that random schedules contain only if they are explicitly given a rate. */
-  public static final Set<ScheduledAction> ON_REQUEST = Set.of(ScheduledAction.CAMPAIGN);
+  public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN);
 
   /** The rates of application actions. They are drawn last, so that they do not change a seed's other faults. */
-  private static final Map<ScheduledAction, Double> OF_APPLICATIONS = Map.of(ScheduledAction.CALL_API, 5.0,
+  private static final Map<ScheduledAction, Double> APPLICATION_RATES = Map.of(ScheduledAction.CALL_API, 5.0,
       ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0);
 
   /** {@link #RATES} plus random API calls and faulty callbacks. */
-  public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, OF_APPLICATIONS)
+  public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, APPLICATION_RATES)
       .flatMap(rates -> rates.entrySet().stream())
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
-  private static final int MOST_IN_A_MINUTE = 8;
+  private static final int MAX_FAULTS_PER_MINUTE = 8;
   /** The maximum drift of one clock. It keeps any two clocks within the default {@code maxDrift}. */
   private static final double DRIFT = 0.004;
 
   private final int nodes;
   private final Duration lasts;
   private final Map<ScheduledAction, Double> rates;
-  private final Map<ScheduledAction, Double> ofApplications;
+  private final Map<ScheduledAction, Double> applicationRates;
 
   /** @param rates relative frequencies like {@link #RATES}; an action without a rate is never drawn */
   public ScheduleGenerator(int nodes, Duration lasts, Map<ScheduledAction, Double> rates) {
@@ -63,8 +63,8 @@ public final class ScheduleGenerator {
     this.lasts = lasts;
     this.rates = new EnumMap<>(rates);
     this.rates.values().removeIf(rate -> rate == 0);
-    this.ofApplications = new TreeMap<>(this.rates);
-    this.ofApplications.keySet().retainAll(FleetApplications.ACTIONS);
+    this.applicationRates = new TreeMap<>(this.rates);
+    this.applicationRates.keySet().retainAll(FleetApplications.ACTIONS);
     this.rates.keySet().removeAll(FleetApplications.ACTIONS);
   }
 
@@ -72,16 +72,16 @@ public final class ScheduleGenerator {
     Draw draw = new Draw(seed);
     int votes = 1 + draw.random.nextInt(Math.min(2, nodes));
     boolean probes = draw.random.nextInt(4) > 0;
-    int most = Math.max(1, (int) (MOST_IN_A_MINUTE * lasts.toSeconds() / 60));
-    for (int left = 1 + most / 8 + draw.random.nextInt(most); left > 0 && !rates.isEmpty(); left--) {
+    int max = Math.max(1, (int) (MAX_FAULTS_PER_MINUTE * lasts.toSeconds() / 60));
+    for (int left = 1 + max / 8 + draw.random.nextInt(max); left > 0 && !rates.isEmpty(); left--) {
       draw.fault(draw.time(lasts), rates);
     }
     if (rates.containsKey(NODE_CRASH) && draw.random.nextBoolean()) {
       draw.lastCrash();
     }
     List<Entry> faults = List.copyOf(draw.entries);
-    for (int left = 1 + most / 4; left > 0 && !ofApplications.isEmpty(); left--) {
-      draw.fault(draw.near(faults), ofApplications);
+    for (int left = 1 + max / 4; left > 0 && !applicationRates.isEmpty(); left--) {
+      draw.fault(draw.near(faults), applicationRates);
     }
     return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries));
   }
@@ -100,9 +100,10 @@ public final class ScheduleGenerator {
   }
 
   /** Returns the entries of one random fault that begins at the given time. */
-  List<Entry> another(SplittableRandom random, Duration near) {
+  List<Entry> randomFault(SplittableRandom random, Duration near) {
     Draw draw = new Draw(random.nextLong());
-    draw.fault(near, rates.isEmpty() || (!ofApplications.isEmpty() && random.nextInt(4) == 0) ? ofApplications : rates);
+    draw.fault(near, rates.isEmpty() || (!applicationRates.isEmpty() && random.nextInt(4) == 0) ? applicationRates
+        : rates);
     return draw.entries;
   }
 
@@ -122,9 +123,9 @@ public final class ScheduleGenerator {
     }
 
     /** Draws a fault's start time, which is often shortly after the previous one so that faults overlap. */
-    Duration time(Duration most) {
-      Duration soon = latest.plus(a(Duration.ofSeconds(20)));
-      latest = random.nextBoolean() && soon.compareTo(most) < 0 ? soon : a(most);
+    Duration time(Duration max) {
+      Duration soon = latest.plus(upTo(Duration.ofSeconds(20)));
+      latest = random.nextBoolean() && soon.compareTo(max) < 0 ? soon : upTo(max);
       return latest;
     }
 
@@ -133,18 +134,18 @@ public final class ScheduleGenerator {
       if (others.isEmpty() || random.nextBoolean()) {
         return time(lasts);
       }
-      Duration before = others.get(random.nextInt(others.size())).at().minus(a(Duration.ofSeconds(5)));
+      Duration before = others.get(random.nextInt(others.size())).at().minus(upTo(Duration.ofSeconds(5)));
       return before.isNegative() ? Duration.ZERO : before;
     }
 
-    private Duration a(Duration most) {
-      return Duration.ofMillis(random.nextLong(Math.max(1, most.toMillis())));
+    private Duration upTo(Duration max) {
+      return Duration.ofMillis(random.nextLong(Math.max(1, max.toMillis())));
     }
 
     /** Draws a fault's end time. Most faults are shorter than a lease or longer than the failure timeout. */
     private Duration later(Duration at) {
       int[] seconds = {1, 10, 20, 60};
-      return at.plus(a(Duration.ofSeconds(seconds[random.nextInt(seconds.length)])));
+      return at.plus(upTo(Duration.ofSeconds(seconds[random.nextInt(seconds.length)])));
     }
 
     private void add(Duration at, ScheduledAction action, List<NodeId> of, Object argument) {

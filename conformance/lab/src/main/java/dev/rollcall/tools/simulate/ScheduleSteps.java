@@ -24,7 +24,7 @@ public final class ScheduleSteps {
   /** Must be created before the members start, so that faults can affect all of their watches. */
   public ScheduleSteps(Fleet fleet) {
     this.fleet = fleet;
-    fleet.keepWatches();
+    fleet.trackWatches();
   }
 
   /** Applies the entry, and returns whether it affected any node. */
@@ -34,8 +34,8 @@ public final class ScheduleSteps {
       case NODE_START_ELSEWHERE -> each(entry, member -> member.isRunning() && (member.isStopped() || member.isCut()),
           member -> start(fleet.replace(member), null));
       case NODE_CRASH -> each(entry, FleetMember::isRunning, FleetMember::crash);
-      case NODE_PAUSE -> each(entry, ScheduleSteps::goesOn, member -> pause(member, entry));
-      case NODE_SUSPEND -> each(entry, ScheduleSteps::goesOn, FleetMember::suspend);
+      case NODE_PAUSE -> each(entry, ScheduleSteps::isExecuting, member -> pause(member, entry));
+      case NODE_SUSPEND -> each(entry, ScheduleSteps::isExecuting, FleetMember::suspend);
       case NODE_RESUME -> resume(entry.nodes());
       case CUT_STORE -> each(entry, member -> !member.isCut(), FleetMember::cut);
       case HEAL_STORE -> each(entry, member -> member.isCut() || member.storeFaults().any(), ScheduleSteps::healStore);
@@ -44,7 +44,7 @@ public final class ScheduleSteps {
       case CONFLICT_COMMITS, UNKNOWN_COMMITTED, UNKNOWN_NOT_COMMITTED, UNKNOWN_COMMITTED_LATER ->
           each(entry, member -> true, member -> member.storeFaults().set(entry.action(), entry.number()));
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->
-          each(entry, member -> true, member -> harmWatches(member, entry));
+          each(entry, member -> true, member -> injectWatchFault(member, entry));
       case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partition);
       case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partitionOneWay);
       case HEAL_PARTITION -> links(entry, fleet::isAnyWayPartitioned, fleet::heal);
@@ -67,8 +67,8 @@ public final class ScheduleSteps {
         applications().contend((int) entry.number());
       });
       case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS ->
-          each(entry, member -> true, member -> applications().harm(member, entry));
-      case HEAL_CALLBACKS -> each(entry, applications()::isHarmed, applications()::heal);
+          each(entry, member -> true, member -> applications().inject(member, entry));
+      case HEAL_CALLBACKS -> each(entry, applications()::hasFaults, applications()::heal);
     };
   }
 
@@ -121,14 +121,14 @@ public final class ScheduleSteps {
     member.storeFaults().heal();
   }
 
-  private static void harmWatches(FleetMember member, Entry entry) {
+  private static void injectWatchFault(FleetMember member, Entry entry) {
     member.storeFaults().set(entry.action(), entry.number());
     if (member.isRunning()) {
-      member.store().watches().meetFaults();
+      member.store().watches().injectFaults();
     }
   }
 
-  private static boolean goesOn(FleetMember member) {
+  private static boolean isExecuting(FleetMember member) {
     return member.isRunning() && !member.isStopped();
   }
 

@@ -79,7 +79,7 @@ public enum ScheduledAction {
   }
 
   /** Returns whether the entry only arms a fault, which is counted when it hits a store call or a callback. */
-  boolean countsWhenItStrikes(Schedule.Entry entry) {
+  boolean isCountedOnInjection(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS
         || (this == NODE_PAUSE && entry.argument() != null);
   }
@@ -136,14 +136,14 @@ public enum ScheduledAction {
     }
 
     /** @throws DateTimeException if the text is not an ISO-8601 duration */
-    static Duration duration(JsonNode json, Duration least, Duration most) {
+    static Duration duration(JsonNode json, Duration min, Duration max) {
       Duration duration = Duration.parse(text(json));
-      checked(json, duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0);
+      checked(json, duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0);
       return duration;
     }
 
-    static double number(JsonNode json, double least, double most) {
-      return checked(json, json.isNumber() && json.doubleValue() >= least && json.doubleValue() <= most).doubleValue();
+    static double number(JsonNode json, double min, double max) {
+      return checked(json, json.isNumber() && json.doubleValue() >= min && json.doubleValue() <= max).doubleValue();
     }
 
     /** Parses a list of node names of the form n1, n2 and so on. */

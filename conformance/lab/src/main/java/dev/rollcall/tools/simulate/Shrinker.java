@@ -24,7 +24,7 @@ public final class Shrinker {
     Schedule before;
     do {
       before = smallest;
-      smallest = lastsLess(fewerNodes(fewerEntries(smallest, fails), fails), fails);
+      smallest = shorten(fewerNodes(fewerEntries(smallest, fails), fails), fails);
     } while (!smallest.equals(before));
     return smallest;
   }
@@ -76,7 +76,7 @@ public final class Shrinker {
     return schedule.with(entries);
   }
 
-  private static Schedule lastsLess(Schedule failing, Predicate<Schedule> fails) {
+  private static Schedule shorten(Schedule failing, Predicate<Schedule> fails) {
     List<Entry> entries = failing.entries();
     Duration last = entries.isEmpty() ? AFTER_LAST : entries.get(entries.size() - 1).at().plus(AFTER_LAST);
     Schedule shorter = failing.withLasts(last);

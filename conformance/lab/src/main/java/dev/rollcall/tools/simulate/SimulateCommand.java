@@ -52,8 +52,8 @@ import picocli.CommandLine.Option;
 public final class SimulateCommand implements Callable<Integer> {
   private static final int SEEDS = 500;
   private static final int FULL = 20_000;
-  private static final int EXPLAINED = 3;
-  private static final int MOST_RATE = 1000;
+  private static final int MAX_EXPLAINED = 3;
+  private static final int MAX_RATE = 1000;
 
   @Option(names = "--seeds", paramLabel = "N",
       description = "Run the schedules of the seeds from 1 to N (default: " + SEEDS + ").")
@@ -122,7 +122,7 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new BadInputException("give only one of --seeds, --full, --seed, --schedule and --minutes");
     }
     if (journal != null && seed == null && file == null) {
-      throw new BadInputException("--journal is about one run: give --seed or --schedule, too");
+      throw new BadInputException("--journal records a single run: give --seed or --schedule, too");
     }
     if (save != null && seed == null) {
       throw new BadInputException("--save writes the schedule of one seed: give --seed, too");
@@ -146,13 +146,13 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private Map<ScheduledAction, Double> rates() {
     Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
-    ScheduleGenerator.ON_REQUEST.forEach(fault -> rates.put(fault, 0.0));
+    ScheduleGenerator.OPT_IN.forEach(fault -> rates.put(fault, 0.0));
     faults.forEach((name, rate) -> {
       ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()
           .orElseThrow(() -> new BadInputException("--faults: no fault is named " + name + "; give some of "
               + String.join(", ", rates.keySet().stream().map(ScheduledAction::toString).toList())));
-      if (!(rate >= 0 && rate <= MOST_RATE)) {
-        throw new BadInputException("--faults: " + name + " is " + rate + "; give a number from 0 to " + MOST_RATE);
+      if (!(rate >= 0 && rate <= MAX_RATE)) {
+        throw new BadInputException("--faults: " + name + " is " + rate + "; give a number from 0 to " + MAX_RATE);
       }
       rates.put(fault, rate);
     });
@@ -214,17 +214,17 @@ public final class SimulateCommand implements Callable<Integer> {
     int explained = 0;
     for (SimulationResult failure : runs.failures()) {
       System.out.println("FAIL seed " + failure.schedule().seed() + ": " + String.join(", ", failure.broken()));
-      if (explained++ < EXPLAINED) {
+      if (explained++ < MAX_EXPLAINED) {
         failed.explain(failure, smaller -> !Collections.disjoint(smaller.broken(), failure.broken()));
       }
     }
     runs.missing().forEach(action -> System.out.println("FAIL " + action + " was asked for, but never happened"));
-    boolean fine = runs.failures().isEmpty() && runs.missing().isEmpty();
+    boolean passed = runs.failures().isEmpty() && runs.missing().isEmpty();
     System.out.printf(Locale.ROOT,
         "%s %,d of %,d schedules failed; %,d states checked, %,d stale writes refused%n"
             + "     %,.1f hours of virtual time in %,.1f s: %,.0f times faster than real time%n",
-        fine ? "ok  " : "FAIL", runs.failures().size(), runs.done(), runs.checked(), runs.refused(),
+        passed ? "ok  " : "FAIL", runs.failures().size(), runs.done(), runs.checked(), runs.refused(),
         runs.simulated().toSeconds() / 3600.0, seconds, runs.simulated().toSeconds() / seconds);
-    return Rollcall.exitCode(fine);
+    return Rollcall.exitCode(passed);
   }
 }

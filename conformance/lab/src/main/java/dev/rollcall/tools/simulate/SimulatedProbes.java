@@ -39,10 +39,10 @@ public final class SimulatedProbes implements PeerProbes {
   @Override
   public Optional<Boolean> answered(NodeId peer) {
     boolean answers = fleet.answers(self, peer);
-    return hasEnded(peer, answers) ? Optional.of(answers && !fleet.lacksAnswers(peer, self)) : Optional.empty();
+    return hasEnded(peer, answers) ? Optional.of(answers && !fleet.hasProbeTimedOut(peer, self)) : Optional.empty();
   }
 
-  boolean lacksAnswers(NodeId peer) {
+  boolean hasTimedOut(NodeId peer) {
     return !fleet.answers(self, peer) && hasEnded(peer, false);
   }
 

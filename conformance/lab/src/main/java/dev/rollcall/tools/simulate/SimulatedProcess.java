@@ -35,7 +35,7 @@ import java.util.concurrent.Executor;
  */
 final class SimulatedProcess {
   /** The maximum number of attempts for an application's request. */
-  private static final int MOST_TRIES = 4;
+  private static final int MAX_ATTEMPTS = 4;
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -47,11 +47,11 @@ final class SimulatedProcess {
   /** The tasks that became due while the process was paused or suspended. */
   private final List<Runnable> stalled = new ArrayList<>();
   private final boolean hostsActors;
-  private long timerAppointment;
+  private long timerGeneration;
   private boolean busy;
   private boolean ended;
   private boolean woken;
-  private long appointment;
+  private long runGeneration;
   /** The time of the driver's next run, on the machine's monotonic clock. */
   private long nextRunNanos;
 
@@ -60,8 +60,8 @@ final class SimulatedProcess {
     this.fleet = fleet;
     this.member = member;
     this.store = new FaultyStore(fleet, member, random);
-    int lot = fleet.applications().isEmpty() ? 1 : random.nextInt(10);
-    this.hostsActors = lot > 0;
+    int variant = fleet.applications().isEmpty() ? 1 : random.nextInt(10);
+    this.hostsActors = variant > 0;
     NodeContext context = new NodeContext(member.node(), member.node() + ":7000", Tags.NONE,
         hostsActors ? Hosting.ANY : Hosting.NONE, fleet.keys(), store,
         member.clock()::nanos, member.clock()::wall, peer -> true, config,
@@ -69,7 +69,7 @@ final class SimulatedProcess {
     boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
     this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);
     MemberEnvironment environment = environment(random, isSerial);
-    if (application != null && !isSerial && lot % 2 == 0) {
+    if (application != null && !isSerial && variant % 2 == 0) {
       environment = environment.withFactory(application::openWorker, this::inBackground, this::inBackground);
     }
     this.driver = fleet.build(member.node()).start(context, settings, environment);
@@ -84,23 +84,24 @@ final class SimulatedProcess {
 
   private MemberEnvironment environment(SplittableRandom random, boolean isSerial) {
     // Skip events if there is no listener, because formatting views dominates the run time of large fleets.
-    boolean heard = fleet.listener() != Fleet.Listener.SILENT;
+    boolean hasListener = fleet.listener() != Fleet.Listener.SILENT;
     EventRecorder recorder = new EventRecorder(member, (of, event, about) -> {
       if (!ended) {
-        fleet.listener().heard(of, event, about);
+        fleet.listener().onEvent(of, event, about);
       }
-    }, fleet.applications().map(all -> all.ofLease(this, application)).orElse(MembershipListener.SILENT),
+    }, fleet.applications().map(all -> all.leaseListener(this, application)).orElse(MembershipListener.SILENT),
         application == null ? ActorListener.SILENT : application);
     Executor threads = this::inBackground;
     if (application != null) {
       return new MemberEnvironment(recorder, recorder, metrics(), threads,
           isSerial ? Optional.empty() : Optional.of(threads), threads, threads, threads, threads, threads,
-          tries -> tries < MOST_TRIES, fleet.probes(member), new LeastLoaded(), true,
+          tries -> tries < MAX_ATTEMPTS, fleet.probes(member), new LeastLoaded(), true,
           () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
     // With latency, run requests in the background. Inline, they would block the driver, unlike in production.
     Executor workers = task -> (member.latency.equals(Latency.NONE) ? (Executor) Runnable::run : threads).execute(task);
-    return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
+    return new MemberEnvironment(hasListener ? recorder : MembershipListener.SILENT, hasListener
+        ? recorder : ActorListener.SILENT,
         metrics(), Runnable::run, workers, Runnable::run, tries -> false,
         fleet.probes(member), new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null),
         random::nextDouble, this::wake);
@@ -111,9 +112,9 @@ final class SimulatedProcess {
     return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
-        lookAtClocks();
+        sampleClocks();
         if (result.equals("performed")) {
-          fleet.hasPerformed(member, action);
+          fleet.onStep(member, action);
         }
       }
 
@@ -150,9 +151,9 @@ final class SimulatedProcess {
     return application == null ? driver.leave() : application.leave(driver::leave);
   }
 
-  private void lookAtClocks() {
+  private void sampleClocks() {
     if (application != null) {
-      application.lookAtClocks();
+      application.sampleClocks();
     }
   }
 
@@ -166,7 +167,7 @@ final class SimulatedProcess {
       stalled.add(task);
     } else {
       task.run();
-      fleet.hasRun();
+      fleet.onRun();
     }
   }
 
@@ -176,12 +177,12 @@ final class SimulatedProcess {
   }
 
   private void runTimersIn(long nanos) {
-    long mine = ++timerAppointment;
-    fleet.time().at(member.clock().whenShows(member.clock().nanos() + nanos), () -> {
-      if (mine == timerAppointment && !ended) {
+    long generation = ++timerGeneration;
+    fleet.time().at(member.clock().virtualTimeOf(member.clock().nanos() + nanos), () -> {
+      if (generation == timerGeneration && !ended) {
         runUnlessStopped(() -> {
           long wait = driver.runTimers();
-          if (mine == timerAppointment && wait != Long.MAX_VALUE) {
+          if (generation == timerGeneration && wait != Long.MAX_VALUE) {
             runTimersIn(wait);
           }
         });
@@ -203,35 +204,35 @@ final class SimulatedProcess {
   }
 
   /** Resumes the process after a pause or a suspension. */
-  void goOn() {
-    store.goOn();
+  void resume() {
+    store.resume();
     runStalled();
-    runAt(woken ? fleet.time().nowNanos() : member.clock().whenShows(nextRunNanos));
+    runAt(woken ? fleet.time().nowNanos() : member.clock().virtualTimeOf(nextRunNanos));
     woken = false;
     enter(() -> {});
   }
 
   private void runAt(long nanos) {
-    long mine = ++appointment;
+    long generation = ++runGeneration;
     nextRunNanos = member.clock().nanos() + nanos - fleet.time().nowNanos();
     fleet.time().at(nanos, () -> {
-      if (mine == appointment && !ended && !member.isStopped()) {
-        enter(() -> run(mine));
+      if (generation == runGeneration && !ended && !member.isStopped()) {
+        enter(() -> run(generation));
       }
     });
   }
 
-  private void run(long mine) {
-    if (mine != appointment) {
+  private void run(long generation) {
+    if (generation != runGeneration) {
       return;
     }
-    lookAtClocks();
+    sampleClocks();
     long wait = driver.run();
-    lookAtClocks();
-    fleet.hasRun();
+    sampleClocks();
+    fleet.onRun();
     // If the process was woken during this run, its next run is already scheduled.
-    if (mine == appointment && wait != Long.MAX_VALUE) {
-      runAt(member.clock().whenShows(member.clock().nanos() + wait));
+    if (generation == runGeneration && wait != Long.MAX_VALUE) {
+      runAt(member.clock().virtualTimeOf(member.clock().nanos() + wait));
     }
   }
 
@@ -258,7 +259,7 @@ final class SimulatedProcess {
   void end() {
     store.end();
     ended = true;
-    appointment++;
+    runGeneration++;
     runStalled();
     if (!busy) {
       close();
@@ -275,76 +276,76 @@ final class SimulatedProcess {
   private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease,
       ActorListener actors)
       implements MembershipListener, ActorListener {
-    private void tell(String event, Object about) {
-      listener.heard(member, event, about.toString());
+    private void publish(String event, Object about) {
+      listener.onEvent(member, event, about.toString());
     }
 
     @Override
     public void joined(NodeId node, MembershipView view) {
-      tell("joined", node);
+      publish("joined", node);
     }
 
     @Override
     public void left(NodeId node, MembershipView view) {
-      tell("left", node);
+      publish("left", node);
     }
 
     @Override
     public void suspected(NodeId node) {
-      tell("suspected", node);
+      publish("suspected", node);
     }
 
     @Override
     public void failed(NodeId node, MembershipView view) {
-      tell("failed", node);
+      publish("failed", node);
     }
 
     @Override
     public void viewChanged(MembershipView before, MembershipView after) {
-      tell("viewChanged", after.number() + " " + after.members());
+      publish("viewChanged", after.number() + " " + after.members());
     }
 
     @Override
     public void primaryElected(PrimaryInfo primary) {
-      tell("primaryElected", primary.node() + " term " + primary.term());
+      publish("primaryElected", primary.node() + " term " + primary.term());
     }
 
     @Override
     public void primaryLost(PrimaryInfo former) {
-      tell("primaryLost", former.node() + " term " + former.term());
+      publish("primaryLost", former.node() + " term " + former.term());
     }
 
     @Override
     public void leaseLost() {
-      tell("leaseLost", "");
+      publish("leaseLost", "");
       lease.leaseLost();
     }
 
     @Override
     public void leaseRegained() {
-      tell("leaseRegained", "");
+      publish("leaseRegained", "");
       lease.leaseRegained();
     }
 
     @Override
     public void damaged(String key, String problem) {
-      tell("damaged", key);
+      publish("damaged", key);
     }
 
     @Override
     public void superseded() {
-      tell("superseded", "");
+      publish("superseded", "");
     }
 
     @Override
     public void activated(ActorId actor, long epoch) {
-      tell("activated", actor + " epoch " + epoch);
+      publish("activated", actor + " epoch " + epoch);
       actors.activated(actor, epoch);
     }
 
     @Override
     public void deactivated(ActorId actor, long epoch) {
-      tell("deactivated", actor + " epoch " + epoch);
+      publish("deactivated", actor + " epoch " + epoch);
       actors.deactivated(actor, epoch);
     }
   }

@@ -34,10 +34,10 @@ import java.util.TreeMap;
  * schedule has applications, and only during such calls and slow callbacks. There are no other preemption points.
  */
 public final class Simulation {
-  private static final Duration KEPT = Duration.ofDays(1);
+  private static final Duration JOURNAL_RETENTION = Duration.ofDays(1);
 
   /** The number of invariant checks between two runs of the doctor on the store. */
-  private static final int CHECKS_BETWEEN = 500;
+  private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
   private static final int MOVE_TRIPS = 40;
   private static final int HAND_OVER_TRIPS = 10;
@@ -53,33 +53,33 @@ public final class Simulation {
   private final FencedClients clients;
   private final ScheduleSteps steps;
   private final Timeline timeline;
-  private final boolean tells;
+  private final boolean recordsTimeline;
   private FleetTrace trace;
   private final Map<ScheduledAction, Long> done = new TreeMap<>();
   private Set<Long> states = Set.of();
   private final Map<String, Violation> defects = new TreeMap<>();
   private int idle;
   private Duration healedAt;
-  private Duration wholeSince;
+  private Duration recoveredSince;
   /** The end of the grace period for rebalancing. An interruption that ends by then keeps the recovery time. */
   private long graceNanos = -1;
-  private Duration wholeBefore;
+  private Duration previouslyRecoveredSince;
   private boolean delayed;
-  private String lacked = "";
+  private String lastBlocker = "";
 
   /**
    * @param actions the protocol actions that all members run
    * @param recordsTimeline whether to record the timeline, which slows the run
    */
-  public Simulation(Schedule schedule, MemberActions actions, boolean tells) {
+  public Simulation(Schedule schedule, MemberActions actions, boolean recordsTimeline) {
     this.schedule = schedule;
-    this.tells = tells;
+    this.recordsTimeline = recordsTimeline;
     this.config = schedule.config();
     this.timeline = new Timeline(time, config.failureTimeout());
     this.settings = MemberSettings.of(config);
     time.allowSleep();
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
-    this.fleet = new Fleet(time, store, store, config, settings, this::heard, schedule.seed());
+    this.fleet = new Fleet(time, store, store, config, settings, this::onEvent, schedule.seed());
     fleet.perform(actions);
     if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
       fleet.runApplications(schedule.seed());
@@ -89,14 +89,14 @@ public final class Simulation {
     }
     this.invariants = new FleetInvariants(fleet);
     this.decisions = new DecisionChecks(fleet, schedule.probes(), schedule.votes());
-    fleet.afterEachRun(this::examine);
+    fleet.afterEachRun(this::runDoctor);
     this.clients = new FencedClients(fleet, schedule.seed());
     this.steps = new ScheduleSteps(fleet);
   }
 
   /** Enables the protocol {@link #journal}. Must be called before {@link #run}. */
   public void keepJournal() {
-    fleet.keep(Journal.keeping(KEPT));
+    fleet.useJournal(Journal.keeping(JOURNAL_RETENTION));
   }
 
   /** Returns the fleet, which may be reconfigured until the run begins. */
@@ -112,10 +112,10 @@ public final class Simulation {
   /** Returns the run as a ClusterMembership trace, up to its first violation. Requires {@link #keepTrace}. */
   public Trace trace(SimulationResult result) {
     Optional<Violation> first = result.violations().stream().min(Comparator.comparing(Violation::at));
-    Trace told = trace.until(first.map(Violation::at).orElse(result.simulated()), "seed " + schedule.seed());
-    return first.isEmpty() ? told
-        : new Trace(told.header().withNote("divergence", first.get().toString())
-            .withNote("details", String.join("\n", result.timeline())), told.states());
+    Trace recorded = trace.until(first.map(Violation::at).orElse(result.simulated()), "seed " + schedule.seed());
+    return first.isEmpty() ? recorded
+        : new Trace(recorded.header().withNote("divergence", first.get().toString())
+            .withNote("details", String.join("\n", result.timeline())), recorded.states());
   }
 
   /** Returns a snapshot of the store. */
@@ -151,7 +151,7 @@ public final class Simulation {
     }
     time.pass(schedule.lasts());
     time.at(time.nowNanos(), this::heal);
-    SimulationResult.Recovery recovery = awaitWhole();
+    SimulationResult.Recovery recovery = awaitRecovery();
     List<Violation> violations = new ArrayList<>(fleet.applications().map(this::awaitRest).orElse(List.of()));
     violations.addAll(invariants.violations());
     violations.addAll(decisions.violations());
@@ -161,14 +161,14 @@ public final class Simulation {
     if (!recovery.isWithin(recovery.bound())) {
       violations.add(new Violation(time.now(), "Recovery", recovery.toString()));
     }
-    fleet.struck().forEach((fault, count) -> done.merge(fault, count, Long::sum));
+    fleet.injectedFaults().forEach((fault, count) -> done.merge(fault, count, Long::sum));
     return new SimulationResult(schedule, violations, recovery, done, idle, invariants.checked(), clients.refused(),
-        time.now(), tells ? timeline.lines : List.of(), states);
+        time.now(), recordsTimeline ? timeline.lines : List.of(), states);
   }
 
   /** Periodically runs the doctor, which must find no defect in the store under any fault. */
-  private void examine() {
-    if (invariants.checked() % CHECKS_BETWEEN == 0) {
+  private void runDoctor() {
+    if (invariants.checked() % DOCTOR_INTERVAL == 0) {
       new Doctor(fleet.store(), Fleet.CLUSTER).examine().ifPresent(found -> found.defects().stream()
           .map(defect -> Keys.describe(defect.key()) + ": " + defect.problem())
           .forEach(defect -> defects.putIfAbsent(defect, new Violation(time.now(), "Doctor", defect))));
@@ -180,11 +180,11 @@ public final class Simulation {
     boolean found = steps.take(entry);
     timeline.complete(line, (found ? "* " : "- ") + entry);
     if (found && trace != null) {
-      trace.tell(entry);
+      trace.record(entry);
     }
     if (!found) {
       idle++;
-    } else if (!entry.action().countsWhenItStrikes(entry)) {
+    } else if (!entry.action().isCountedOnInjection(entry)) {
       done.merge(entry.action(), 1L, Long::sum);
     }
   }
@@ -217,17 +217,18 @@ public final class Simulation {
   }
 
   /** Waits until the cluster has recovered and stayed so long enough for pending failure detections to finish. */
-  private SimulationResult.Recovery awaitWhole() {
+  private SimulationResult.Recovery awaitRecovery() {
     time.pass(Duration.ZERO);
     Duration bound = bound();
     Duration lasts = config.failureTimeout().plus(settings.pollInterval().multipliedBy(2));
     Duration end = healedAt.plus(bound.plus(settings.rejoinDelay()).multipliedBy(2));
-    while (time.now().compareTo(end) < 0 && (wholeSince == null || wholeSince.plus(lasts).compareTo(time.now()) > 0)) {
+    while (time.now().compareTo(end) < 0
+        && (recoveredSince == null || recoveredSince.plus(lasts).compareTo(time.now()) > 0)) {
       time.pass(settings.pollInterval());
     }
     SimulationResult.Recovery recovery =
-        new SimulationResult.Recovery(bound, Optional.ofNullable(wholeSince).map(since -> since.minus(healedAt)),
-            fleet.lacks().orElse(lacked));
+        new SimulationResult.Recovery(bound, Optional.ofNullable(recoveredSince).map(since -> since.minus(healedAt)),
+            fleet.recoveryBlocker().orElse(lastBlocker));
     return recovery.isWithin(bound) || !delayed ? recovery
         : new SimulationResult.Recovery(bound.plus(settings.rejoinDelay()), recovery.took(), recovery.lacked());
   }
@@ -235,8 +236,8 @@ public final class Simulation {
   /** Waits for quiescence, since a recovered cluster may still be rebalancing actors or serving a lock's queue. */
   private Collection<Violation> awaitRest(FleetApplications applications) {
     long trips = MOVE_TRIPS + (long) HAND_OVER_TRIPS * applications.openLockRequests();
-    long most = 4 + schedule.slowestTrip().multipliedBy(trips).dividedBy(settings.pollInterval());
-    for (long polls = 0; polls < most && !applications.isAtRest(); polls++) {
+    long maxPolls = 4 + schedule.slowestTrip().multipliedBy(trips).dividedBy(settings.pollInterval());
+    for (long polls = 0; polls < maxPolls && !applications.isAtRest(); polls++) {
       time.pass(settings.pollInterval());
     }
     return applications.violations();
@@ -255,32 +256,32 @@ public final class Simulation {
         .map(member -> member.settings().recoveryBound(member.config(), fleet.countDead(), schedule.slowestTrip()))
         .max(Duration::compareTo).orElseThrow();
     // A watch that was lost before the faults ended may hide a change until the next refresh.
-    boolean lost = fleet.struck().containsKey(ScheduledAction.LOSE_WATCHES);
+    boolean lost = fleet.injectedFaults().containsKey(ScheduledAction.LOSE_WATCHES);
     return longest.plus(schedule.probes() ? SimulatedProbes.TIMEOUT : Duration.ZERO)
         .plus(lost ? settings.refreshInterval() : Duration.ZERO);
   }
 
   private void poll() {
-    Optional<String> lacks = fleet.lacks();
-    if (lacks.isPresent()) {
-      lacked = lacks.get();
+    Optional<String> blocker = fleet.recoveryBlocker();
+    if (blocker.isPresent()) {
+      lastBlocker = blocker.get();
       delayed = delayed || isAnyDelayed();
-      long until = time.nowNanos() + (lacked.equals(Fleet.ACTOR_STOPPED) ? MOVE_TRIPS : 0)
+      long until = time.nowNanos() + (lastBlocker.equals(Fleet.ACTOR_STOPPED) ? MOVE_TRIPS : 0)
           * schedule.slowestTrip().toNanos();
-      graceNanos = wholeSince != null ? until : Math.min(graceNanos, until);
-      wholeBefore = wholeSince != null ? wholeSince : wholeBefore;
-      wholeSince = null;
-    } else if (wholeSince == null && time.nowNanos() <= graceNanos) {
-      wholeSince = wholeBefore;
-    } else if (wholeSince == null) {
-      wholeSince = time.now();
+      graceNanos = recoveredSince != null ? until : Math.min(graceNanos, until);
+      previouslyRecoveredSince = recoveredSince != null ? recoveredSince : previouslyRecoveredSince;
+      recoveredSince = null;
+    } else if (recoveredSince == null && time.nowNanos() <= graceNanos) {
+      recoveredSince = previouslyRecoveredSince;
+    } else if (recoveredSince == null) {
+      recoveredSince = time.now();
       timeline.add("* the cluster has recovered");
     }
   }
 
-  private void heard(FleetMember member, String event, String about) {
-    if (tells) {
-      timeline.heard(member, event, about);
+  private void onEvent(FleetMember member, String event, String about) {
+    if (recordsTimeline) {
+      timeline.onEvent(member, event, about);
     }
     if (event.equals("leaseLost") && isHealthy(member)) {
       defects.putIfAbsent(event, new Violation(time.now(), "HealthyKeepsLease", member.node() + " lost its lease"));
@@ -301,20 +302,20 @@ public final class Simulation {
 
   /** A readable log of a run's faults and membership events. Not thread-safe. */
   private static final class Timeline {
-    private static final Set<String> TOLD = Set.of("joined", "left", "suspected", "failed", "primaryElected",
+    private static final Set<String> LOGGED_EVENTS = Set.of("joined", "left", "suspected", "failed", "primaryElected",
         "primaryLost", "leaseLost", "leaseRegained", "superseded", "activated", "deactivated");
-    private static final Set<String> OF_ITSELF =
+    private static final Set<String> LOCAL_EVENTS =
         Set.of("leaseLost", "leaseRegained", "superseded", "activated", "deactivated");
 
     private final VirtualTime time;
-    private final Duration newsFor;
+    private final Duration duplicateWindow;
     private final List<String> lines = new ArrayList<>();
-    private final Map<String, Duration> lastTold = new HashMap<>();
+    private final Map<String, Duration> lastReported = new HashMap<>();
 
     /** @param duplicateWindow the time for which repeated reports of the same event are suppressed */
-    Timeline(VirtualTime time, Duration newsFor) {
+    Timeline(VirtualTime time, Duration duplicateWindow) {
       this.time = time;
-      this.newsFor = newsFor;
+      this.duplicateWindow = duplicateWindow;
     }
 
     void add(String what) {
@@ -336,12 +337,12 @@ public final class Simulation {
     }
 
     /** Logs an event. All members report the same events, so only the first report is kept. */
-    void heard(FleetMember member, String event, String about) {
-      if (TOLD.contains(event)) {
-        boolean own = OF_ITSELF.contains(event);
+    void onEvent(FleetMember member, String event, String about) {
+      if (LOGGED_EVENTS.contains(event)) {
+        boolean own = LOCAL_EVENTS.contains(event);
         String what = (own ? member.node() + " " + event + " " + about : event + " " + about).strip();
-        Duration before = lastTold.put(what, time.now());
-        if (before == null || time.now().minus(before).compareTo(newsFor) > 0) {
+        Duration before = lastReported.put(what, time.now());
+        if (before == null || time.now().minus(before).compareTo(duplicateWindow) > 0) {
           add(own ? what : what + ", says " + member.node());
         }
       }

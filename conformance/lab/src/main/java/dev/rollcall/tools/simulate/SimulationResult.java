@@ -45,7 +45,7 @@ public record SimulationResult(
    *
    * @param bound the allowed time, given the members' settings and the number of crashed nodes
    * @param took the time until the cluster recovered and stayed so; empty if it did not within the observed period
-   * @param lastBlocker the last condition that kept the cluster from counting as recovered
+   * @param lacked the last condition that kept the cluster from counting as recovered
    */
   public record Recovery(Duration bound, Optional<Duration> took, String lacked) {
 
@@ -55,9 +55,9 @@ public record SimulationResult(
 
     @Override
     public String toString() {
-      return took.map(time -> "whole after " + VirtualTime.seconds(time) + " s").orElse("never whole")
+      return took.map(time -> "recovered after " + VirtualTime.seconds(time) + " s").orElse("not recovered")
           + ", the bound is " + VirtualTime.seconds(bound) + " s"
-          + (lacked.isEmpty() ? "" : "; it lacked last: " + lacked);
+          + (lacked.isEmpty() ? "" : "; last blocked by: " + lacked);
     }
   }
 }

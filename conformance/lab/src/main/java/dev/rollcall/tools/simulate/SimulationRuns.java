@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 /** Runs many simulations in parallel. Read the totals afterwards, or from the callback that receives each result. */
 public final class SimulationRuns {
   /** An action that is scheduled this often must take effect at least once, or the simulator is faulty. */
-  private static final int MANY = 50;
+  private static final int MIN_ENTRIES_TO_EXPECT_EFFECT = 50;
 
   private final MemberActions actions;
   private final boolean collects;
   private final List<SimulationResult> failures = new ArrayList<>();
   private final Map<ScheduledAction, Long> happened = new EnumMap<>(ScheduledAction.class);
-  private final Map<ScheduledAction, Integer> wanted = new EnumMap<>(ScheduledAction.class);
+  private final Map<ScheduledAction, Integer> scheduled = new EnumMap<>(ScheduledAction.class);
   private Duration simulated = Duration.ZERO;
   private long checked;
   private long refused;
@@ -80,7 +80,7 @@ public final class SimulationRuns {
       failures.add(result);
     }
     result.happened().forEach((action, count) -> happened.merge(action, count, Long::sum));
-    result.schedule().entries().forEach(entry -> wanted.merge(entry.action(), 1, Integer::sum));
+    result.schedule().entries().forEach(entry -> scheduled.merge(entry.action(), 1, Integer::sum));
     simulated = simulated.plus(result.simulated());
     checked += result.checked();
     refused += result.refused();
@@ -105,7 +105,8 @@ public final class SimulationRuns {
 
   /** Returns the actions that were scheduled many times but never took effect. */
   public synchronized Set<ScheduledAction> missing() {
-    return wanted.entrySet().stream().filter(asked -> asked.getValue() >= MANY).map(Map.Entry::getKey)
+    return scheduled.entrySet().stream().filter(asked -> asked.getValue() >= MIN_ENTRIES_TO_EXPECT_EFFECT)
+        .map(Map.Entry::getKey)
         .filter(action -> !happened.containsKey(action)).collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -21,20 +21,20 @@ public final class VirtualTime {
     return thread;
   });
 
-  private final PriorityQueue<Appointment> appointments = new PriorityQueue<>();
+  private final PriorityQueue<QueuedTask> queue = new PriorityQueue<>();
   private final Semaphore finished = new Semaphore(0);
-  private boolean sleepers;
+  private boolean isSleepEnabled;
   private boolean maySleep;
   private Throwable failure;
   private long nowNanos;
   private long endNanos;
-  private long made;
+  private long sequence;
 
   /** A queue entry, which either runs an action or wakes a sleeping task. */
-  private record Appointment(long atNanos, long number, Runnable action, Semaphore sleeper)
-      implements Comparable<Appointment> {
+  private record QueuedTask(long atNanos, long number, Runnable action, Semaphore sleeper)
+      implements Comparable<QueuedTask> {
     @Override
-    public int compareTo(Appointment other) {
+    public int compareTo(QueuedTask other) {
       return atNanos != other.atNanos ? Long.compare(atNanos, other.atNanos) : Long.compare(number, other.number);
     }
   }
@@ -60,12 +60,12 @@ public final class VirtualTime {
 
   /** Schedules an action. If its time has passed, it runs after the tasks that are already due. */
   public void at(long atNanos, Runnable action) {
-    appointments.add(new Appointment(Math.max(atNanos, nowNanos), made++, action, null));
+    queue.add(new QueuedTask(Math.max(atNanos, nowNanos), sequence++, action, null));
   }
 
   /** Allows tasks to sleep, starting with the next {@link #pass}. Each pass then costs a few more microseconds. */
   public void allowSleep() {
-    sleepers = true;
+    isSleepEnabled = true;
   }
 
   /** Blocks the calling task for the given virtual time while others run. Only scheduled tasks may call this. */
@@ -78,41 +78,41 @@ public final class VirtualTime {
   /** Blocks the calling task until another one calls {@link #wake} with the same semaphore. */
   void sleep(Semaphore self) {
     if (!maySleep) {
-      throw new IllegalStateException("only an appointment may sleep, and only if allowSleep was called before pass");
+      throw new IllegalStateException("only a scheduled task may sleep, and only if allowSleep was called before pass");
     }
     // If the next entry wakes a sleeping task (often this one), no additional thread is needed.
-    if (!appointments.isEmpty() && appointments.peek().sleeper != null && appointments.peek().atNanos <= endNanos) {
-      keepUntilEnd();
+    if (!queue.isEmpty() && queue.peek().sleeper != null && queue.peek().atNanos <= endNanos) {
+      runDueTasks();
     } else {
-      THREADS.execute(this::keepAppointments);
+      THREADS.execute(this::runQueue);
     }
     self.acquireUninterruptibly();
   }
 
   void wake(Semaphore sleeper, long atNanos) {
-    appointments.add(new Appointment(Math.max(atNanos, nowNanos), made++, null, sleeper));
+    queue.add(new QueuedTask(Math.max(atNanos, nowNanos), sequence++, null, sleeper));
   }
 
   /** Advances the clock and runs all due tasks. A task that is still asleep at the end resumes in a later call. */
   public void pass(Duration time) {
     endNanos = nowNanos + time.toNanos();
-    if (sleepers) {
+    if (isSleepEnabled) {
       maySleep = true;
-      THREADS.execute(this::keepAppointments);
+      THREADS.execute(this::runQueue);
       finished.acquireUninterruptibly();
       maySleep = false;
       if (failure != null) {
-        throw new IllegalStateException("an appointment failed at " + now(), failure);
+        throw new IllegalStateException("a scheduled task failed at " + now(), failure);
       }
     } else {
-      keepUntilEnd();
+      runDueTasks();
     }
     nowNanos = endNanos;
   }
 
-  private void keepAppointments() {
+  private void runQueue() {
     try {
-      if (!keepUntilEnd()) {
+      if (!runDueTasks()) {
         return;
       }
     } catch (Throwable e) {
@@ -122,9 +122,9 @@ public final class VirtualTime {
   }
 
   /** Runs due tasks. Returns false if it woke a sleeping task, whose thread then takes over the queue. */
-  private boolean keepUntilEnd() {
-    while (!appointments.isEmpty() && appointments.peek().atNanos <= endNanos) {
-      Appointment next = appointments.remove();
+  private boolean runDueTasks() {
+    while (!queue.isEmpty() && queue.peek().atNanos <= endNanos) {
+      QueuedTask next = queue.remove();
       nowNanos = next.atNanos;
       if (next.sleeper != null) {
         next.sleeper.release();

@@ -52,7 +52,7 @@ class RecoverCommandTest {
     CommandRun done =
         CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes off --votes 1 --seed 4 --limit 1ms");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(done.out()).contains("FAIL seed 4, 3 nodes, probes off, votes 1: whole after", "minimized in ",
+    assertThat(done.out()).contains("FAIL seed 4, 3 nodes, probes off, votes 1: recovered after", "minimized in ",
         "repeat with: scripts/rollcall simulate --schedule " + temp.resolve("schedule-4.json"),
         "FAIL 1 of 1 took longer than the limit");
     assertThat(report().get("failures")).hasSize(1);

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 class SoakTest {
   private static final long SEED = Long.getLong("rollcall.soak.seed", 1);
   private static final Duration LASTS = Duration.ofSeconds(Long.getLong("rollcall.soak.seconds", 4));
-  private static final Duration LONGEST_REST = Duration.ofSeconds(90);
+  private static final Duration QUIESCENCE_TIMEOUT = Duration.ofSeconds(90);
   private static final MembershipConfig CONFIG =
       MembershipConfig.builder().leaseDuration(Duration.ofMillis(600)).build();
   private static final MemberSettings SETTINGS =
@@ -69,7 +69,7 @@ class SoakTest {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<NodeId, Participant> processes = new ConcurrentHashMap<>();
   private final Queue<Application> closedLate = new ConcurrentLinkedQueue<>();
-  private volatile boolean isCalm;
+  private volatile boolean isHealed;
 
   // Guarded by the history's lock.
   private final Deque<Event> latestEvents = new ArrayDeque<>();
@@ -83,7 +83,7 @@ class SoakTest {
 
   @AfterEach
   void close() {
-    isCalm = true;
+    isHealed = true;
     processes.values().forEach(process -> process.member.close());
     threads.shutdownNow();
     store.close();
@@ -95,7 +95,7 @@ class SoakTest {
     processes.values().forEach(process -> process.join().join());
     List<Future<?>> users = NODES.stream().<Future<?>>map(node -> threads.submit(() -> use(node))).toList();
     watch(LASTS, () -> !history.violations().isEmpty());
-    isCalm = true;
+    isHealed = true;
     for (Future<?> user : users) {
       user.get();
     }
@@ -104,7 +104,7 @@ class SoakTest {
         processes.values().stream().<CompletableFuture<?>>map(Participant::join).toList();
 
     AtomicReference<Map<Property, String>> violations = new AtomicReference<>();
-    watch(LONGEST_REST, () -> {
+    watch(QUIESCENCE_TIMEOUT, () -> {
       boolean haveJoined = joins.stream().allMatch(CompletableFuture::isDone);
       violations.set(history.violationsAtRest());
       return (haveJoined && violations.get().isEmpty()) || !history.violations().isEmpty();
@@ -170,7 +170,7 @@ class SoakTest {
   private void use(NodeId node) {
     boolean isLast = false;
     while (!isLast) {
-      isLast = isCalm;
+      isLast = isHealed;
       Participant process = processes.get(node);
       if (process.isToClose.get()) {
         process.close();
@@ -202,7 +202,7 @@ class SoakTest {
     }
 
     private Fault fault() {
-      return isCalm ? Fault.NONE : System.nanoTime() - outageEndNanos < 0 ? Fault.UNAVAILABLE
+      return isHealed ? Fault.NONE : System.nanoTime() - outageEndNanos < 0 ? Fault.UNAVAILABLE
           : random.nextInt(30) == 0 ? pick(FAULTS) : Fault.NONE;
     }
 
@@ -244,7 +244,7 @@ class SoakTest {
     }
 
     private void during(Name name) {
-      int choice = isCalm ? Integer.MAX_VALUE : random.nextInt(200);
+      int choice = isHealed ? Integer.MAX_VALUE : random.nextInt(200);
       if (choice < 1) {
         closeFromWithin();
       } else if (choice < 3) {
@@ -265,7 +265,7 @@ class SoakTest {
     /** Closes the member from a callback, unless the test is ending and would no longer replace it. */
     private void closeFromWithin() {
       isToClose.set(true);
-      if (!isCalm) {
+      if (!isHealed) {
         member.close();
       }
     }

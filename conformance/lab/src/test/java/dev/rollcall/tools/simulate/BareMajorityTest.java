@@ -15,7 +15,7 @@ class BareMajorityTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** A temporary fault of one member, after which its process is running. */
-  private enum Trouble {
+  private enum Disruption {
     RESTARTED_AT_ONCE((cluster, member) -> {
       member.crash();
       member.start();
@@ -27,7 +27,7 @@ class BareMajorityTest {
     }),
     LEAVES_AND_RETURNS((cluster, member) -> {
       CompletableFuture<Void> left = member.leave();
-      cluster.mustCome("it has left", left::isDone, cluster.timeouts(1, 0));
+      cluster.await("the member has left", left::isDone, cluster.timeouts(1, 0));
       member.crash();
       member.start();
     }),
@@ -44,14 +44,14 @@ class BareMajorityTest {
 
     private final BiConsumer<VirtualCluster, FleetMember> happens;
 
-    Trouble(BiConsumer<VirtualCluster, FleetMember> happens) {
+    Disruption(BiConsumer<VirtualCluster, FleetMember> happens) {
       this.happens = happens;
     }
   }
 
   static Stream<Arguments> clusters() {
     List<Arguments> clusters = new ArrayList<>();
-    for (Trouble trouble : Trouble.values()) {
+    for (Disruption trouble : Disruption.values()) {
       for (int nodes : new int[] {3, 5, 7}) {
         for (boolean probing : new boolean[] {true, false}) {
           clusters.add(Arguments.of(trouble, nodes, probing, false));
@@ -65,14 +65,14 @@ class BareMajorityTest {
   @ParameterizedTest(name = "{0}, {1} nodes, probes {2}, the primary {3}")
   @MethodSource("clusters")
   void a_member_of_a_bare_majority_rejoins_after_a_fault_and_a_primary_is_elected(
-      Trouble trouble, int nodes, boolean probing, boolean isPrimary) {
+      Disruption trouble, int nodes, boolean probing, boolean isPrimary) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing);
-    cluster.dieOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));
-    cluster.mustBecomeWhole();
+    cluster.crashOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));
+    cluster.awaitRecovery();
     FleetMember member = isPrimary ? cluster.primary() : cluster.other();
     trouble.happens.accept(cluster, member);
-    cluster.mustCome("it is a member, and there is a primary",
+    cluster.await("the node is a member, and there is a primary",
         () -> cluster.isMember(member) && cluster.fleet.primary().isPresent(), cluster.timeouts(2, 2));
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 }

@@ -44,21 +44,21 @@ class DamageTest {
   private static final ActorId NEVER = ActorId.of("never");
   private static final int EACH = 4;
 
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private int begun;
   private final Fleet fleet = new Fleet(Fleet.newStore(), Counting::new, CONFIG, SETTINGS,
-      (member, event, about) -> heard.add(member.node() + " " + event + " " + about), 1);
+      (member, event, about) -> events.add(member.node() + " " + event + " " + about), 1);
   private final FleetInvariants invariants = new FleetInvariants(fleet);
 
   /** A way to corrupt a stored value. */
-  enum Harm {
+  enum Corruption {
     GARBAGE(value -> Bytes.of((byte) 99, (byte) 1)),
     TRUNCATED(value -> value.slice(0, value.length() - 1)),
-    OUT_OF_RANGE(Harm::outOfRange);
+    OUT_OF_RANGE(Corruption::outOfRange);
 
     private final Function<Bytes, Bytes> change;
 
-    Harm(Function<Bytes, Bytes> change) {
+    Corruption(Function<Bytes, Bytes> change) {
       this.change = change;
     }
 
@@ -73,7 +73,7 @@ class DamageTest {
   }
 
   @BeforeEach
-  void threeMembersRunActors() {
+  void startMembersWithActors() {
     fleet.probeNobody();
     for (int i = 1; i <= 3; i++) {
       fleet.add().start();
@@ -83,13 +83,13 @@ class DamageTest {
       }
     }
     fleet.time().pass(MINUTE);
-    assertThat(fleet.lacks()).isEmpty();
+    assertThat(fleet.recoveryBlocker()).isEmpty();
     assertThat(n(1).isPrimary()).isTrue();
-    heard.clear();
+    events.clear();
   }
 
   @AfterEach
-  void allWasSafeAllTheTime() {
+  void assertNoViolations() {
     assertThat(invariants.violations()).isEmpty();
   }
 
@@ -119,7 +119,7 @@ class DamageTest {
     }
   }
 
-  private void harm(Bytes key, Harm harm) {
+  private void harm(Bytes key, Corruption harm) {
     put(key, harm.change.apply(get(key)));
   }
 
@@ -129,30 +129,30 @@ class DamageTest {
     return begun;
   }
 
-  private boolean complains(FleetMember member, Bytes key) {
+  private boolean reports(FleetMember member, Bytes key) {
     return member.isRunning() && member.driver().health().complaints().stream().anyMatch(
         complaint -> complaint.code() == Code.DAMAGED_KEY && complaint.text().contains("'" + Keys.describe(key) + "'"));
   }
 
-  private boolean complains(Code code) {
+  private boolean reports(Code code) {
     return fleet.members().stream().anyMatch(m -> m.isRunning() && m.driver().health().complainsOf(code));
   }
 
   /** Asserts that the key is reported, once by each member that read it, and that store load stays bounded. */
-  private void isNamedAndBounded(Bytes key, int calm) {
-    assertThat(begunInAMinute()).as("transactions").isLessThan(4 * calm);
-    assertThat(fleet.members()).anyMatch(member -> complains(member, key));
+  private void assertReportedWithBoundedLoad(Bytes key, int baseline) {
+    assertThat(begunInAMinute()).as("transactions").isLessThan(4 * baseline);
+    assertThat(fleet.members()).anyMatch(member -> reports(member, key));
     for (FleetMember member : fleet.members()) {
-      List<String> told = heard.stream().filter(event -> event.startsWith(member.node() + " damaged ")).toList();
-      assertThat(told).hasSize(complains(member, key) ? 1 : 0)
+      List<String> reports = events.stream().filter(event -> event.startsWith(member.node() + " damaged ")).toList();
+      assertThat(reports).hasSize(reports(member, key) ? 1 : 0)
           .allMatch(event -> event.endsWith(" " + Keys.describe(key)));
     }
   }
 
-  private void allIsWellOnceItIs(Bytes key, Bytes value) {
+  private void assertRecoversAfterRepair(Bytes key, Bytes value) {
     put(key, value);
-    assertThat(fleet.passUntil(() -> fleet.lacks().isEmpty() && !complains(Code.DAMAGED_KEY)
-        && !complains(Code.MIGRATION_STUCK), MINUTE)).as("well again: " + fleet.lacks() + fleet).isPresent();
+    assertThat(fleet.passUntil(() -> fleet.recoveryBlocker().isEmpty() && !reports(Code.DAMAGED_KEY)
+        && !reports(Code.MIGRATION_STUCK), MINUTE)).as("recovered: " + fleet.recoveryBlocker() + fleet).isPresent();
   }
 
   static Stream<Arguments> ofTheCluster() {
@@ -164,7 +164,7 @@ class DamageTest {
   }
 
   private static Stream<Arguments> damaged(Arguments... keys) {
-    return Stream.of(keys).flatMap(key -> Stream.of(Harm.values())
+    return Stream.of(keys).flatMap(key -> Stream.of(Corruption.values())
         .map(harm -> Arguments.of(Stream.concat(Stream.of(key.get()), Stream.of(harm)).toArray())));
   }
 
@@ -176,18 +176,18 @@ class DamageTest {
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofTheCluster")
   void members_unrelated_to_a_damaged_key_keep_their_leases_and_actors(
-      String name, int unharmed, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
-    int calm = begunInAMinute();
+      String name, int unharmed, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
+    int baseline = begunInAMinute();
     Bytes key = of.apply(fleet.keys(), process(3));
-    Bytes sound = get(key);
+    Bytes original = get(key);
     harm(key, harm);
-    isNamedAndBounded(key, calm);
+    assertReportedWithBoundedLoad(key, baseline);
     for (int i = 1; i <= unharmed; i++) {
-      assertThat(heard).doesNotContain("n" + i + " leaseLost ");
+      assertThat(events).doesNotContain("n" + i + " leaseLost ");
       assertThat(n(i).driver().actors().count()).isEqualTo(EACH);
       assertThat(n(i).process().lease().isLive(n(i).reading())).isTrue();
     }
-    allIsWellOnceItIs(key, sound);
+    assertRecoversAfterRepair(key, original);
   }
 
   @Test
@@ -196,30 +196,30 @@ class DamageTest {
     n(3).crash();
     put(key, new Suspicion(1, new Heartbeat(1, 1)).encode().slice(0, 5));
     fleet.time().pass(MINUTE);
-    assertThat(heard).contains("n1 damaged " + Keys.describe(key));
+    assertThat(events).contains("n1 damaged " + Keys.describe(key));
     assertThat(n(1).process().view().size()).isEqualTo(2);
     assertThat(get(key)).isNull();
-    assertThat(fleet.passUntil(() -> !complains(Code.DAMAGED_KEY), MINUTE)).isPresent();
+    assertThat(fleet.passUntil(() -> !reports(Code.DAMAGED_KEY), MINUTE)).isPresent();
   }
 
   @Test
   void a_damaged_failure_vote_against_a_live_node_does_not_block_failover() {
-    int calm = begunInAMinute();
+    int baseline = begunInAMinute();
     Bytes key = fleet.keys().suspicion(n(3).node(), n(2).node());
     put(key, Bytes.of((byte) 99));
-    isNamedAndBounded(key, calm);
-    assertThat(heard).noneMatch(event -> event.contains("leaseLost"));
+    assertReportedWithBoundedLoad(key, baseline);
+    assertThat(events).noneMatch(event -> event.contains("leaseLost"));
     n(1).crash();
     assertThat(fleet.passUntil(() -> fleet.primary().isPresent() && n(2).process().view().size() == 2, MINUTE))
         .isPresent();
-    allIsWellOnceItIs(key, null);
+    assertRecoversAfterRepair(key, null);
   }
 
   @ParameterizedTest
-  @EnumSource(Harm.class)
-  void a_damaged_primary_record_blocks_elections_but_not_joins(Harm harm) {
+  @EnumSource(Corruption.class)
+  void a_damaged_primary_record_blocks_elections_but_not_joins(Corruption harm) {
     Bytes key = fleet.keys().primary();
-    Bytes sound = get(key);
+    Bytes original = get(key);
     harm(key, harm);
     CompletableFuture<MembershipView> joined = fleet.add().start();
     assertThat(fleet.passUntil(() -> joined.isDone() && fleet.members().stream()
@@ -227,9 +227,9 @@ class DamageTest {
     n(1).crash();
     fleet.time().pass(MINUTE);
     assertThat(fleet.primary()).isEmpty();
-    assertThat(List.of(n(2), n(3), n(4))).allMatch(member -> complains(member, key))
+    assertThat(List.of(n(2), n(3), n(4))).allMatch(member -> reports(member, key))
         .allMatch(member -> member.process().lease().isLive(member.reading()));
-    allIsWellOnceItIs(key, sound);
+    assertRecoversAfterRepair(key, original);
     assertThat(n(1).isRunning()).isFalse();
   }
 
@@ -248,38 +248,38 @@ class DamageTest {
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofActors")
   void the_undamaged_actors_of_a_crashed_member_are_migrated(
-      String name, int moving, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
-    int calm = begunInAMinute();
+      String name, int moving, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
+    int baseline = begunInAMinute();
     Bytes key = of.apply(fleet.keys(), process(3));
     boolean counter = key.equals(fleet.keys().actors().host(process(3)));
-    Bytes sound = get(key);
-    put(key, harm == null ? Bytes.EMPTY : harm.change.apply(sound));
+    Bytes original = get(key);
+    put(key, harm == null ? Bytes.EMPTY : harm.change.apply(original));
     n(3).crash();
     assertThat(fleet
         .passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 2 * EACH + moving, MINUTE))
         .as("moved").isPresent();
     if (counter) {
       // The counter is removed, because its process is gone and has no actors left.
-      assertThat(fleet.passUntil(() -> get(key) == null && !complains(Code.DAMAGED_KEY), MINUTE)).isPresent();
-      assertThat(heard).contains("n1 damaged " + Keys.describe(key));
+      assertThat(fleet.passUntil(() -> get(key) == null && !reports(Code.DAMAGED_KEY), MINUTE)).isPresent();
+      assertThat(events).contains("n1 damaged " + Keys.describe(key));
     } else {
-      isNamedAndBounded(key, calm);
+      assertReportedWithBoundedLoad(key, baseline);
     }
-    allIsWellOnceItIs(key, key.equals(fleet.keys().actors().placement(LOST)) ? sound : null);
+    assertRecoversAfterRepair(key, key.equals(fleet.keys().actors().placement(LOST)) ? original : null);
   }
 
   @Test
   void a_stray_arrival_key_is_reported_and_does_not_block_other_activations() {
     Bytes key = fleet.keys().actors().arrival(process(1), ActorId.of("n2-actor0"));
     put(key, Bytes.EMPTY);
-    int calm = begunInAMinute();
-    isNamedAndBounded(key, calm);
+    int baseline = begunInAMinute();
+    assertReportedWithBoundedLoad(key, baseline);
     n(3).crash();
     assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
     fleet.time().pass(SETTINGS.drainTimeout().plus(CONFIG.leaseDuration().multipliedBy(2)));
     assertThat(n(1).driver().health().complaints())
         .anyMatch(complaint -> complaint.code() == Code.MIGRATION_STUCK && complaint.text().contains("n2-actor0"));
-    allIsWellOnceItIs(key, null);
+    assertRecoversAfterRepair(key, null);
   }
 
   @Test
@@ -310,10 +310,10 @@ class DamageTest {
 
   @Test
   void the_primary_reports_an_actor_that_cannot_be_migrated() {
-    harm(fleet.keys().actors().placement(LOST), Harm.TRUNCATED);
+    harm(fleet.keys().actors().placement(LOST), Corruption.TRUNCATED);
     n(3).crash();
     fleet.time().pass(MINUTE);
-    assertThat(complains(Code.MIGRATION_STUCK)).isFalse();
+    assertThat(reports(Code.MIGRATION_STUCK)).isFalse();
     fleet.time().pass(SETTINGS.drainTimeout().plus(CONFIG.leaseDuration().multipliedBy(2)));
     assertThat(n(1).driver().health().complaints())
         .anyMatch(complaint -> complaint.code() == Code.MIGRATION_STUCK && complaint.text().contains(LOST.value()));
@@ -330,9 +330,9 @@ class DamageTest {
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("readByAJoin")
   void a_join_that_reads_a_damaged_key_fails_with_its_name_and_leaves_no_node_record(
-      String name, int ignored, BiFunction<Keys, ActorHost, Bytes> of, Harm harm) {
+      String name, int ignored, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     Bytes key = of.apply(fleet.keys(), process(3));
-    Bytes sound = get(key);
+    Bytes original = get(key);
     harm(key, harm);
     FleetMember fourth = fleet.add();
     CompletableFuture<MembershipView> joined = fourth.start();
@@ -342,16 +342,16 @@ class DamageTest {
     fleet.time().pass(CONFIG.leaseDuration());
     assertThat(fourth.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(get(fleet.keys().node(fourth.node()))).isNull();
-    put(key, sound);
+    put(key, original);
     CompletableFuture<MembershipView> again = fourth.rejoin();
     assertThat(fleet.passUntil(again::isDone, MINUTE)).isPresent();
     assertThat(again.join().size()).isEqualTo(4);
-    allIsWellOnceItIs(key, get(key));
+    assertRecoversAfterRepair(key, get(key));
   }
 
   @ParameterizedTest
-  @EnumSource(Harm.class)
-  void a_member_with_a_damaged_actor_counter_eventually_leaves(Harm harm) {
+  @EnumSource(Corruption.class)
+  void a_member_with_a_damaged_actor_counter_eventually_leaves(Corruption harm) {
     harm(fleet.keys().actors().host(process(3)), harm);
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, SETTINGS.drainTimeout().plus(MINUTE))).isPresent();

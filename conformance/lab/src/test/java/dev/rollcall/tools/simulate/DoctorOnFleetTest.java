@@ -27,11 +27,11 @@ class DoctorOnFleetTest {
 
   @Test
   void the_doctor_finds_no_defect_after_an_hour_of_random_faults() {
-    Simulation storm = new Simulation(
+    Simulation simulation = new Simulation(
         new ScheduleGenerator(7, Duration.ofHours(1), ScheduleGenerator.RATES).generate(1), MemberActions.STANDARD,
         false);
-    assertThat(storm.run().violations()).isEmpty();
-    world.store.restore(storm.contents());
+    assertThat(simulation.run().violations()).isEmpty();
+    world.store.restore(simulation.contents());
     CommandRun run = world.run("doctor", "--cluster", Fleet.CLUSTER);
     assertThat(run.exit()).as(run.out() + run.err()).isZero();
     Placements placements = new Placements(world.store.snapshot(), new Keys(Fleet.CLUSTER));

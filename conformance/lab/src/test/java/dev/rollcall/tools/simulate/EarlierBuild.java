@@ -17,13 +17,13 @@ import java.util.Objects;
  */
 final class EarlierBuild implements MemberBuild {
   private final Loader loader;
-  private final Translation toEarlier;
-  private final Translation toToday;
+  private final BuildBridge toEarlier;
+  private final BuildBridge toToday;
 
   EarlierBuild(String commit) {
     this.loader = new Loader(Objects.requireNonNull(
         EarlierBuild.class.getResource("/earlier/" + commit + ".jar"), "no jar of " + commit));
-    this.toEarlier = new Translation(loader, Map.of(
+    this.toEarlier = new BuildBridge(loader, Map.of(
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
@@ -46,7 +46,7 @@ final class EarlierBuild implements MemberBuild {
   }
 
   private Object create(String type, Object... arguments) {
-    return Translation.unchecked(() -> {
+    return BuildBridge.unchecked(() -> {
       for (var constructor : loader.type(type).getConstructors()) {
         if (constructor.getParameterCount() == arguments.length) {
           return constructor.newInstance(arguments);
@@ -58,12 +58,12 @@ final class EarlierBuild implements MemberBuild {
 
   /** Calls a static method of the earlier release. */
   private Object call(String type, String method, Object... arguments) {
-    return Translation.unchecked(() -> Translation.method(loader.type(type), method, arguments.length)
+    return BuildBridge.unchecked(() -> BuildBridge.method(loader.type(type), method, arguments.length)
         .invoke(null, arguments));
   }
 
   private Object constant(String type, String name) {
-    return Translation.unchecked(() -> loader.type(type).getField(name).get(null));
+    return BuildBridge.unchecked(() -> loader.type(type).getField(name).get(null));
   }
 
   /** Loads Rollcall's classes from the earlier jar, except for the store packages, which come from the parent. */
@@ -73,12 +73,12 @@ final class EarlierBuild implements MemberBuild {
     }
 
     Class<?> type(String name) throws ClassNotFoundException {
-      return loadClass(Translation.ROOT + name);
+      return loadClass(BuildBridge.ROOT + name);
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (!Translation.isTranslated(name)) {
+      if (!BuildBridge.isTranslated(name)) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {

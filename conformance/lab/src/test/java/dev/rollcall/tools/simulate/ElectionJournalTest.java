@@ -61,7 +61,7 @@ class ElectionJournalTest {
   }
 
   /** Campaigns in a single-use election. The leader either resigns or keeps the role until it fails. */
-  private void doesOnce(FleetMember member, String job, boolean resigns) {
+  private void campaignOnce(FleetMember member, String job, boolean resigns) {
     campaign(member, job);
     fleet.time().pass(Duration.ofSeconds(1));
     if (resigns) {
@@ -70,7 +70,7 @@ class ElectionJournalTest {
   }
 
   /** Applies one random temporary fault, leave or resignation to a random member. */
-  private void happens(SplittableRandom random) {
+  private void injectRandomFault(SplittableRandom random) {
     FleetMember member = fleet.members().get(random.nextInt(fleet.members().size()));
     Duration lasts = Duration.ofMillis(random.nextLong(1_000, 40_000));
     switch (random.nextInt(6)) {
@@ -109,8 +109,8 @@ class ElectionJournalTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void the_journal_of_elections_under_faults_is_a_behaviour_of_the_specification(long seed) {
-    fleet.keep(Journal.keeping(Duration.ofDays(1)));
-    fleet.installed((node, time) -> (context, settings, environment) -> {
+    fleet.useJournal(Journal.keeping(Duration.ofDays(1)));
+    fleet.useBuilds((node, time) -> (context, settings, environment) -> {
       MemberDriver driver =
           new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, settings, environment);
       drivers.put(node, driver);
@@ -122,8 +122,8 @@ class ElectionJournalTest {
     fleet.afterEachRun(this::atMostOneLeads);
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 0; i < 60; i++) {
-      doesOnce(fleet.members().get(i % 4), "job-" + i, random.nextBoolean());
-      happens(random);
+      campaignOnce(fleet.members().get(i % 4), "job-" + i, random.nextBoolean());
+      injectRandomFault(random);
     }
     List<JournalEvent> events = new ArrayList<>();
     new JournalReader(fleet.store(), fleet.keys())

@@ -28,14 +28,14 @@ class ElectionOrderTest {
   private static final Duration SLOT = SETTINGS.electionSlot();
   private static final Duration LONG = Duration.ofMinutes(2);
   /** The allowed election attempts: the winner's, plus those of members whose turn comes before they are notified. */
-  private static final int FEW = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   private final List<String> elections = new ArrayList<>();
   private final MemoryStore store = new MemoryStore();
   private Fleet fleet;
 
   private void start(long seed) {
-    fleet = new Fleet(store, way -> new LateWatches(way, SLOT, () -> fleet.time()), CONFIG, SETTINGS,
+    fleet = new Fleet(store, shared -> new LateWatches(shared, SLOT, () -> fleet.time()), CONFIG, SETTINGS,
         Fleet.Listener.SILENT, seed);
     fleet.measure(new MemberMetrics() {
       @Override
@@ -74,7 +74,7 @@ class ElectionOrderTest {
 
   private void assertFewTried() {
     fleet.time().pass(SLOT.multipliedBy(20));
-    assertThat(elections).startsWith("performed").hasSizeLessThanOrEqualTo(FEW);
+    assertThat(elections).startsWith("performed").hasSizeLessThanOrEqualTo(MAX_ATTEMPTS);
     assertThat(elections.subList(1, elections.size())).allMatch("primary_exists"::equals);
   }
 

@@ -91,7 +91,7 @@ class FaultyStoreTest {
     member.start();
     at(260, member::pause);
     at(1000, member::resume);
-    at(1000, store::goOn);
+    at(1000, store::resume);
     assertThat(run()).containsExactly("Committed at 1000");
   }
 
@@ -116,6 +116,6 @@ class FaultyStoreTest {
 
   @Test
   void a_delayed_store_call_outside_a_scheduled_task_is_rejected() {
-    assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("only an appointment may sleep");
+    assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("only a scheduled task may sleep");
   }
 }

@@ -20,7 +20,7 @@ class FlappingTest {
     for (int i = 0; i < NODES; i++) {
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     cluster.pass(Duration.ofMinutes(1));
     return cluster;
   }
@@ -37,7 +37,7 @@ class FlappingTest {
   }
 
   private static void crashSoon(VirtualCluster cluster, FleetMember member) {
-    cluster.mustCome(member + " is a member", () -> cluster.isMember(member), Duration.ofMinutes(7));
+    cluster.await(member + " is a member", () -> cluster.isMember(member), Duration.ofMinutes(7));
     cluster.pass(UP);
     member.crash();
     member.start();
@@ -51,7 +51,7 @@ class FlappingTest {
     long damped = viewsWhileOneCrashes(cluster, HOUR);
     assertThat(undamped).isGreaterThan(300);
     assertThat(damped).isLessThan(45);
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @Test
@@ -61,13 +61,14 @@ class FlappingTest {
     for (int i = 0; i < 5; i++) {
       crashSoon(cluster, flapping);
     }
-    cluster.mustCome("it waits, and says so", () -> flapping.driver().health().complainsOf(Complaint.Code.JOIN_WAITING)
+    cluster.await("the node reports its rejoin backoff",
+        () -> flapping.driver().health().complainsOf(Complaint.Code.JOIN_WAITING)
         && flapping.driver().health().toString().contains("failed 5 times"), cluster.timeouts(2, 0));
-    cluster.mustCome("it is a member again", () -> cluster.isMember(flapping), Duration.ofMinutes(5));
+    cluster.await("the node is a member again", () -> cluster.isMember(flapping), Duration.ofMinutes(5));
     cluster.pass(cluster.settings.rejoinDelay().multipliedBy(2));
     flapping.crash();
     flapping.start();
-    cluster.mustCome("it is a member at once", () -> cluster.isMember(flapping), cluster.timeouts(1, 2));
+    cluster.await("the node is a member at once", () -> cluster.isMember(flapping), cluster.timeouts(1, 2));
   }
 
   @Test
@@ -76,10 +77,10 @@ class FlappingTest {
     for (int i = 0; i < 6; i++) {
       cluster.members().forEach(FleetMember::crash);
       cluster.members().forEach(FleetMember::start);
-      cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
-      cluster.mustCome("all are members", cluster::isWhole, cluster.settings.recoveryBound(cluster.config, 0));
+      cluster.await("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
+      cluster.await("all are members", cluster::hasRecovered, cluster.settings.recoveryBound(cluster.config, 0));
     }
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @Test
@@ -93,7 +94,7 @@ class FlappingTest {
       cluster.pass(cluster.timeouts(1, 1));
     }
     cluster.primary().crash();
-    cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(4, 4));
-    cluster.mustHaveBeenSafe();
+    cluster.await("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(4, 4));
+    cluster.assertNoViolations();
   }
 }

@@ -24,10 +24,10 @@ class FleetActorsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final ActorId CART = ActorId.of("cart");
 
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private final Fleet fleet = new Fleet(
       new MemoryStore(), CONFIG, MemberSettings.of(CONFIG),
-      (member, event, about) -> heard.add(member.node() + ": " + event + " " + about), 1);
+      (member, event, about) -> events.add(member.node() + ": " + event + " " + about), 1);
   private final FleetInvariants invariants = new FleetInvariants(fleet);
 
   @BeforeEach
@@ -37,11 +37,11 @@ class FleetActorsTest {
     }
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(m -> m.process().view().size() == 3), MINUTE))
         .isPresent();
-    heard.clear();
+    events.clear();
   }
 
   @AfterEach
-  void allWasSafeAllTheTime() {
+  void assertNoViolations() {
     assertThat(invariants.violations()).isEmpty();
   }
 
@@ -73,7 +73,7 @@ class FleetActorsTest {
     assertThat(n(1).driver().actors().locate(CART).join().orElseThrow().host().node()).isEqualTo(n(2).node());
     n(2).driver().actors().deactivate(CART);
     assertThat(n(1).driver().actors().activate(CART).join()).isEqualTo(2);
-    assertThat(heard).containsExactly(
+    assertThat(events).containsExactly(
         "n2: activated cart epoch 1", "n2: deactivated cart epoch 1", "n1: activated cart epoch 2");
   }
 
@@ -123,21 +123,21 @@ class FleetActorsTest {
     fleet.time().pass(CONFIG.leaseDuration());
     assertThat(runs(n(3), CART)).isFalse();
     assertThat(fleet.passUntil(() -> runsAtOneOf(CART, n(1), n(2)), MINUTE)).isPresent();
-    assertThat(heard).doesNotContain("n3: deactivated cart epoch 1");
+    assertThat(events).doesNotContain("n3: deactivated cart epoch 1");
     n(3).heal();
-    assertThat(fleet.passUntil(() -> heard.contains("n3: deactivated cart epoch 1"), MINUTE)).isPresent();
+    assertThat(fleet.passUntil(() -> events.contains("n3: deactivated cart epoch 1"), MINUTE)).isPresent();
     assertThat(runsAtOneOf(CART, n(1), n(2))).isTrue();
   }
 
   @Test
   void a_leaving_member_stops_its_actors_first_and_they_restart_elsewhere_immediately() {
     n(3).driver().actors().activate(CART);
-    heard.clear();
+    events.clear();
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, MINUTE)).isPresent();
     assertThat(fleet.passUntil(() -> runsAtOneOf(CART, n(1), n(2)), Duration.ofMillis(1))).isPresent();
-    assertThat(heard.get(0)).isEqualTo("n3: deactivated cart epoch 1");
-    assertThat(heard).contains("n3: left n3").anyMatch(event -> event.endsWith(": activated cart epoch 2"));
+    assertThat(events.get(0)).isEqualTo("n3: deactivated cart epoch 1");
+    assertThat(events).contains("n3: left n3").anyMatch(event -> event.endsWith(": activated cart epoch 2"));
   }
 
   @Test

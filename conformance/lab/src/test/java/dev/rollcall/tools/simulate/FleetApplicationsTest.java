@@ -57,7 +57,7 @@ class FleetApplicationsTest {
         new MemberEnvironment(MembershipListener.SILENT, all.actorListener(), all.metrics(), all.callbackExecutor(),
             all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(),
             all.random(), all.wake()));
-    simulation.fleet().installed((node, time) -> silent);
+    simulation.fleet().useBuilds((node, time) -> silent);
 
     assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
   }
@@ -66,7 +66,7 @@ class FleetApplicationsTest {
   void the_simulation_detects_a_lock_granted_at_the_wrong_member() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
     List<MemberBuild.Driver> drivers = new ArrayList<>();
-    simulation.fleet().installed((node, time) -> (context, settings, all) -> {
+    simulation.fleet().useBuilds((node, time) -> (context, settings, all) -> {
       MemberBuild.Driver driver = MemberActions.STANDARD.start(context, settings, all);
       drivers.add(driver);
       return (MemberBuild.Driver) Proxy.newProxyInstance(getClass().getClassLoader(),
@@ -86,7 +86,7 @@ class FleetApplicationsTest {
     return LongStream.rangeClosed(1, 3).boxed().flatMap(seed -> {
       Simulation simulation = new Simulation(
           new Schedule(seed, 3, MembershipConfig.DEFAULT, true, LASTS, entries), MemberActions.STANDARD, true);
-      simulation.fleet().installed((node, time) -> build);
+      simulation.fleet().useBuilds((node, time) -> build);
       return simulation.run().broken().stream();
     });
   }

@@ -25,11 +25,11 @@ class FleetTest {
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final List<String> heard = new ArrayList<>();
-  private final Fleet fleet = new Fleet(new MemoryStore(), CONFIG, SETTINGS, this::heard, 1);
+  private final List<String> events = new ArrayList<>();
+  private final Fleet fleet = new Fleet(new MemoryStore(), CONFIG, SETTINGS, this::onEvent, 1);
 
-  private void heard(FleetMember member, String event, String about) {
-    heard.add(fleet.time().now().toMillis() + " " + member.node() + ": " + event + " " + about);
+  private void onEvent(FleetMember member, String event, String about) {
+    events.add(fleet.time().now().toMillis() + " " + member.node() + ": " + event + " " + about);
   }
 
   private List<FleetMember> started(int count) {
@@ -45,7 +45,7 @@ class FleetTest {
   void three_members_join_and_the_first_becomes_primary() {
     started(3);
     assertThat(fleet.primary()).contains(fleet.members().get(0));
-    assertThat(heard).containsOnlyOnce("0 n1: joined n1", "0 n3: joined n3");
+    assertThat(events).containsOnlyOnce("0 n1: joined n1", "0 n3: joined n3");
   }
 
   @Test
@@ -53,25 +53,25 @@ class FleetTest {
     started(3);
     FleetMember primary = fleet.primary().orElseThrow();
     fleet.time().pass(MINUTE);
-    heard.clear();
+    events.clear();
     primary.crash();
     Duration took = fleet.passUntil(() -> fleet.primary().isPresent(), MINUTE).orElseThrow();
     assertThat(took).isBetween(
         CONFIG.leaseDuration().minus(SETTINGS.heartbeatInterval()), SETTINGS.failoverBound(CONFIG));
     fleet.time().pass(CONFIG.failureTimeout());
-    assertThat(heard).anyMatch(line -> line.endsWith("failed n1"));
+    assertThat(events).anyMatch(line -> line.endsWith("failed n1"));
   }
 
   @Test
   void a_join_requested_during_a_leave_takes_effect_after_the_leave() {
     FleetMember member = started(3).get(2);
-    heard.clear();
+    events.clear();
     CompletableFuture<Void> left = member.leave();
     CompletableFuture<MembershipView> joined = member.rejoin();
     fleet.time().pass(MINUTE);
     assertThat(left).isCompleted();
     assertThat(joined.join().number()).isEqualTo(5);
-    assertThat(heard).filteredOn(line -> line.contains("n3: left n3") || line.contains("n3: joined n3")).hasSize(2);
+    assertThat(events).filteredOn(line -> line.contains("n3: left n3") || line.contains("n3: joined n3")).hasSize(2);
   }
 
   @Test
@@ -115,10 +115,10 @@ class FleetTest {
   void a_partial_partition_causes_no_failover_and_no_eviction() {
     List<FleetMember> members = started(3);
     fleet.time().pass(MINUTE);
-    heard.clear();
+    events.clear();
     fleet.partition(members.get(0), members.get(1));
     fleet.time().pass(MINUTE.multipliedBy(60));
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(members.get(0));
   }
 
@@ -128,8 +128,8 @@ class FleetTest {
     fleet.partition(members.get(0), members.get(1));
     fleet.partition(members.get(0), members.get(2));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != members.get(0)).isPresent(), MINUTE)).isPresent();
-    heard.clear();
+    events.clear();
     fleet.time().pass(MINUTE.multipliedBy(60));
-    assertThat(heard).as("nobody is evicted, and nothing flaps").isEmpty();
+    assertThat(events).as("nobody is evicted, and nothing flaps").isEmpty();
   }
 }

@@ -59,7 +59,7 @@ class HerdTest {
     noSecondSeesMoreThanTwiceTheMean("after all joined together");
     fleet.add().start();
     awaitAll();
-    noSecondSeesMoreThanTwiceTheMean("after a change that all were told of at once");
+    noSecondSeesMoreThanTwiceTheMean("after a change that all saw at once");
     isDownFor(MINUTE);
     noSecondSeesMoreThanTwiceTheMean("after an outage for all");
     isDownFor(CONFIG.leaseDuration().dividedBy(3));

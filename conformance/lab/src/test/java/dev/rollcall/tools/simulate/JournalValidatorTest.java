@@ -140,7 +140,7 @@ class JournalValidatorTest {
       for (Forgery forged : forgeries) {
         Result found = validator.validate(forged.journal().iterator());
         if (found.isAccepted()) {
-          assertThat(forged).matches(harmless -> comesToTheSame(harmless, end));
+          assertThat(forged).matches(harmless -> isHarmless(harmless, end));
         } else if (found.accepted() != forged.at()) {
           late.add(forged.what());
         }
@@ -148,7 +148,7 @@ class JournalValidatorTest {
       return late;
     });
     // A primary that is cut off from the store steps down without writing to it.
-    assertThat(late).as("what is missing shows only where it is missed")
+    assertThat(late).as("only omissions may be detected late")
         .allMatch(what -> what.startsWith("drop ") || what.equals("no OfPrimary PrimaryStepDown"));
     assertThat(late.size()).as("exact in 95 of 100 cases").isLessThanOrEqualTo(forgeries.size() / 20);
   }
@@ -157,7 +157,7 @@ class JournalValidatorTest {
    * Returns whether the forged journal could come from another valid run: events of two nodes are swapped, a vote is
    * dropped or repeated, another process of a failed node recovers its record, or the last election is missing.
    */
-  private static boolean comesToTheSame(Forgery forged, Map<Object, Object> end) {
+  private static boolean isHarmless(Forgery forged, Map<Object, Object> end) {
     boolean isSame = Forgeries.end(forged.journal()).equals(end);
     return forged.what().startsWith("swap ") && isSame || forged.what().endsWith(" DetectFailure")
         || forged.what().equals("incarnationBefore NodeRecover") && isSame

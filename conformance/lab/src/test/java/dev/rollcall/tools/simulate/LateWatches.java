@@ -31,9 +31,9 @@ final class LateWatches extends ForwardingStore {
   }
 
   private CompletableFuture<Void> late(CompletableFuture<Void> inTime) {
-    CompletableFuture<Void> told = new CompletableFuture<>();
-    inTime.thenRun(() -> time.get().at(time.get().nowNanos() + late.toNanos(), () -> told.complete(null)));
-    told.whenComplete((nothing, cancelled) -> inTime.cancel(false));
-    return told;
+    CompletableFuture<Void> delayed = new CompletableFuture<>();
+    inTime.thenRun(() -> time.get().at(time.get().nowNanos() + late.toNanos(), () -> delayed.complete(null)));
+    delayed.whenComplete((nothing, cancelled) -> inTime.cancel(false));
+    return delayed;
   }
 }

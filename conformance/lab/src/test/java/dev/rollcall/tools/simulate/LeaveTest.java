@@ -11,24 +11,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests graceful leaves of members with actors while other members are dead or leaving too. */
 class LeaveTest {
   private static final int ACTORS = 10;
-  private static final int FEW = 5;
+  private static final int MAX_MIGRATION_STEPS = 5;
 
   @ParameterizedTest(name = "probes {0}, the primary leaves {1}")
   @CsvSource({"true, false", "true, true", "false, false", "false, true"})
   void the_last_remaining_member_takes_over_the_actors_of_a_leaving_one(boolean probing, boolean primaryLeaves) {
     VirtualCluster cluster = VirtualCluster.of(3, probing);
-    cluster.dieOneByOne(List.of(cluster.node(3)));
+    cluster.crashOneByOne(List.of(cluster.node(3)));
     FleetMember leaver = primaryLeaves ? cluster.primary() : cluster.other();
     FleetMember stays = cluster.node(leaver == cluster.node(1) ? 2 : 1);
     cluster.placeActors(leaver, ACTORS);
     cluster.steps.clear();
     CompletableFuture<Void> left = leaver.leave();
-    cluster.mustCome("its actors run at the last one",
+    cluster.await("its actors run at the last one",
         () -> left.isDone() && stays.driver().actors().count() == ACTORS && cluster.allActorsRun(), cluster.polls(3));
     cluster.pass(cluster.timeouts(4, 0));
     assertThat(stays.isPrimary()).isTrue();
-    assertThat(cluster.steps.getOrDefault("MigrateActors", 0)).as("each is a line in the log").isLessThanOrEqualTo(FEW);
-    cluster.mustHaveBeenSafe();
+    assertThat(cluster.steps.getOrDefault("MigrateActors", 0)).as("each is a line in the log")
+        .isLessThanOrEqualTo(MAX_MIGRATION_STEPS);
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "{0} nodes")
@@ -37,13 +38,13 @@ class LeaveTest {
     VirtualCluster cluster = VirtualCluster.of(nodes, true);
     cluster.members().forEach(member -> cluster.placeActors(member, ACTORS));
     List<CompletableFuture<Void>> left = cluster.members().stream().map(FleetMember::leave).toList();
-    cluster.mustCome("all have left", () -> left.stream().allMatch(CompletableFuture::isDone), cluster.polls(2));
+    cluster.await("all have left", () -> left.stream().allMatch(CompletableFuture::isDone), cluster.polls(2));
     cluster.members().forEach(FleetMember::crash);
     cluster.members().forEach(FleetMember::start);
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     assertThat(cluster.members().stream().mapToInt(member -> member.driver().actors().count()).sum())
         .isEqualTo(nodes * ACTORS);
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "node {0} stays, probes {1}")
@@ -59,7 +60,8 @@ class LeaveTest {
         member.crash();
       }
     }
-    cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(cluster.config, 0));
-    cluster.mustHaveBeenSafe();
+    cluster.await("the cluster has recovered", cluster::hasRecovered,
+        cluster.settings.recoveryBound(cluster.config, 0));
+    cluster.assertNoViolations();
   }
 }

@@ -70,7 +70,7 @@ final class ListenerChecks implements MemberBuild {
     public void viewChanged(MembershipView before, MembershipView after) {
       boolean begins = before.equals(MembershipView.NONE);
       if (!begins && (!before.equals(view) || !members.equals(view.members())) || after.number() <= before.number()) {
-        violations.add(self + " was told " + members + " in " + view + ", and then " + before + " and " + after);
+        violations.add(self + " received " + members + " in " + view + ", and then " + before + " and " + after);
       }
       skipped += begins || after.number() == before.number() + 1 ? 0 : 1;
       view = after;
@@ -84,7 +84,7 @@ final class ListenerChecks implements MemberBuild {
       boolean joined = change.kind() == MembershipChange.Kind.JOINED;
       boolean isNews = joined ? members.add(change.node()) : members.remove(change.node());
       if (!after.equals(view) || !isNews && !change.node().equals(self)) {
-        violations.add(self + " was told " + change + " in " + after + " after " + view);
+        violations.add(self + " received " + change + " in " + after + " after " + view);
       }
     }
   }

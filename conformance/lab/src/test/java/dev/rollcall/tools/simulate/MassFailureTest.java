@@ -24,8 +24,8 @@ class MassFailureTest {
     List<FleetMember> ring = cluster.members().stream()
         .sorted(Comparator.comparing(FleetMember::node, Comparator.<NodeId>naturalOrder())).toList();
     ring.subList(0, dying).forEach(FleetMember::crash);
-    cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(config, dying));
-    cluster.mustHaveBeenSafe();
+    cluster.await("the cluster has recovered", cluster::hasRecovered, cluster.settings.recoveryBound(config, dying));
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "{0} nodes, votes {1}")
@@ -39,7 +39,8 @@ class MassFailureTest {
         members.get(i).crash();
       }
     }
-    cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(config, nodes - 2));
-    cluster.mustHaveBeenSafe();
+    cluster.await("the cluster has recovered", cluster::hasRecovered,
+        cluster.settings.recoveryBound(config, nodes - 2));
+    cluster.assertNoViolations();
   }
 }

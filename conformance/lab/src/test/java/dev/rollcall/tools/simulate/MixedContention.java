@@ -27,10 +27,10 @@ final class MixedContention {
     this.isLock = isLock;
     this.cluster = VirtualCluster.of(MembershipConfig.DEFAULT, MemberSettings.of(MembershipConfig.DEFAULT), false, 1);
     for (MemberBuild build : List.of(earlier, earlier, MemberActions.STANDARD, MemberActions.STANDARD)) {
-      cluster.fleet.installed((node, time) -> build);
+      cluster.fleet.useBuilds((node, time) -> build);
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     cluster.members().forEach(member -> member.latency(new Latency(roundTrip, Duration.ZERO)));
   }
 

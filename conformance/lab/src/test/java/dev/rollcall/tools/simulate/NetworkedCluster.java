@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 /** A cluster in virtual time that models production's thread pools and the network latency to the store. */
 final class NetworkedCluster implements AutoCloseable {
   static final Duration LEASE = Duration.ofSeconds(3);
-  private static final int THREADS_OF_A_POOL = 4;
+  private static final int POOL_SIZE = 4;
 
   final List<Member> members = new ArrayList<>();
   /** How long each step took, by action and result. */
@@ -95,8 +95,8 @@ final class NetworkedCluster implements AutoCloseable {
     latency = new Latency(roundTrip, Duration.ZERO);
   }
 
-  Duration anyUpTo(Duration most) {
-    return Duration.ofNanos(random.nextLong(most.toNanos()));
+  Duration anyUpTo(Duration max) {
+    return Duration.ofNanos(random.nextLong(max.toNanos()));
   }
 
   void pass(Duration duration) {
@@ -141,8 +141,8 @@ final class NetworkedCluster implements AutoCloseable {
     private final NodeContext context;
     private final DelayedStore link = new DelayedStore(store, () -> latency, this);
     private final Executor own = pool(1);
-    private long appointment;
-    private long timerAppointment;
+    private long runGeneration;
+    private long timerGeneration;
     private boolean isDead;
 
     Member(NodeId node) {
@@ -155,10 +155,10 @@ final class NetworkedCluster implements AutoCloseable {
           leasesLost++;
         }
       };
-      Executor workers = pool(THREADS_OF_A_POOL);
+      Executor workers = pool(POOL_SIZE);
       Executor callbacks = pool(Integer.MAX_VALUE);
       MemberEnvironment environment = new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
-          Optional.empty(), callbacks, workers, pool(THREADS_OF_A_POOL), pool(THREADS_OF_A_POOL), workers,
+          Optional.empty(), callbacks, workers, pool(POOL_SIZE), pool(POOL_SIZE), workers,
           tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
           random::nextDouble, () -> runIn(0), () -> runTimersIn(0)).withFactory((actor, fence) -> {
             open.add(actor);
@@ -185,20 +185,20 @@ final class NetworkedCluster implements AutoCloseable {
     }
 
     private void runIn(long nanos) {
-      long mine = ++appointment;
+      long generation = ++runGeneration;
       after(nanos, () -> own.execute(() -> {
-        long wait = mine == appointment ? driver.run() : 0;
-        if (mine == appointment && wait != Long.MAX_VALUE) {
+        long wait = generation == runGeneration ? driver.run() : 0;
+        if (generation == runGeneration && wait != Long.MAX_VALUE) {
           runIn(wait);
         }
       }));
     }
 
     private void runTimersIn(long nanos) {
-      long mine = ++timerAppointment;
+      long generation = ++timerGeneration;
       after(nanos, () -> {
-        long wait = mine == timerAppointment && !isDead ? driver.runTimers() : Long.MAX_VALUE;
-        if (mine == timerAppointment && wait != Long.MAX_VALUE) {
+        long wait = generation == timerGeneration && !isDead ? driver.runTimers() : Long.MAX_VALUE;
+        if (generation == timerGeneration && wait != Long.MAX_VALUE) {
           runTimersIn(wait);
         }
       });

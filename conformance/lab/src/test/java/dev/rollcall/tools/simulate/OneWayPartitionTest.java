@@ -20,11 +20,11 @@ class OneWayPartitionTest {
   private static final Duration THREE_POLLS = SETTINGS.pollInterval().multipliedBy(3);
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final List<String> heard = new ArrayList<>();
-  private final Fleet fleet = new Fleet(new MemoryStore(), CONFIG, SETTINGS, this::heard, 1);
+  private final List<String> events = new ArrayList<>();
+  private final Fleet fleet = new Fleet(new MemoryStore(), CONFIG, SETTINGS, this::onEvent, 1);
 
-  private void heard(FleetMember member, String event, String about) {
-    heard.add(fleet.time().now().toMillis() + " " + member.node() + ": " + event + " " + about);
+  private void onEvent(FleetMember member, String event, String about) {
+    events.add(fleet.time().now().toMillis() + " " + member.node() + ": " + event + " " + about);
   }
 
   /** Starts members, waits until the cluster is stable, and returns the primary. */
@@ -35,7 +35,7 @@ class OneWayPartitionTest {
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
         m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == count), MINUTE)).isPresent();
     fleet.time().pass(MINUTE);
-    heard.clear();
+    events.clear();
     return fleet.primary().orElseThrow();
   }
 
@@ -49,9 +49,9 @@ class OneWayPartitionTest {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
-    heard.clear();
+    events.clear();
     fleet.time().pass(MINUTE.multipliedBy(10));
-    assertThat(heard).as("no node is evicted, and the primary does not change again").isEmpty();
+    assertThat(events).as("no node is evicted, and the primary does not change again").isEmpty();
   }
 
   @ParameterizedTest
@@ -60,9 +60,9 @@ class OneWayPartitionTest {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(primary, other));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
-    heard.clear();
+    events.clear();
     fleet.time().pass(MINUTE.multipliedBy(10));
-    assertThat(heard).as("no node is evicted, and the primary does not change again").isEmpty();
+    assertThat(events).as("no node is evicted, and the primary does not change again").isEmpty();
   }
 
   @ParameterizedTest
@@ -71,7 +71,7 @@ class OneWayPartitionTest {
     FleetMember primary = started(count);
     others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.partitionOneWay(other, primary));
     fleet.time().pass(MINUTE.multipliedBy(10));
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(primary);
   }
 
@@ -81,7 +81,7 @@ class OneWayPartitionTest {
     FleetMember member = others(primary).get(3);
     others(member).forEach(other -> fleet.partitionOneWay(other, member));
     fleet.time().pass(MINUTE.multipliedBy(10));
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(primary);
   }
 

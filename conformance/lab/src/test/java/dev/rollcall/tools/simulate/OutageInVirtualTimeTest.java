@@ -25,13 +25,13 @@ class OutageInVirtualTimeTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final Map<String, Integer> tried = new TreeMap<>();
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private boolean down;
   private boolean unknown;
   private int begun;
 
   private final Fleet fleet = new Fleet(new MemoryStore(), Unreliable::new, CONFIG, MemberSettings.of(CONFIG),
-      (member, event, about) -> heard.add(member.node() + ": " + event), 1);
+      (member, event, about) -> events.add(member.node() + ": " + event), 1);
 
   private void threeMembersJoin() {
     fleet.measure(new MemberMetrics() {
@@ -45,7 +45,7 @@ class OutageInVirtualTimeTest {
     }
     fleet.time().pass(MINUTE);
     tried.clear();
-    heard.clear();
+    events.clear();
     begun = 0;
   }
 
@@ -57,7 +57,7 @@ class OutageInVirtualTimeTest {
     assertThat(tried.keySet()).containsOnly("SendHeartbeat", "PrimaryStepDown");
     assertThat(tried.get("PrimaryStepDown")).isEqualTo(1);
     int others = begun - tried.get("SendHeartbeat") - tried.get("PrimaryStepDown");
-    assertThat(others).as("looks, and the like, until the first heartbeat failed").isLessThanOrEqualTo(3 * 3);
+    assertThat(others).as("polls and other reads until the first heartbeat failed").isLessThanOrEqualTo(3 * 3);
   }
 
   @Test
@@ -71,14 +71,14 @@ class OutageInVirtualTimeTest {
     assertThat(fleet.members()).allMatch(member -> member.driver().health().leaseLeft().isZero());
     down = false;
     fleet.time().pass(MINUTE);
-    assertThat(fleet.lacks()).isEmpty();
+    assertThat(fleet.recoveryBlocker()).isEmpty();
     assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
     assertThat(fleet.primary().orElseThrow().process().primaryTerm()).isBetween(term, term + 1);
     assertThat(incarnations()).isEqualTo(before);
     for (String node : List.of("n1", "n2", "n3")) {
-      assertThat(heard).containsSubsequence(node + ": leaseLost", node + ": leaseRegained");
+      assertThat(events).containsSubsequence(node + ": leaseLost", node + ": leaseRegained");
     }
-    assertThat(heard).noneMatch(event -> event.endsWith("failed") || event.endsWith("suspected"));
+    assertThat(events).noneMatch(event -> event.endsWith("failed") || event.endsWith("suspected"));
   }
 
   private List<Long> incarnations() {
@@ -92,7 +92,7 @@ class OutageInVirtualTimeTest {
     assertThat(fleet.passUntil(() -> down, MINUTE)).isPresent();
     fleet.time().pass(CONFIG.leaseDuration());
     assertThat(fleet.members().stream().filter(member -> !member.driver().health().settled())).isNotEmpty();
-    assertThat(heard).contains("n1: leaseLost", "n2: leaseLost", "n3: leaseLost");
+    assertThat(events).contains("n1: leaseLost", "n2: leaseLost", "n3: leaseLost");
   }
 
   /** A store with a switchable outage, which can begin with a commit whose outcome is unknown. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PowerCycleTest {
   private static final Duration OFF = Duration.ofSeconds(5);
 
-  private static VirtualCluster loseForGood(int nodes, int missing, boolean probing, int votes) {
+  private static VirtualCluster powerCycle(int nodes, int missing, boolean probing, int votes) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
     cluster.placeActors(cluster.node(1), nodes);
     List<FleetMember> members = cluster.members();
@@ -24,11 +24,12 @@ class PowerCycleTest {
   @CsvSource({
       "3, 1, true, 1", "5, 1, true, 1", "7, 1, true, 1", "3, 1, false, 1", "5, 1, false, 1", "7, 1, false, 1",
       "3, 1, true, 2", "5, 1, true, 2", "7, 1, true, 2", "2, 1, true, 1", "5, 3, true, 2", "5, 4, true, 1"})
-  void a_primary_is_elected_after_a_power_failure_even_if_some_nodes_never_restart(int nodes, int missing, boolean probing, int votes) {
-    VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
-    cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
-    cluster.mustBecomeWhole();
-    cluster.mustHaveBeenSafe();
+  void a_primary_is_elected_after_a_power_failure_even_if_some_nodes_never_restart(
+      int nodes, int missing, boolean probing, int votes) {
+    VirtualCluster cluster = powerCycle(nodes, missing, probing, votes);
+    cluster.await("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
+    cluster.awaitRecovery();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "{0} nodes, {1} never back, probes {2}, votes {3}")
@@ -36,8 +37,9 @@ class PowerCycleTest {
       "3, 2, true, 1", "7, 6, true, 1", "7, 6, false, 1", "7, 5, true, 2", "7, 5, false, 2", "15, 14, true, 1",
       "40, 36, true, 1", "40, 36, false, 1", "40, 38, true, 2"})
   void a_few_survivors_of_a_power_failure_recover_within_the_bound(int nodes, int missing, boolean probing, int votes) {
-    VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
-    cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(cluster.config, missing));
-    cluster.mustHaveBeenSafe();
+    VirtualCluster cluster = powerCycle(nodes, missing, probing, votes);
+    cluster.await("the cluster has recovered", cluster::hasRecovered,
+        cluster.settings.recoveryBound(cluster.config, missing));
+    cluster.assertNoViolations();
   }
 }

@@ -32,9 +32,9 @@ class ReplacementTest {
     for (int i = 1; i <= REPLACED; i++) {
       replace(cluster, cluster.node(i));
       cluster.pass(BETWEEN);
-      assertThat(cluster.isWhole()).as("after %d: %s", i, cluster.fleet).isTrue();
+      assertThat(cluster.hasRecovered()).as("after %d: %s", i, cluster.fleet).isTrue();
     }
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "{0} nodes, probes {1}")
@@ -45,9 +45,9 @@ class ReplacementTest {
     List<FleetMember> old = cluster.members();
     old.forEach(FleetMember::crash);
     old.forEach(member -> cluster.fleet.add().start());
-    cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
-    cluster.mustBecomeWhole();
-    cluster.mustHaveBeenSafe();
+    cluster.await("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
+    cluster.awaitRecovery();
+    cluster.assertNoViolations();
   }
 
   @Test
@@ -59,18 +59,18 @@ class ReplacementTest {
     for (int i = 0; i < 5; i++) {
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     FleetMember first = cluster.primary();
     FleetMember second = cluster.other();
     first.crash();
     second.crash();
-    cluster.mustCome("both are failed", () -> cluster.state(first.node()) == NodeState.FAILED
+    cluster.await("both are failed", () -> cluster.state(first.node()) == NodeState.FAILED
         && cluster.state(second.node()) == NodeState.FAILED, cluster.timeouts(2, 0));
     cluster.pass(hour.minus(cluster.timeouts(2, 0)));
     assertThat(cluster.state(first.node())).isEqualTo(NodeState.FAILED);
-    cluster.mustCome("their records are gone", () -> cluster.state(first.node()) == NodeState.LEFT
+    cluster.await("their records are gone", () -> cluster.state(first.node()) == NodeState.LEFT
         && cluster.state(second.node()) == NodeState.LEFT, hour);
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "they are killed: {0}")
@@ -81,7 +81,7 @@ class ReplacementTest {
     for (int i = 0; i < 3; i++) {
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     cluster.placeActors(cluster.node(1), 3);
     cluster.pass(BETWEEN);
     List<String> before = keys(cluster);
@@ -99,7 +99,7 @@ class ReplacementTest {
     assertThat(keys(cluster)).as("their receipts stay for a while").hasSizeGreaterThan(before.size() + REPLACED / 2);
     cluster.pass(Duration.ofHours(3));
     assertThat(keys(cluster)).isEqualTo(before);
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @Test
@@ -108,7 +108,7 @@ class ReplacementTest {
     VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     cluster.fleet.add().start();
     cluster.fleet.add().start();
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     FleetMember host = cluster.other();
     cluster.placeActors(host, 1);
     ActorId stays = host.driver().actors().running().keySet().iterator().next();
@@ -124,7 +124,7 @@ class ReplacementTest {
     List<String> after = keys(cluster);
     assertThat(after).filteredOn(key -> key.endsWith("/epoch_floor")).hasSize(1);
     assertThat(after).filteredOn(key -> !key.endsWith("/epoch_floor")).isEqualTo(before);
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   /** Returns the cluster's keys, except for the change log, which retains its latest thousand entries. */

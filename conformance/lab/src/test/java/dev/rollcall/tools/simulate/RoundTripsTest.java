@@ -39,7 +39,7 @@ class RoundTripsTest {
     cluster.close();
   }
 
-  private static void holds(String operation, double measured, int budget) throws IOException {
+  private static void assertWithinBudget(String operation, double measured, int budget) throws IOException {
     List<Long> row = Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| " + operation + " |"))
         .flatMap(line -> Stream.of(line.split("\\|")).skip(2)).map(cell -> Long.parseLong(cell.replaceAll("\\D", "")))
         .toList();
@@ -79,7 +79,8 @@ class RoundTripsTest {
 
     cluster.pass(LEASE.multipliedBy(2));
 
-    holds("a heartbeat, with any number of members and elections", longest("SendHeartbeat performed"::equals), 3);
+    assertWithinBudget("a heartbeat, with any number of members and elections",
+        longest("SendHeartbeat performed"::equals), 3);
     assertThat(cluster.transactions - transactions).isBetween(16L * members, 17L * members);
     // The tolerance allows for the actor's host checking whether to rebalance.
     assertThat(cluster.roundTrips(cluster.waited.minus(waited)) / (cluster.transactions - transactions))
@@ -109,7 +110,7 @@ class RoundTripsTest {
         "NodeLeaveComplete", "SyncViews", "DetectFailure", "MarkNodeFailed", "ElectPrimary", "PrimaryResign",
         "ActivateActor", "DeactivateActor", "PlaceActor", "HandOverActors", "MigrateActors", "TakeDueActor")
         .map(action -> action + " performed").toList());
-    holds("any other step on one name", longest(any -> true), 3);
+    assertWithinBudget("any other step on one name", longest(any -> true), 3);
   }
 
   @Test
@@ -120,7 +121,7 @@ class RoundTripsTest {
     primary.ask(primary.driver::leave);
 
     Duration took = cluster.until(() -> cluster.living().anyMatch(other -> other != primary && other.isPrimary()));
-    holds("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
+    assertWithinBudget("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
   }
 
   /** Uses the median, to exclude placements that overlap a heartbeat. */
@@ -136,7 +137,8 @@ class RoundTripsTest {
       cluster.pass(cluster.anyUpTo(LEASE.dividedBy(4)));
     }
 
-    holds("from `place` until the worker opens", cluster.roundTrips(took.stream().sorted().toList().get(2)), 10);
+    assertWithinBudget("from `place` until the worker opens",
+        cluster.roundTrips(took.stream().sorted().toList().get(2)), 10);
   }
 
   @Test
@@ -149,7 +151,8 @@ class RoundTripsTest {
     }
 
     cluster.until(() -> cluster.living().mapToInt(member -> member.open.size()).sum() == 10_000);
-    holds("placing 10,000 actors on 10 members at once, in transactions", (double) (cluster.transactions - before),
+    assertWithinBudget("placing 10,000 actors on 10 members at once, in transactions",
+        (double) (cluster.transactions - before),
         1_000);
   }
 
@@ -180,7 +183,7 @@ class RoundTripsTest {
     cluster.members.get(0).crash();
 
     cluster.until(() -> led.getAsInt() > 0);
-    holds("from the first to the last of 2,000 elections that fail over, at 2 ms",
+    assertWithinBudget("from the first to the last of 2,000 elections that fail over, at 2 ms",
         cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
   }
 
@@ -201,13 +204,13 @@ class RoundTripsTest {
       cluster.pass(LEASE.dividedBy(10));
     }
 
-    holds("acquiring a free lock",
+    assertWithinBudget("acquiring a free lock",
         median(i -> cluster.members.get(0).driver.lock("free").acquireAsync().thenAccept(ClusterLock.Held::close)), 2);
-    holds("hand-over of a lock, from `close()` to the next holder", median(i -> {
+    assertWithinBudget("hand-over of a lock, from `close()` to the next holder", median(i -> {
       requests.get(i).join().close();
       return requests.get(i + 1);
     }), 7);
-    holds("hand-over of an election, from `resign()` to the next leader", median(i -> {
+    assertWithinBudget("hand-over of an election, from `resign()` to the next leader", median(i -> {
       cluster.members.get(i).driver.election("reports").resign();
       return campaigns.get(i + 1);
     }), 7);
@@ -222,7 +225,7 @@ class RoundTripsTest {
       cluster.pass(LEASE);
     }
 
-    holds("hand-over to a member that waits for more than eight names", median(i -> {
+    assertWithinBudget("hand-over to a member that waits for more than eight names", median(i -> {
       requests.get(i).join().close();
       return requests.get(100 + i);
     }), 7);

@@ -23,7 +23,7 @@ class SimulationMutantsTest {
       "SendHeartbeat.alive, FailedMeansLeaseOver", "MarkNodeFailed.quorum, MinorityDecidesNothing",
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
       "ActivateActor.placed, RunsWherePlaced"})
-  void removing_a_guard_violates_the_expected_property(String guard, String promise) {
+  void removing_a_guard_violates_the_expected_property(String guard, String property) {
     // Few schedules kill MarkNodeFailed.quorum. With these rates, seed 22 does.
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.remove(ScheduledAction.SLOW_READ_VERSION);
@@ -31,10 +31,10 @@ class SimulationMutantsTest {
     SimulationRuns runs = new SimulationRuns(MemberActions.mutants().get(guard), false);
     runs.run(Runtime.getRuntime().availableProcessors(), LongStream.rangeClosed(1, SEEDS)
         .mapToObj(generator::generate)
-        .takeWhile(next -> runs.failures().stream().noneMatch(failure -> failure.broken().contains(promise)))
+        .takeWhile(next -> runs.failures().stream().noneMatch(failure -> failure.broken().contains(property)))
         .iterator(), result -> {});
     assertThat(runs.failures()).as("schedules that fail without %s", guard).isNotEmpty()
-        .anySatisfy(failure -> assertThat(failure.broken()).contains(promise));
+        .anySatisfy(failure -> assertThat(failure.broken()).contains(property));
   }
 
   /** A member deactivates only its own actors, so the guard matters only for retries, which few schedules have. */

@@ -27,13 +27,13 @@ class SplitTest {
     List<FleetMember> majority = others.subList(smaller - 1, others.size());
     long before = term(cluster);
     minority.forEach(one -> majority.forEach(other -> cluster.fleet.partition(one, other)));
-    cluster.mustCome("the larger side has a primary", () -> majority.stream().anyMatch(FleetMember::isPrimary),
+    cluster.await("the larger side has a primary", () -> majority.stream().anyMatch(FleetMember::isPrimary),
         cluster.polls(3));
     cluster.pass(cluster.timeouts(10, 0));
     assertThat(term(cluster)).as("elections").isEqualTo(before + 1);
     assertThat(majority).anyMatch(FleetMember::isPrimary);
-    assertThat(cluster.members()).as("nobody is failed for it").allMatch(cluster::isMember);
-    cluster.mustHaveBeenSafe();
+    assertThat(cluster.members()).as("no node is marked as failed").allMatch(cluster::isMember);
+    cluster.assertNoViolations();
   }
 
   private static long term(VirtualCluster cluster) {

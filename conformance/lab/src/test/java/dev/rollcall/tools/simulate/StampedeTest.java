@@ -28,7 +28,7 @@ class StampedeTest {
   private final Map<String, Integer> tries = new HashMap<>();
   private final SplittableRandom random = new SplittableRandom(1);
   private final MemoryStore shared = new MemoryStore();
-  private final SlowFailing store = new SlowFailing(shared, SLOW, () -> time());
+  private final SlowFailureMarking store = new SlowFailureMarking(shared, SLOW, () -> time());
   private final Fleet fleet = new Fleet(shared, way -> store, CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
 
   private VirtualTime time() {
@@ -67,7 +67,7 @@ class StampedeTest {
     start();
     for (int i = 0; i < ROUNDS; i++) {
       FleetMember primary = primaryAtAnyMoment();
-      store.keep(new Keys(Fleet.CLUSTER).heartbeat(primary.node()));
+      store.delayFailureOf(new Keys(Fleet.CLUSTER).heartbeat(primary.node()));
       succeed(primary);
       // The old primary is marked as failed only some time after the failover.
       fleet.time().pass(CONFIG.failureTimeout());

@@ -36,8 +36,8 @@ class SuspendedMachineTest {
         cluster.pass(INSTANT);
       }
       primary.heal();
-      cluster.mustBecomeWhole();
-      cluster.mustHaveBeenSafe();
+      cluster.awaitRecovery();
+      cluster.assertNoViolations();
     }
   }
 

@@ -24,7 +24,7 @@ class UnequalLeasesTest {
     cluster.pass(LONG.leaseDuration());
     cluster.fleet.add().start();
     cluster.fleet.add().start();
-    cluster.mustCome("it is primary of three", () -> cluster.isWhole() && patient.isPrimary(),
+    cluster.await("the node is primary of three", () -> cluster.hasRecovered() && patient.isPrimary(),
         LONG.failureTimeout().multipliedBy(4));
     return cluster;
   }
@@ -40,7 +40,7 @@ class UnequalLeasesTest {
         cluster.pass(Duration.ofMillis(random.nextInt(1_000)));
         both += cluster.members().stream().filter(FleetMember::isPrimary).count() > 1 ? 1 : 0;
       }
-      cluster.mustHaveBeenSafe();
+      cluster.assertNoViolations();
     }
     assertThat(both).isZero();
   }
@@ -49,9 +49,9 @@ class UnequalLeasesTest {
   void a_crashed_primary_is_replaced_once_its_long_lease_has_expired() {
     VirtualCluster cluster = cluster(1);
     cluster.node(1).crash();
-    Duration took = cluster.mustCome("another is primary", () -> cluster.fleet.primary().isPresent(),
+    Duration took = cluster.await("another is primary", () -> cluster.fleet.primary().isPresent(),
         LONG.failureTimeout());
     assertThat(took).isGreaterThan(LONG.leaseDuration().minus(MemberSettings.of(LONG).heartbeatInterval()));
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 }

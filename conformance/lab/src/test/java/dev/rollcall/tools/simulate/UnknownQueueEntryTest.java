@@ -42,7 +42,7 @@ class UnknownQueueEntryTest {
         ((MemberLock) cluster.node(1).driver().lock("a")).tryAcquireAsync();
     cluster.pass(cluster.polls(1));
 
-    assertThat(cluster.fleet.struck()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
+    assertThat(cluster.fleet.injectedFaults()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
     assertThat(tried).isCompletedWithValueMatching(Optional::isPresent);
   }
 }

@@ -69,13 +69,13 @@ class UpgradeTest {
         Map.of(true, new ConcurrentSkipListSet<>(), false, new ConcurrentSkipListSet<>());
     AtomicInteger skipped = new AtomicInteger();
     LongStream.rangeClosed(1, seeds).parallel().forEach(seed -> {
-      UpgradeStorm storm = new UpgradeStorm(seed, build, rates);
-      SimulationResult result = storm.run();
-      assertThat(result.isFine()).as(() -> result.isFine() ? "" : storm.explain(result)).isTrue();
-      assertThat(storm.listeners().violations()).as("seed %d", seed).isEmpty();
-      earlierToolsRead(build, storm.store());
-      skipped.addAndGet(storm.listeners().skipped());
-      storm.steps().forEach((earlier, taken) -> steps.get(earlier).addAll(taken));
+      RandomUpgrade upgrade = new RandomUpgrade(seed, build, rates);
+      SimulationResult result = upgrade.run();
+      assertThat(result.isFine()).as(() -> result.isFine() ? "" : upgrade.explain(result)).isTrue();
+      assertThat(upgrade.listeners().violations()).as("seed %d", seed).isEmpty();
+      earlierToolsRead(build, upgrade.store());
+      skipped.addAndGet(upgrade.listeners().skipped());
+      upgrade.steps().forEach((earlier, taken) -> steps.get(earlier).addAll(taken));
     });
     assertThat(steps.values()).as("taken by processes of each build").allSatisfy(taken -> assertThat(taken)
         .contains("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete", "TakeOver", "MigrateActors")
@@ -94,7 +94,7 @@ class UpgradeTest {
   void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
-    assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, UpgradeStorm.SUCCEEDS_OTHER_BUILD))
+    assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, RandomUpgrade.SUCCEEDS_OTHER_BUILD))
         .as("views that follow a gap").isZero();
   }
 
@@ -107,7 +107,7 @@ class UpgradeTest {
             context.config(), context.tokens(), context.journal()),
         settings, environment);
     assertThat(LongStream.rangeClosed(1, SEEDS)
-        .mapToObj(seed -> new UpgradeStorm(seed, posing, ScheduleGenerator.RATES).run().broken())
+        .mapToObj(seed -> new RandomUpgrade(seed, posing, ScheduleGenerator.RATES).run().broken())
         .filter(broken -> !broken.isEmpty()).findFirst()).hasValueSatisfying(
             broken -> assertThat(broken).contains("NoSplitBrain"));
   }
@@ -119,25 +119,25 @@ class UpgradeTest {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
     VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
-    cluster.fleet.installed((node, time) -> earlier);
+    cluster.fleet.useBuilds((node, time) -> earlier);
     for (int i = 0; i < 3; i++) {
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     cluster.members().forEach(member -> cluster.placeActors(member, 10));
     for (MemberBuild next : List.of(MemberActions.STANDARD, earlier)) {
-      cluster.fleet.installed((node, time) -> next);
+      cluster.fleet.useBuilds((node, time) -> next);
       for (FleetMember member : cluster.members()) {
         CompletableFuture<Void> left = member.leave();
-        cluster.mustCome("it has left", left::isDone, cluster.polls(3));
+        cluster.await("the member has left", left::isDone, cluster.polls(3));
         member.crash();
         member.start();
-        cluster.mustBecomeWhole();
+        cluster.awaitRecovery();
         assertThat(cluster.members().stream().mapToInt(m -> m.driver().actors().count()).sum()).isEqualTo(30);
       }
     }
     assertThat(cluster.steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -147,14 +147,14 @@ class UpgradeTest {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
 
     mixed.cluster.members().forEach(mixed::contend);
-    mixed.cluster.mustCome("400 terms have passed", () -> mixed.grants.size() >= 400, Duration.ofMinutes(1));
+    mixed.cluster.await("400 terms have passed", () -> mixed.grants.size() >= 400, Duration.ofMinutes(1));
 
     assertThat(mixed.violations).isEmpty();
     assertThat(mixed.grants).map(MixedContention.Grant::term).isSorted().doesNotHaveDuplicates();
     for (int from = 0; from < 400; from += 100) {
       assertThat(mixed.grants.subList(from, from + 100)).map(mixed::buildOf).contains("old", "new");
     }
-    mixed.cluster.mustHaveBeenSafe();
+    mixed.cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -171,7 +171,7 @@ class UpgradeTest {
       cluster.pass(cluster.polls(2));
       assertThat(mixed.grants).hasSize(before);
       mixed.release(Duration.ZERO, () -> {});
-      cluster.mustCome("n" + next + " holds it", () -> mixed.grants.size() > before, cluster.polls(1).dividedBy(2));
+      cluster.await("n" + next + " holds it", () -> mixed.grants.size() > before, cluster.polls(1).dividedBy(2));
     }
 
     assertThat(mixed.violations).isEmpty();

@@ -54,7 +54,7 @@ final class VirtualCluster {
     for (int i = 0; i < nodes; i++) {
       cluster.fleet.add().start();
     }
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
     cluster.pass(MINUTE);
     return cluster;
   }
@@ -93,18 +93,18 @@ final class VirtualCluster {
     return config.failureTimeout().multipliedBy(timeouts).plus(polls(polls));
   }
 
-  boolean isWhole() {
-    return fleet.lacks().isEmpty();
+  boolean hasRecovered() {
+    return fleet.recoveryBlocker().isEmpty();
   }
 
-  void mustBecomeWhole() {
-    mustCome("the cluster is whole", this::isWhole, timeouts(4, 0));
+  void awaitRecovery() {
+    await("the cluster has recovered", this::hasRecovered, timeouts(4, 0));
   }
 
   /** Advances time until the condition holds, and fails the test on timeout. */
-  Duration mustCome(String what, BooleanSupplier holds, Duration within) {
+  Duration await(String what, BooleanSupplier holds, Duration within) {
     return fleet.passUntil(holds, within).orElseThrow(() -> new AssertionError(
-        "within " + within + " it did not come to be that " + what + "; it lacks " + fleet.lacks() + "; " + fleet));
+        "expected within " + within + ": " + what + "; blocked by " + fleet.recoveryBlocker() + "; " + fleet));
   }
 
   boolean isMember(FleetMember member) {
@@ -122,7 +122,7 @@ final class VirtualCluster {
   }
 
   /** Crashes the members one at a time, leaving enough time for each to be marked as failed. */
-  void dieOneByOne(List<FleetMember> members) {
+  void crashOneByOne(List<FleetMember> members) {
     for (FleetMember member : members) {
       member.crash();
       pass(MINUTE);
@@ -135,7 +135,7 @@ final class VirtualCluster {
     }
   }
 
-  void mustHaveBeenSafe() {
+  void assertNoViolations() {
     assertThat(invariants.violations()).isEmpty();
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class ElectionStormTest {
+class ElectionsUnderFaultsTest {
   private static SimulationResult run(long seed, Map<ScheduledAction, Double> more) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.putAll(more);

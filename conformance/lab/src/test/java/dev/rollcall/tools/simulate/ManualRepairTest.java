@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster recovers after each repair that docs/operating/damaged-data.md describes. */
-class MendingTest {
+class ManualRepairTest {
   private static final long UNUSED = 1L << 40;
   private static final Bytes JUNK = Bytes.of((byte) 9);
   private static final ActorId CART = ActorId.of("cart");
@@ -45,7 +45,7 @@ class MendingTest {
     }
     n(2).driver().actors().activate(CART);
     assertThat(world.store.snapshot().get(keys.actors().placed(AT_N2, CART))).isNotNull();
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   private FleetMember n(int number) {
@@ -81,25 +81,25 @@ class MendingTest {
   }
 
   /** Repairs the key while all processes are stopped, then restarts them and awaits recovery. */
-  private void mendStopped(Bytes key, Bytes value) {
+  private void repairOffline(Bytes key, Bytes value) {
     List<FleetMember> stopped = fleet.members().stream().filter(FleetMember::isRunning).toList();
     stopped.forEach(FleetMember::crash);
     put(key, value);
     stopped.forEach(FleetMember::start);
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   private int doctorRemoves() {
     return world.run("doctor", "--cluster", Fleet.CLUSTER, "--remove", "--yes").exit();
   }
 
-  private void mustBecomeWhole() {
-    assertThat(fleet.passUntil(this::isWhole, Duration.ofMinutes(5))).as("%s", fleet).isPresent();
+  private void awaitRecovery() {
+    assertThat(fleet.passUntil(this::hasRecovered, Duration.ofMinutes(5))).as("%s", fleet).isPresent();
     CommandRun run = world.run("doctor", "--cluster", Fleet.CLUSTER);
     assertThat(run.exit()).as(run.out()).isZero();
   }
 
-  private boolean isWhole() {
+  private boolean hasRecovered() {
     List<FleetMember> running = fleet.members().stream().filter(FleetMember::isRunning).toList();
     return fleet.primary().isPresent() && fleet.arePlacedActorsRunning() && running.stream().allMatch(
         member -> member.driver().state() == NodeState.ACTIVE && member.process().view().size() == running.size());
@@ -109,14 +109,14 @@ class MendingTest {
   @ValueSource(ints = {1, 2})
   void a_damaged_node_record_can_be_repaired(int node) {
     damage(keys.node(n(node).node()), JUNK);
-    mendStopped(keys.node(n(node).node()), null);
+    repairOffline(keys.node(n(node).node()), null);
   }
 
   @Test
   void the_damaged_heartbeat_of_a_live_node_can_be_repaired() {
     damage(keys.heartbeat(AT_N2.node()), JUNK);
     put(keys.heartbeat(AT_N2.node()), heartbeat());
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class MendingTest {
     n(2).crash();
     damage(keys.heartbeat(AT_N2.node()), isMissing ? null : JUNK);
     put(keys.heartbeat(AT_N2.node()), heartbeat());
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   private Bytes heartbeat() {
@@ -136,7 +136,7 @@ class MendingTest {
   @Test
   void a_damaged_primary_record_can_be_repaired() {
     damage(keys.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
-    mendStopped(keys.primary(), new PrimaryRecord(UNUSED, Optional.empty()).encode());
+    repairOffline(keys.primary(), new PrimaryRecord(UNUSED, Optional.empty()).encode());
     assertThat(new Registry(world.store.snapshot(), keys).primary().term()).isGreaterThan(UNUSED);
   }
 
@@ -144,13 +144,13 @@ class MendingTest {
   void a_primary_record_that_names_an_inactive_node_can_be_repaired() {
     damage(keys.primary(),
         new PrimaryRecord(UNUSED, Optional.of(new PrimaryRecord.Holder(NodeId.of("n4"), 1, 0))).encode());
-    mendStopped(keys.primary(), new PrimaryRecord(UNUSED + 1, Optional.empty()).encode());
+    repairOffline(keys.primary(), new PrimaryRecord(UNUSED + 1, Optional.empty()).encode());
   }
 
   @Test
   void a_damaged_view_number_can_be_repaired() {
     damage(keys.viewNumber(), number(-1));
-    mendStopped(keys.viewNumber(), number(UNUSED));
+    repairOffline(keys.viewNumber(), number(UNUSED));
   }
 
   @ParameterizedTest
@@ -158,7 +158,7 @@ class MendingTest {
   void a_damaged_incarnation_counter_can_be_repaired(long damaged) {
     put(keys.incarnation(), number(damaged));
     assertThat(world.run("doctor", "--cluster", Fleet.CLUSTER).exit()).isEqualTo(1);
-    mendStopped(keys.incarnation(), number(UNUSED));
+    repairOffline(keys.incarnation(), number(UNUSED));
   }
 
   @Test
@@ -170,14 +170,14 @@ class MendingTest {
     put(keys.format(), number(1));
     n4.crash();
     n4.start();
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   @Test
   void a_missing_format_version_is_restored_by_the_next_join() {
     damage(keys.format(), null);
     fleet.add().start();
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   @Test
@@ -189,7 +189,7 @@ class MendingTest {
     assertThat(doctorRemoves()).as("the process's counter is not right any more").isEqualTo(1);
     assertThat(doctorRemoves()).isZero();
     n(1).driver().actors().activate(CART);
-    mustBecomeWhole();
+    awaitRecovery();
     assertThat(n(1).driver().actors().runs(CART)).isTrue();
   }
 
@@ -198,7 +198,7 @@ class MendingTest {
     damage(keys.actors().placed(AT_N2, CART), null);
     put(keys.actors().placed(AT_N2, CART), Bytes.EMPTY);
     n(2).crash();
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   @Test
@@ -208,7 +208,7 @@ class MendingTest {
     n(2).start();
     pass();
     assertThat(doctorRemoves()).isZero();
-    mustBecomeWhole();
+    awaitRecovery();
   }
 
   @Test
@@ -216,6 +216,6 @@ class MendingTest {
     n(2).crash();
     damage(keys.actors().host(AT_N2), null);
     put(keys.actors().host(AT_N2), Bytes.littleEndian(1));
-    mustBecomeWhole();
+    awaitRecovery();
   }
 }

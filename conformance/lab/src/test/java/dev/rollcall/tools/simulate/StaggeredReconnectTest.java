@@ -8,23 +8,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a store outage after which one node reconnects well before the others, which still answer its probes. */
-class FirstBackTest {
+class StaggeredReconnectTest {
   private static final int NODES = 5;
   private static final int ACTORS = 10;
-  private static final Duration AWAY = Duration.ofSeconds(30);
+  private static final Duration OUTAGE = Duration.ofSeconds(30);
 
   private static VirtualCluster loseTheStore(boolean probing, int votes) {
     VirtualCluster cluster = VirtualCluster.of(NODES, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
     cluster.members().forEach(member -> cluster.placeActors(member, ACTORS));
     cluster.members().forEach(FleetMember::cut);
-    cluster.pass(AWAY);
+    cluster.pass(OUTAGE);
     return cluster;
   }
 
   private static void othersComeBack(VirtualCluster cluster) {
     cluster.members().forEach(FleetMember::heal);
-    cluster.mustCome("all are members", cluster::isWhole, cluster.timeouts(2, 4));
-    cluster.mustHaveBeenSafe();
+    cluster.await("all are members", cluster::hasRecovered, cluster.timeouts(2, 4));
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest(name = "{0} s ahead, node {1}, probes {2}")
@@ -34,7 +34,7 @@ class FirstBackTest {
     VirtualCluster cluster = loseTheStore(probing, 1);
     FleetMember member = cluster.node(first);
     member.heal();
-    cluster.mustCome("it is primary and runs all actors",
+    cluster.await("the node is primary and runs all actors",
         () -> member.isPrimary() && member.driver().actors().count() == NODES * ACTORS, cluster.timeouts(1, 4));
     cluster.pass(Duration.ofSeconds(ahead).minus(cluster.timeouts(1, 4)));
     assertThat(member.isPrimary()).isTrue();

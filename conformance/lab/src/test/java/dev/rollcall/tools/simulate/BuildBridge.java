@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * Converts objects between two builds of Rollcall that have the same class names in different class loaders. Records,
  * enums and exceptions are copied by name. Interfaces are wrapped in a proxy that translates each call. Thread-safe.
  */
-final class Translation {
+final class BuildBridge {
   static final String ROOT = "dev.rollcall.";
   /** Maps current method names to their names in earlier releases. */
   private static final Map<String, String> RENAMED = Map.of("acquireAsync", "request");
@@ -37,17 +37,17 @@ final class Translation {
   private final Map<String, UnaryOperator<Object>> special;
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
   private final Map<Call, Optional<Method>> methods = new ConcurrentHashMap<>();
-  private Translation back;
+  private BuildBridge back;
 
   /** @param special custom converters, keyed by the target's class name relative to the root package */
-  Translation(ClassLoader target, Map<String, UnaryOperator<Object>> special) {
+  BuildBridge(ClassLoader target, Map<String, UnaryOperator<Object>> special) {
     this.target = target;
     this.special = special;
   }
 
   /** Creates the translation for the opposite direction. */
-  Translation back(ClassLoader source, Map<String, UnaryOperator<Object>> special) {
-    back = new Translation(source, special);
+  BuildBridge back(ClassLoader source, Map<String, UnaryOperator<Object>> special) {
+    back = new BuildBridge(source, special);
     back.back = this;
     return back;
   }
@@ -111,7 +111,7 @@ final class Translation {
     } else if (type.isRecord()) {
       return unchecked(() -> copy(shapes.computeIfAbsent(type, wanted -> shape(wanted, value.getClass())), value));
     }
-    throw new IllegalArgumentException("say how to translate a " + type.getName());
+    throw new IllegalArgumentException("no converter for " + type.getName());
   }
 
   private static Shape shape(Class<?> type, Class<?> from) {

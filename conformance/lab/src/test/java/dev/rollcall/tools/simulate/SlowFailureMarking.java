@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * A store that rejects marking a chosen node as failed for some time after the first attempt. This models a slow
  * transaction, during which other members also detect the failure.
  */
-final class SlowFailing extends ForwardingStore {
+final class SlowFailureMarking extends ForwardingStore {
   private static final long NOT_TRIED = -1;
 
   private final Duration slow;
@@ -21,14 +21,14 @@ final class SlowFailing extends ForwardingStore {
   private Bytes heartbeat;
   private long firstTriedNanos = NOT_TRIED;
 
-  SlowFailing(Store store, Duration slow, Supplier<VirtualTime> time) {
+  SlowFailureMarking(Store store, Duration slow, Supplier<VirtualTime> time) {
     super(store);
     this.slow = slow;
     this.time = time;
   }
 
   /** Chooses the affected node by its heartbeat key. Null chooses none. */
-  void keep(Bytes ofNode) {
+  void delayFailureOf(Bytes ofNode) {
     heartbeat = ofNode;
     firstTriedNanos = NOT_TRIED;
   }

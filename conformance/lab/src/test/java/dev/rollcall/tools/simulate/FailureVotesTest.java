@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a dead node with enough failure votes is marked as failed, although no node monitors it any more. */
-class DoomedNodeTest {
+class FailureVotesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final int NODES = 5;
@@ -50,7 +50,7 @@ class DoomedNodeTest {
       assertThat(fleet.passUntil(() -> !fleet.primary().orElseThrow().process().view().contains(dead.node()), bound))
           .as("seed %d: %s", seed, fleet).isPresent();
     }
-    assertThat(refusals).as("the one that is alone tried first, at some seed").contains("no_quorum");
+    assertThat(refusals).as("the isolated node tried first for some seed").contains("no_quorum");
   }
 
   @Test
@@ -62,6 +62,6 @@ class DoomedNodeTest {
     cluster.pass(Duration.ofMinutes(10));
     assertThat(cluster.steps).containsEntry("DetectFailure", 2);
     cluster.node(2).start();
-    cluster.mustBecomeWhole();
+    cluster.awaitRecovery();
   }
 }

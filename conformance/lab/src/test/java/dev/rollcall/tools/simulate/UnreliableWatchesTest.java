@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests that watches that fail or fire spuriously only delay a member's notification of changes. */
-class UselessWatchesTest {
+class UnreliableWatchesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -47,17 +47,17 @@ class UselessWatchesTest {
   /** Makes all watches complete like the given one, including open ones, because an idle member sets no new ones. */
   private void allWatchesBecome(CompletableFuture<Void> watch) {
     useless = watch;
-    watch.whenComplete((fired, failure) -> List.copyOf(open).forEach(told -> {
+    watch.whenComplete((fired, failure) -> List.copyOf(open).forEach(pending -> {
       if (failure == null) {
-        told.complete(null);
+        pending.complete(null);
       } else {
-        told.completeExceptionally(failure);
+        pending.completeExceptionally(failure);
       }
     }));
   }
 
   /** Asserts that load stays bounded: two tasks per member poll, on average every half poll interval. */
-  private void itIsNotMuchBusierWith(CompletableFuture<Void> watch) {
+  private void assertBoundedLoadWith(CompletableFuture<Void> watch) {
     twoMembersJoin();
     int before = begunInAMinute();
     allWatchesBecome(watch);
@@ -68,7 +68,7 @@ class UselessWatchesTest {
 
   @Test
   void watches_that_fail_immediately_are_retried_after_a_delay() {
-    itIsNotMuchBusierWith(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
+    assertBoundedLoadWith(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
     assertThat(fleet.members()).allMatch(member -> member.driver().health().complaints().stream()
         .anyMatch(complaint -> complaint.code() == Complaint.Code.WATCH_FAILED
             && complaint.text().endsWith("too many watches")));
@@ -76,7 +76,7 @@ class UselessWatchesTest {
 
   @Test
   void watches_that_fire_spuriously_are_set_again_after_a_delay() {
-    itIsNotMuchBusierWith(CompletableFuture.completedFuture(null));
+    assertBoundedLoadWith(CompletableFuture.completedFuture(null));
     assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
   }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests progress when some nodes are dead and the primary is partitioned from some of the survivors. */
-class PrimaryOfHalfTest {
+class PartitionedPrimaryTest {
   private static final int NODES = 9;
   private static final int DEAD = 3;
   private static final int ACTORS = 10;
@@ -20,7 +20,7 @@ class PrimaryOfHalfTest {
     FleetMember primary = cluster.primary();
     List<FleetMember> others =
         cluster.members().stream().filter(member -> member != primary).toList();
-    cluster.dieOneByOne(others.subList(NODES - 1 - DEAD, NODES - 1));
+    cluster.crashOneByOne(others.subList(NODES - 1 - DEAD, NODES - 1));
     FleetMember leaver = others.get(NODES - 2 - DEAD);
     cluster.placeActors(leaver, ACTORS);
     others.subList(0, unreached).forEach(other -> cluster.fleet.partition(primary, other));
@@ -28,8 +28,8 @@ class PrimaryOfHalfTest {
     assertThat(cluster.fleet.primary()).isPresent();
     assertThat(cluster.members().stream().filter(cluster::isMember)).hasSize(NODES - DEAD);
     CompletableFuture<Void> left = leaver.leave();
-    cluster.mustCome("it has left, and its actors run", () -> left.isDone() && cluster.allActorsRun(),
+    cluster.await("the member has left, and its actors run", () -> left.isDone() && cluster.allActorsRun(),
         cluster.polls(3));
-    cluster.mustHaveBeenSafe();
+    cluster.assertNoViolations();
   }
 }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * A random fault schedule with rolling upgrades and downgrades between an earlier release and the current build. Any
  * restarted process runs the build that its node has installed at that time. Deterministic; not thread-safe.
  */
-final class UpgradeStorm {
+final class RandomUpgrade {
   /** A marker in {@link #steps}: a process won an election whose previous leader ran the other build. */
   static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
 
@@ -39,13 +39,13 @@ final class UpgradeStorm {
   private ListenerChecks listeners;
 
   /** @param rates the relative frequencies of faults and requests, like {@link ScheduleGenerator#RATES} */
-  UpgradeStorm(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
+  RandomUpgrade(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
     this.earlier = earlier;
     this.random = new SplittableRandom(seed);
     this.earlierFirst = random.nextInt(4) > 0;
     this.gap = Duration.ofSeconds(1 + random.nextInt(60));
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
-      changes.add(a(LASTS));
+      changes.add(upTo(LASTS));
     }
     Schedule faults = new ScheduleGenerator(NODES, LASTS, rates).generate(seed);
     List<Entry> entries = new ArrayList<>(faults.entries());
@@ -55,18 +55,18 @@ final class UpgradeStorm {
     this.schedule = faults.with(entries).withLinks(Schedule.NO_LATENCY);
   }
 
-  private Duration a(Duration most) {
-    return Duration.ofMillis(random.nextLong(most.toMillis()));
+  private Duration upTo(Duration max) {
+    return Duration.ofMillis(random.nextLong(max.toMillis()));
   }
 
   private void restartAll(List<Entry> entries, Duration change) {
     for (int i = 1; i <= NODES; i++) {
       List<NodeId> node = List.of(NodeId.of("n" + i));
       Duration leaves = at(change, node.get(0));
-      Duration ends = leaves.plus(a(Duration.ofSeconds(10)));
+      Duration ends = leaves.plus(upTo(Duration.ofSeconds(10)));
       entries.add(new Entry(leaves, ScheduledAction.NODE_LEAVE, node, null));
       entries.add(new Entry(ends, ScheduledAction.NODE_CRASH, node, null));
-      entries.add(new Entry(ends.plus(a(Duration.ofSeconds(5))), ScheduledAction.NODE_START, node, null));
+      entries.add(new Entry(ends.plus(upTo(Duration.ofSeconds(5))), ScheduledAction.NODE_START, node, null));
     }
   }
 
@@ -74,9 +74,10 @@ final class UpgradeStorm {
   private void pauseSome(List<Entry> entries, Duration lease) {
     for (int left = PAUSES; left > 0; left--) {
       List<NodeId> node = List.of(NodeId.of("n" + (1 + random.nextInt(NODES))));
-      Duration at = a(LASTS);
+      Duration at = upTo(LASTS);
       entries.add(new Entry(at, ScheduledAction.NODE_PAUSE, node, null));
-      entries.add(new Entry(at.plus(lease).plus(a(Duration.ofSeconds(20))), ScheduledAction.NODE_RESUME, node, null));
+      entries.add(new Entry(at.plus(lease).plus(upTo(Duration.ofSeconds(20))), ScheduledAction.NODE_RESUME, node,
+          null));
     }
   }
 
@@ -93,11 +94,11 @@ final class UpgradeStorm {
     return run(schedule, false);
   }
 
-  private SimulationResult run(Schedule part, boolean tells) {
-    Simulation simulation = new Simulation(part, MemberActions.STANDARD, tells);
+  private SimulationResult run(Schedule part, boolean recordsTimeline) {
+    Simulation simulation = new Simulation(part, MemberActions.STANDARD, recordsTimeline);
     listeners = new ListenerChecks(MemberActions.STANDARD);
     Map<NodeId, Boolean> runsEarlier = new HashMap<>();
-    simulation.fleet().installed((node, time) -> {
+    simulation.fleet().useBuilds((node, time) -> {
       runsEarlier.put(node, isEarlier(node, time));
       return runsEarlier.get(node) ? earlier : listeners;
     });
@@ -159,7 +160,8 @@ final class UpgradeStorm {
   String explain(SimulationResult failure) {
     Schedule smallest = Shrinker.shrink(schedule, part -> run(part, false).broken().equals(failure.broken()));
     SimulationResult result = run(smallest, true);
-    return "seed " + schedule.seed() + ", " + (earlierFirst ? "the earlier" : "today's") + " build first, changes at "
+    return "seed " + schedule.seed() + ", "
+        + (earlierFirst ? "the earlier" : "the current") + " build first, changes at "
         + changes + ", from node to node " + gap + "\n" + String.join("\n", result.timeline()) + "\n"
         + result.violations();
   }
