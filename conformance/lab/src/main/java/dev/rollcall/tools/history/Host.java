@@ -4,6 +4,8 @@ import dev.rollcall.Actors;
 import dev.rollcall.Election;
 import dev.rollcall.Fence;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -16,6 +18,17 @@ import java.util.function.LongSupplier;
 public record Host(
     Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
     Duration drainTimeout) {
+
+  /** Retains each election. Members hold unused ones weakly, so garbage collection could otherwise change a run. */
+  public Host {
+    Function<String, Election> lookUp = elections;
+    Map<String, Election> retained = new ConcurrentHashMap<>();
+    elections = name -> {
+      Election election = lookUp.apply(name);
+      retained.put(name, election);
+      return election;
+    };
+  }
 
   Election election(Name name) {
     return elections.apply(name.id().value());
