@@ -6,13 +6,13 @@ import dev.rollcall.conformance.trace.TraceSource;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The witnesses that are committed, of one implementation. */
+/** Finds the committed witness traces of a system. */
 public final class CommittedTraces {
   private static final Path TRACES = Path.of("..", "traces");
 
   private CommittedTraces() {}
 
-  /** Their files; at least one. */
+  /** Returns the system's trace files, and fails if there are none. */
   public static List<Path> of(String system) {
     List<Path> files = Manifest.read(Path.of("..", "..", "tla")).witnesses().stream()
         .filter(witness -> witness.system().equals(system))

@@ -15,20 +15,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The variables of {@code ActorMigration} that are in the store, for one actor at a time; or of {@code Elections}, for one
- * election. Not thread-safe.
+ * Tracks the stored variables of {@code ActorMigration} or {@code Elections} during journal validation, and presents
+ * them for one actor or election at a time. Not thread-safe.
  */
 final class ActorVariables {
-  /** The name in the spec for the actor or election that an event is about. */
+  /** The specification's only actor, which stands for the actor or election of the current event. */
   static final String ACTOR = "actor";
 
-  /** The names of the actions on actors. */
   static final Set<String> OF_ACTORS = names(ActorActions.STANDARD);
 
-  /** The names of the actions on elections. */
   static final Set<String> OF_ELECTIONS = names(ActorActions.OF_ELECTIONS);
 
-  /** A placement, and whether the actor is still on its way there. */
+  /** The latest placement of each actor, and whether its activation is still pending. */
   private final Map<ActorId, Change.OfPlacement> placements = new HashMap<>();
   private long epochFloor;
 
@@ -36,12 +34,11 @@ final class ActorVariables {
     return actions.all().stream().map(ActorAction::name).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns whether an action is about actors or elections. */
   static boolean isActorAction(String action) {
     return OF_ACTORS.contains(action) || OF_ELECTIONS.contains(action);
   }
 
-  /** Returns the change of an election as that of an actor, and any other as it is. */
+  /** Unwraps an election's change to the underlying actor change. Other changes are returned as they are. */
   static Change ofActor(Change change) {
     return change instanceof Change.OfElection of ? of.change() : change;
   }
@@ -74,12 +71,12 @@ final class ActorVariables {
     return placements.containsKey(actor) && placements.get(actor).arriving();
   }
 
-  /** Returns the process that runs the actor, as far as the store knows. */
+  /** Returns the host that has activated the actor, according to the store. */
   Optional<ActorHost> runner(ActorId actor) {
     return placement(actor).host().filter(host -> !isArriving(actor));
   }
 
-  /** @param isActive whether the record of the host's node is Active, with its incarnation */
+  /** @param isActive tests whether a host's node is Active in that host's incarnation */
   Map<String, Value> variables(ActorId actor, Predicate<ActorHost> isActive) {
     PlacementRecord placement = placement(actor);
     boolean isDue = placement.host().filter(isActive.negate()).isPresent();
@@ -89,7 +86,7 @@ final class ActorVariables {
         "due", isDue ? Value.setOf(Value.of(ACTOR)) : Value.setOf());
   }
 
-  /** Returns a function over the only actor of the spec. */
+  /** Returns the TLA+ function that maps the specification's only actor to the value. */
   static Value ofActor(Value value) {
     return Value.recOf(Map.of(ACTOR, value));
   }

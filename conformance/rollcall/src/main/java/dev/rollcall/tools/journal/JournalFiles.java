@@ -26,18 +26,18 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads one journal from the files of several exports, which may overlap and be given in any order. Each event is given once,
- * in the order of the journal. Not thread-safe.
+ * Merges exported files into one journal. The files may overlap and be given in any order; each event is returned once,
+ * in versionstamp order. Not thread-safe.
  */
 public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable {
   private final List<JournalFile> files = new ArrayList<>();
-  /** Those that have more events, by their next one. */
+  /** The files with unread events, ordered by the versionstamp of their next event. */
   private final PriorityQueue<JournalFile> ahead = new PriorityQueue<>(Comparator.comparing(file -> file.at));
   private final JournalSnapshot start;
   private Versionstamp after;
   private String latest = "";
 
-  /** A line that cannot be read; the message names file and line. */
+  /** Thrown for an invalid journal line. The message names the file and the line. */
   public static final class BadLineException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -50,7 +50,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
    * Opens the files, whose lines may have at most {@code maxLine} characters.
    *
    * @throws IOException if a file cannot be read
-   * @throws BadLineException if a line is none of a journal
+   * @throws BadLineException if a line is not a valid journal line
    */
   public JournalFiles(List<Path> paths, long maxLine) throws IOException {
     try {
@@ -72,21 +72,16 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     this.after = start.after();
   }
 
-  /** Returns whether the first event is the first of all. */
+  /** Returns whether the files start with the cluster's very first join. */
   private boolean beginsWithCluster() {
     return !ahead.isEmpty() && ahead.element().event.action().equals("NodeJoin")
         && ahead.element().event.incarnation() == ActorHost.RELEASED + 1;
   }
 
-  /**
-   * The content of a journal.
-   *
-   * @param nodes those that act
-   * @param events how many events
-   */
+  /** The nodes that act in a journal, and its number of events. */
   public record Contents(Set<NodeId> nodes, int events) {}
 
-  /** Reads all files once. */
+  /** Scans the files to collect the acting nodes and count the events. */
   public static Contents contents(List<Path> paths, long maxLine) throws IOException {
     Set<NodeId> nodes = new TreeSet<>();
     int events = 0;
@@ -99,14 +94,14 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
   }
 
   /**
-   * Returns what the store held before the first event. Events before the first snapshot are left out, unless all are
-   * there.
+   * Returns the store's contents before the first event. Events before the earliest snapshot are skipped, unless the
+   * files go back to the creation of the cluster.
    */
   public JournalSnapshot start() {
     return start;
   }
 
-  /** Returns the latest event as its file has it, with its place. */
+  /** Returns the file name, line number and text of the event that was returned last. */
   public String latest() {
     return latest;
   }
@@ -116,7 +111,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     return !ahead.isEmpty();
   }
 
-  /** @throws BadLineException if the files are not those of one journal, or one between them is missing */
+  /** @throws BadLineException if the files belong to different journals, or there is a gap between them */
   @Override
   public JournalEvent next() {
     if (ahead.isEmpty()) {
@@ -172,7 +167,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     private long number;
     private JournalEvent event;
     private Versionstamp at;
-    /** Where the file begins, or its event before this one. */
+    /** The versionstamp of the file's previous event, or of its start. */
     private Versionstamp behind;
     private String place;
 
@@ -188,7 +183,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
       }
     }
 
-    /** Reads the next line that is not blank; null at the end. */
+    /** Reads the next non-blank line into {@link #line}, which becomes null at the end of the file. */
     private void readLine() {
       try {
         do {
@@ -202,7 +197,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
       }
     }
 
-    /** Goes on to the next event; returns false if there is none. */
+    /** Advances to the next event. Returns false at the end of the file. */
     private boolean advance() {
       if (line == null) {
         return false;

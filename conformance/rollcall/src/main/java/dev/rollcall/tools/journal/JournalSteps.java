@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The events of a journal as steps of {@code TraceElections}. An incarnation becomes one of the two processes that
- * the spec has for each node. Not thread-safe.
+ * Translates journal events into steps of {@code TraceElections}. Each incarnation is mapped to one of the two
+ * processes that the specification has for each node. Not thread-safe.
  */
 final class JournalSteps {
   private final StoreVariables store;
@@ -26,7 +26,7 @@ final class JournalSteps {
   private final Map<NodeId, long[]> incarnations = new HashMap<>();
   private long events;
 
-  /** @throws IllegalArgumentException if no store can hold what is there at the start */
+  /** @throws IllegalArgumentException if the initial snapshot is inconsistent */
   JournalSteps(Collection<NodeId> nodes, JournalSnapshot start) {
     this.store = new StoreVariables(nodes, start);
     store.withWrongHeartbeat().ifPresent(node -> {
@@ -35,13 +35,13 @@ final class JournalSteps {
     nodes.forEach(node -> incarnations.put(node, new long[] {store.incarnation(node), 0}));
   }
 
-  /** Adds nodes that no event was about so far. */
+  /** Adds nodes that no earlier event has mentioned. */
   void add(Collection<NodeId> nodes) {
     store.add(nodes);
     nodes.forEach(node -> incarnations.putIfAbsent(node, new long[] {0, 0}));
   }
 
-  /** Returns the variables of the store, as the spec has them; of actors, only the floor. */
+  /** Returns the specification's stored membership variables, and the actors' epoch floor. */
   Map<String, Value> variables() {
     Map<String, Value> variables = membership();
     variables.put("floor", store.actors().epochFloor());
@@ -56,9 +56,10 @@ final class JournalSteps {
   }
 
   /**
-   * Returns the next event as steps: one, or for each of its actors or elections what is given and a step.
+   * Translates the next event. A membership event becomes one step. For each actor or election, an event yields a
+   * {@code Given} step that loads its state, followed by the action.
    *
-   * @throws EventNumbers.ContradictionException if its numbers cannot follow those of the events before
+   * @throws EventNumbers.ContradictionException if the event is inconsistent with the preceding events
    */
   List<TraceState> next(JournalEvent event) {
     events++;
@@ -91,7 +92,7 @@ final class JournalSteps {
       Map<String, Value> given = new HashMap<>(actors.variables(actor, store::isActive));
       given.put("hosted", hosted(actors, actor));
       if (steps.isEmpty()) {
-        // Actors and elections have a floor each, and the spec has one.
+        // Actors and elections have separate epoch floors, which share one variable of the specification.
         given.put("floor", epochFloor);
       }
       steps.add(new TraceState((int) events, TraceValidator.GIVEN, Map.of(), given));
@@ -131,7 +132,7 @@ final class JournalSteps {
         ? Value.of(of.placement().host().get().node().value()) : StoreVariables.NONE;
   }
 
-  /** Returns which process runs the actor: the one that activated it, until it leaves or loses its record. */
+  /** Computes TLA+ {@code hosted}: the activating process runs the actor until it leaves or loses its record. */
   private Value hosted(ActorVariables actors, ActorId actor) {
     Optional<Value> runner = actors.runner(actor).filter(store::isActive)
         .map(host -> process(host.node(), processOf(host.node(), host.incarnation())));
@@ -150,7 +151,7 @@ final class JournalSteps {
     return Value.seqOf(Value.of(node.value()), Value.of(process + 1L));
   }
 
-  /** A process without an incarnation, or with an unknown one, is the one that does not own the record. */
+  /** Maps an incarnation to process 0 or 1 of its node. An unknown one maps to the process without the record. */
   private int processOf(NodeId node, long incarnation) {
     long[] known = incarnations.get(node);
     for (int process = 0; process < 2; process++) {

@@ -16,17 +16,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A journal as a trace for people: what the store held after each of the latest events that changed it. Stateless. */
+/** Converts a journal to a trace for display, with the store's state after each recent event that changed it. */
 public final class JournalTrace {
-  /** Events that are shown. */
   private static final int LATEST = 200;
 
   private JournalTrace() {}
 
   /**
-   * Returns the latest events of a journal, up to the one that was rejected if there is one.
+   * Returns the last events of a journal as a trace, which ends at the rejected event if there is one.
    *
-   * @param events from the start on, as they were validated
+   * @param events the same events that were validated, from the beginning
    */
   public static Trace of(JournalSnapshot start, Iterator<JournalEvent> events, Result found) {
     JournalSteps steps = new JournalSteps(new TreeSet<>(), start);
@@ -62,7 +61,7 @@ public final class JournalTrace {
     return new TraceState(0, step.action(), step.params(), store(steps));
   }
 
-  /** Returns the variables of the store without those of actors: the spec has only one actor. */
+  /** Returns the stored variables, without those of actors, which the specification tracks only one at a time. */
   private static Map<String, Value> store(JournalSteps steps) {
     Map<String, Value> store = new TreeMap<>(steps.variables());
     store.remove("floor");

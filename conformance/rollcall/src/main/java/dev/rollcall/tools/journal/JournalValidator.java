@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Decides whether journals are behaviours of {@code ActorMigration} and {@code Elections}. For one thread. */
+/** Decides whether journals are behaviours of {@code ActorMigration} and {@code Elections}. Not thread-safe. */
 public final class JournalValidator {
   private final TraceValidator validator;
   private final Set<NodeId> nodes;
@@ -35,14 +35,13 @@ public final class JournalValidator {
   }
 
   /**
-   * Loads the spec for clusters of these nodes, or some of them.
+   * Loads the specification for journals of the given nodes, or a subset, and returns the result of {@code body}.
    *
-   * @param specDir where {@code TraceElections.tla} is
-   * @param votes the votes with which the nodes ran
-   * @param start what the store holds before the first event of each journal
-   * @param body is given the validator, as long as it runs
-   * @return what the body returns
-   * @throws IllegalArgumentException if a node is named as the specification names no node
+   * @param specDir the directory of {@code TraceElections.tla}
+   * @param votes the number of failure votes that the cluster was configured with
+   * @param start the store's contents before the first event of each journal
+   * @param body receives the validator, which is valid only during the call
+   * @throws IllegalArgumentException if a node has the reserved name {@code None}
    */
   public static <T> T load(
       Path specDir, Collection<NodeId> nodes, int votes, JournalSnapshot start, Function<JournalValidator, T> body) {
@@ -61,10 +60,10 @@ public final class JournalValidator {
   }
 
   /**
-   * Validates a journal whose nodes need not be known before. The spec is loaded again for each new one.
+   * Validates a journal, reloading the specification whenever an event mentions a new node.
    *
-   * @param nodes those that are known
-   * @param events in the order of the journal, from the start on
+   * @param nodes the nodes that are known in advance; may be empty
+   * @param events the events after {@code start}, in journal order
    */
   public static Result validate(
       Path specDir, Collection<NodeId> nodes, int votes, JournalSnapshot start, Iterator<JournalEvent> events) {
@@ -95,11 +94,7 @@ public final class JournalValidator {
     return nodes;
   }
 
-  /**
-   * Validates a journal from the start on, up to the first event with an unknown node.
-   *
-   * @param journal the events in order
-   */
+  /** Validates a journal from its beginning, and stops before the first event that mentions an unknown node. */
   public Result validate(Iterator<JournalEvent> journal) {
     return validate(new Pushback(journal));
   }
@@ -112,11 +107,11 @@ public final class JournalValidator {
   }
 
   /**
-   * The result for a journal. Immutable.
+   * The result of validating a journal. Immutable.
    *
-   * @param accepted how many events, from the first on, are those of a behaviour
-   * @param unlogged how many steps without an event were filled in, by the name of the action
-   * @param rejection why the next event is not, for people; empty if there is none
+   * @param accepted the length of the prefix of events that the specification allows
+   * @param unlogged the number of inferred steps that produce no event, by action
+   * @param rejection explains why the next event was rejected; empty if all were accepted
    */
   public record Result(long accepted, Map<String, Long> unlogged, Optional<String> rejection) {
     public boolean isAccepted() {
@@ -130,7 +125,7 @@ public final class JournalValidator {
     }
   }
 
-  /** An iterator that takes back what it gave last. */
+  /** An iterator that lets the caller push back the last event. */
   private static final class Pushback implements Iterator<JournalEvent> {
     private final Iterator<JournalEvent> events;
     private Optional<JournalEvent> returned = Optional.empty();
@@ -152,7 +147,7 @@ public final class JournalValidator {
     }
   }
 
-  /** Ends at the first contradiction, and before the first event with an unknown node. */
+  /** Yields the steps of a journal's events, until an event is contradictory or mentions an unknown node. */
   private final class Steps implements Iterator<TraceState> {
     private final Pushback journal;
     private final JournalSteps steps = begin.get();
@@ -166,7 +161,7 @@ public final class JournalValidator {
       this.journal = journal;
     }
 
-    /** Returns which actor or election the latest step is about, for people; empty if it is about none. */
+    /** Returns a note that names the actor or election of the latest step, or an empty string if it has none. */
     String actor() {
       return latest.flatMap(event -> JournalSteps.actor(event, next.size()).map(actor -> "\nHere, `actor` is "
           + (event.changes().get(0) instanceof Change.OfElection ? "the election " : "") + actor + ".\n")).orElse("");

@@ -13,7 +13,7 @@ import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
-/** The events of a cluster that runs, as they come. Not thread-safe. */
+/** Follows the journal of a running cluster. Not thread-safe. */
 public final class LiveJournal implements Iterator<JournalEvent> {
   private final JournalReader reader;
   private final BooleanSupplier awaitMore;
@@ -22,8 +22,8 @@ public final class LiveJournal implements Iterator<JournalEvent> {
   private String latest = "no event yet";
 
   /**
-   * @param after the event behind which to begin
-   * @param awaitMore waits a while where there are no more events; returns false to end
+   * @param after the versionstamp after which to start reading
+   * @param awaitMore called to wait when there are no new events; returns false to stop
    */
   public LiveJournal(Store store, Keys keys, Versionstamp after, BooleanSupplier awaitMore) {
     this.reader = new JournalReader(store, keys);

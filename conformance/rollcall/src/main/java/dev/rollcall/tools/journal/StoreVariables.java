@@ -23,12 +23,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The variables of {@code ClusterMembership} that are in the store, as the events of a journal tell them from the first
- * event on. Not thread-safe.
- */
+/** Reconstructs the stored variables of {@code ClusterMembership} from a journal's events. Not thread-safe. */
 public final class StoreVariables {
-  /** The spec's name for no node and no process. */
+  /** TLA+ {@code None}: the absence of a node or process. */
   static final Value NONE = Value.of("None");
 
   private static final Set<NodeState> ALIVE = Set.of(NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING);
@@ -45,10 +42,10 @@ public final class StoreVariables {
   private final ActorVariables actors = new ActorVariables();
   private final ActorVariables elections = new ActorVariables();
 
-  /** Made again only when something changes that they show. */
+  /** The current values. Each is recomputed only when the data that it depends on changes. */
   private final Map<String, Value> variables = new TreeMap<>();
 
-  /** @param start what the store holds before the first event */
+  /** @param start the store's contents before the first event */
   public StoreVariables(Collection<NodeId> nodes, JournalSnapshot start) {
     showPrimary();
     variables.put("viewNumber", Value.of(0));
@@ -58,14 +55,13 @@ public final class StoreVariables {
     latestAtStart = latestIncarnation;
   }
 
-  /** Adds nodes that no event was about so far. */
+  /** Adds nodes that no earlier event has mentioned. */
   void add(Collection<NodeId> more) {
     nodes.addAll(more);
     showRecords();
     showSuspicions();
   }
 
-  /** Applies the changes of the next event. */
   public void apply(JournalEvent event) {
     event.changes().forEach(this::apply);
   }
@@ -136,12 +132,12 @@ public final class StoreVariables {
         : List.of();
   }
 
-  /** Returns the variables by name, as they are now; a view. */
+  /** Returns a live view of the variables, by name. */
   public Map<String, Value> variables() {
     return variables;
   }
 
-  /** Returns the incarnation in the node's record; 0 without one. */
+  /** Returns the incarnation in the node's record, or 0 if the node has no record. */
   public long incarnation(NodeId node) {
     return records.containsKey(node) ? records.get(node).incarnation() : 0;
   }
@@ -158,7 +154,7 @@ public final class StoreVariables {
     return actors;
   }
 
-  /** Returns what an event is about: actors or elections. */
+  /** Returns the election variables if the event changes an election, and the actor variables otherwise. */
   ActorVariables subjects(JournalEvent event) {
     return event.changes().stream().anyMatch(Change.OfElection.class::isInstance) ? elections : actors;
   }
@@ -171,17 +167,17 @@ public final class StoreVariables {
     return primary;
   }
 
-  /** Returns the highest incarnation that ever was in a record; 0 before the first. */
+  /** Returns the highest incarnation assigned so far, or 0 before the first join. */
   long latestIncarnation() {
     return latestIncarnation;
   }
 
-  /** Returns whether the incarnation may be one of this node: of those before the start, only some are known. */
+  /** Returns whether the node may have had this incarnation. Not all from before the initial snapshot are known. */
   boolean mayHaveJoined(NodeId node, long incarnation) {
     return joined.containsKey(incarnation) ? node.equals(joined.get(incarnation)) : incarnation <= latestAtStart;
   }
 
-  /** Returns a node whose heartbeat does not fit its record: only a record that is kept alive has one. */
+  /** Returns a node, if any, that breaks the rule that exactly the live nodes have a heartbeat. */
   Optional<NodeId> withWrongHeartbeat() {
     return nodes.stream().filter(node -> ALIVE.contains(state(node)) != heartbeats.containsKey(node)).findFirst();
   }
@@ -198,7 +194,7 @@ public final class StoreVariables {
         .map(vote -> Value.of(vote.getKey().value())).toList());
   }
 
-  /** Returns a function over all nodes. */
+  /** Returns a TLA+ function whose domain is all nodes. */
   Value byNode(Function<NodeId, Value> value) {
     return Value.recOf(nodes.stream().collect(Collectors.toMap(NodeId::value, value)));
   }

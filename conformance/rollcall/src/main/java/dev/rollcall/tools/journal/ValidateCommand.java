@@ -131,7 +131,7 @@ public final class ValidateCommand implements Callable<Integer> {
     }
   }
 
-  /** A pipe can be read only once, and is read twice. */
+  /** Copies a pipe to a temporary file, because validation reads its input twice. */
   private static Path copy(Path pipe, List<Path> copies) throws IOException {
     if (Files.isDirectory(pipe)) {
       throw new BadInputException(pipe + " is a directory: give a file");

@@ -1,4 +1,2 @@
-/**
- * Checks that the journal of a real run is a behaviour of the specification. Start with {@code ValidateCommand}.
- */
+/** Checks that the journal of a real run is a behaviour of the specification. Start with {@code ValidateCommand}. */
 package dev.rollcall.tools.journal;

@@ -9,10 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * An action of Locks, as a call of the machine.
+ * Maps an action of {@code Locks.tla} to a call of the {@link LockMachine}.
  *
- * @param effects the kinds that the call may emit
- * @param delivered maps an emitted effect to those that arrive; only mutants change any
+ * @param effects the effects that the call may emit
+ * @param delivered maps each emitted effect to the delivered ones; the identity, except in mutants
  */
 record LockAction(String name, Call call, List<Effect> effects, Function<Effect, Stream<Effect>> delivered) {
   static final List<LockAction> ALL = List.of(
@@ -25,7 +25,7 @@ record LockAction(String name, Call call, List<Effect> effects, Function<Effect,
       of("Withdraw", LockMachine::withdraw, Effect.WITHDRAWN),
       of("Close", LockMachine::close, Effect.CLOSED),
       of("Lose", (machine, none) -> {
-        // The runtime repeats this call until the holder closes.
+        // Call twice, because the runtime repeats lose() until the holder closes the lock.
         machine.lose();
         machine.lose();
         return true;
@@ -35,7 +35,7 @@ record LockAction(String name, Call call, List<Effect> effects, Function<Effect,
         return true;
       }, Effect.STOPPED));
 
-  /** Takes the machine and the action's thread, which is null if it has none. */
+  /** Calls the lock machine for a thread (null if the action has none), and returns whether it accepted the step. */
   interface Call extends BiPredicate<LockMachine<Value>, Value> {}
 
   static LockAction of(String name, Call call, Effect... effects) {

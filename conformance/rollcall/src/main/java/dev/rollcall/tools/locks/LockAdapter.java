@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A {@link LockMachine} under the names of Locks. {@code pc}, {@code told} and {@code fences} follow from its effects;
- * {@code claim} and {@code stopped} are its environment. A state is restored by replaying its steps. Not thread-safe.
+ * Maps {@code Locks.tla} to a {@link LockMachine}. The variables {@code pc}, {@code told} and {@code fences} are
+ * derived from its effects; {@code claim} and {@code stopped} model its environment. A state is restored by replaying
+ * its steps. Not thread-safe.
  */
 final class LockAdapter implements ClosedSystem {
   private static final VariableMap.Names NAMES = new VariableMap.Names(
@@ -39,7 +40,7 @@ final class LockAdapter implements ClosedSystem {
   private final List<Value> threads;
   private Run run;
 
-  /** @param mutated replace the actions of their names */
+  /** @param mutated actions that replace the standard actions of the same names */
   record LockFactory(List<LockAction> mutated) implements ExplorableSystem.Factory {
     @Override
     public Set<String> variables() {
@@ -63,7 +64,7 @@ final class LockAdapter implements ClosedSystem {
     this.run = new Run(this.threads);
   }
 
-  /** The machine and its environment after some steps. */
+  /** The state of the lock machine and its environment, with the steps that led to it. */
   private static final class Run {
     final List<Step> steps = new ArrayList<>();
     final List<Map.Entry<Value, Effect>> emitted = new ArrayList<>();
@@ -83,7 +84,7 @@ final class LockAdapter implements ClosedSystem {
     boolean allows(String action) {
       return switch (action) {
         case "Request", "Try" -> !stopped;
-        // Also without a term, where the machine must refuse by itself.
+        // Try Grant without a held claim too, in the states where the machine's own guards must refuse it.
         case "Grant" -> claim.equals("held") || machine.holder().isPresent() || machine.queue().isEmpty();
         case "Elected" -> claim.equals("free") && machine.isCandidate() && machine.holder().isEmpty();
         case "Lose" -> claim.equals("held");

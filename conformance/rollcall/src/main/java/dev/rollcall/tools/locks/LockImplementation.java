@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The machine of a lock, and its mutants: a step is accepted although one guard fails ({@code Try.holder}), does
- * nothing ({@code Ask.does-nothing}), or drops, repeats or replaces an effect ({@code Lose.drops-lost}).
+ * The lock state machine and its mutants. In a mutant, an action ignores one guard ({@code Try.holder}), does nothing
+ * ({@code Ask.does-nothing}), or drops, repeats or replaces an effect ({@code Lose.drops-lost}).
  */
 public final class LockImplementation {
   private static final List<Guard> GUARDS = List.of(
@@ -60,7 +60,7 @@ public final class LockImplementation {
         action.call(), action.effects(), effect -> effect == right ? Stream.of(wrong) : Stream.of(effect)));
   }
 
-  /** Not replayable: locks have no committed traces. */
+  /** Creates a mutant that only exploration can kill, because locks have no committed traces to replay. */
   private static Implementation.Mutant mutant(String mistake, Check check, LockAction wrong) {
     return new Implementation.Mutant(new Variant(wrong.name() + "." + mistake, new LockFactory(List.of(wrong)),
         Set.of(wrong.name()), Set.of(check)), false);

@@ -1,2 +1,2 @@
-/** Connects {@code Locks.tla} to the implementation: the machine of one lock at one member. */
+/** Maps {@code Locks.tla} to the state machine of one lock at one member. Start with {@code LockAdapter}. */
 package dev.rollcall.tools.locks;

@@ -13,9 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The production protocol with a log of changes that is written wrongly. */
+/** Mutants of the membership protocol that write the change log incorrectly. */
 final class ChangeLogMutants {
-  /** The actions that write the log. */
+  /** The actions that append to the change log. */
   static final Set<String> ACTIONS =
       Set.of("NodeJoin", "NodeJoinComplete", "NodeLeaveComplete", "MarkNodeFailed", "TakeOver");
 
@@ -23,12 +23,12 @@ final class ChangeLogMutants {
 
   private ChangeLogMutants() {}
 
-  /** Writes an entry of the log in place of production. */
+  /** Replaces the implementation's write of a change log entry. */
   interface Way {
     void set(Store store, Transaction transaction, Bytes key, Bytes value);
   }
 
-  /** Returns the mutants by their names. */
+  /** Returns the faulty log writers, by mutant name. */
   static Map<String, Way> ways() {
     Map<String, Way> ways = new LinkedHashMap<>();
     ways.put("ChangeLog.missing", (store, transaction, key, value) -> {});

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Derives mutants from what a step does to the store. For each kind of entry that it inserts, updates or deletes, one
- * mutant drops that write. For each kind of entry that it leaves alone, one mutant wipes those entries. Not
+ * Derives mutants from the writes of a step. For each kind of store entry that the step inserts, updates or deletes,
+ * one mutant drops that write. For each kind that it leaves unchanged, one mutant deletes those entries. Not
  * thread-safe.
  */
 @SuppressWarnings("EnumOrdinal") // Mutants are looked up for each entry after each step.
@@ -32,7 +32,7 @@ final class EffectMutants {
     this.diff = diff;
   }
 
-  /** Returns the mutants of a step that has done this to the store. */
+  /** Returns the mutants of an action, given the store diff of one of its steps. */
   List<StoreEffects.Mutant> of(String action, List<Entry> entries) {
     Mutant[] known = byAction.computeIfAbsent(action, any -> new Mutant[2 * KINDS * CHANGES]);
     List<StoreEffects.Mutant> mutants = new ArrayList<>(entries.size());
@@ -54,7 +54,7 @@ final class EffectMutants {
     return ((entry.isOfElections() ? KINDS : 0) + entry.kind().ordinal()) * CHANGES + entry.change().ordinal();
   }
 
-  /** Such as {@code PrimaryResign.wipes-suspicion} and {@code NodeJoin.drops-insert-of-receipt}. */
+  /** Returns a mutant name such as {@code NodeJoin.drops-insert-of-receipt}. */
   private static String name(String action, Entry entry) {
     String fault = entry.change() == Change.NONE ? "wipes-" : "drops-" + entry.change() + "-of-";
     String data = (entry.isOfElections() ? "election-" : "") + entry.kind();

@@ -11,17 +11,17 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Stores on a FoundationDB cluster, each with a prefix of its own that is emptied when the store is closed. A run
- * that is killed leaves its keys below {@value #PREFIX}: nothing reads them again, and they may be cleared while no run
- * is on. Thread-safe; close it after all its stores.
+ * Opens temporary stores on a FoundationDB cluster, each under its own key prefix, which is cleared on close. A killed
+ * run leaves unused keys below {@value #PREFIX}; they may be cleared while no run is in progress. Thread-safe; close
+ * this object after all its stores.
  */
 public final class FdbStores implements AutoCloseable {
-  /** What the keys of all replays begin with. */
+  /** The common key prefix of all replays. */
   public static final String PREFIX = "rollcall-verify/";
 
   private final FdbOptions options;
 
-  /** Open all the time, so that traces share the connection. */
+  /** Stays open so that all replays share one connection. */
   private final Store kept;
 
   private FdbStores(FdbOptions options) {
@@ -44,9 +44,9 @@ public final class FdbStores implements AutoCloseable {
   }
 
   /**
-   * Opens a store for one trace: it is empty, shares nothing with others, and keeps nothing when it is closed.
+   * Opens an empty, isolated store for one trace. Closing it deletes its keys.
    *
-   * @throws StoreUnavailableException if it cannot be reached
+   * @throws StoreUnavailableException if the cluster is unreachable
    */
   public Store open() {
     return new EmptiedStore(FdbStore.open(options.withPrefix(Bytes.utf8(PREFIX + UUID.randomUUID() + "/"))),

@@ -18,16 +18,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** What a simulated cluster holds beyond its projection, in a normal form: numbers, each under a label. Immutable. */
+/** The cluster state that no specification variable shows, normalized to labelled numbers. Immutable. */
 public final class HiddenState {
   private final List<String> labels;
   private final long[] codes;
   private final List<KeyValue> unknown;
 
   /**
-   * @param labels of the codes, shared by all states of a cluster
-   * @param codes never changed afterwards
-   * @param unknown what the store holds under keys that no number stands for
+   * @param labels one label per code, shared by all states of a cluster
+   * @param codes the normalized values; must not be modified afterwards
+   * @param unknown the store entries with unrecognized keys
    */
   public HiddenState(List<String> labels, long[] codes, List<KeyValue> unknown) {
     this.labels = labels;
@@ -45,7 +45,7 @@ public final class HiddenState {
   public int hashCode() {
     long hash = unknown.hashCode();
     for (long code : codes) {
-      // Codes are small or round: a smaller factor puts many in the same place.
+      // Codes are small or round numbers, so a smaller multiplier causes many hash collisions.
       hash = (hash ^ code) * 0x9E3779B97F4A7C15L;
       hash ^= hash >>> 32;
     }
@@ -63,36 +63,32 @@ public final class HiddenState {
   }
 
   /**
-   * Reads the hidden state of a cluster: all that a later step may depend on and the projection does not show. Not
+   * Reads the hidden state of a cluster: everything that can affect a later step but is not in the projection. Not
    * thread-safe.
    *
-   * <p>An incarnation is replaced by its process, so that paths with different numbers agree: 0 is none, 1 to n are the
-   * running processes, and the incarnations of others follow in the order in which they are met.
+   * <p>Incarnations are renumbered so that equivalent states compare equal: 0 is none, 1 to n are the running
+   * processes, and other incarnations follow in order of appearance.
    *
-   * <p>Left out, as no later step can tell:
+   * <p>The following are omitted because they cannot affect a later step:
    * <ul>
-   * <li>numbers of incarnations: they are only compared for equality, and a new one differs from all others
-   * <li>counters of heartbeats: they are only compared for equality; the projection shows who has watched the current
-   * one for long enough, and which of two clones has sent it
-   * <li>sightings of former heartbeats: an incarnation's counter only rises and incarnations are not given out twice,
-   * so a former heartbeat never comes back: its node is not silent, and the next poll begins again
-   * <li>sightings of a watch whose process lost its lease: the next heartbeat forgets them, and no action before it may
-   * use them
-   * <li>the address in a record whose process is gone: the next process that takes the record over or joins writes its own
-   * <li>suspicions that no longer count: they name a former heartbeat of the target or a voter's incarnation that may
-   * no longer vote, and neither comes back
-   * <li>the time on the clocks: only differences are ever taken
-   * <li>the age of a lease: a clock moves only to where a lease ends, or for the failure timeout with heartbeats in
-   * between; one of a paused process counts because there was one
-   * <li>how much longer than the failure timeout a node was watched: it is silent from then on
-   * <li>whether the store names its format: a process that joins writes it where it is missing
-   * <li>when the primary was elected: it is wall-clock time, for people only
-   * <li>tokens of receipts: only a process that has not settled an outcome compares one, and it does nothing else
-   * before
-   * <li>the log of changes: a process that reads it adopts the view that the records show, which {@link
-   * ProductionInvariants#CHANGES} checks
-   * <li>{@link OtherData}: no step reads it, and {@link StoreRules} checks that none changes it
-   * <li>versions of the store: the protocol stores none, and transactions do not span steps
+   * <li>Incarnation numbers are only compared for equality, and each new one is unique.
+   * <li>Heartbeat counters are only compared for equality. The projection shows who has monitored the current heartbeat
+   * for long enough, and which of two clones sent it.
+   * <li>Samples of earlier heartbeats never match again, since counters only increase and incarnations are unique. The
+   * node is not silent, and the next poll restarts the timeout.
+   * <li>Samples of a process whose lease has expired are discarded by its next heartbeat, and unusable until then.
+   * <li>The address of a dead process is overwritten by the next process that takes over the record or joins.
+   * <li>Obsolete suspicions name an earlier heartbeat or an incarnation that can no longer vote. Neither recurs.
+   * <li>Absolute clock values are only used in differences.
+   * <li>The age of a lease is irrelevant: a clock only advances to the lease's expiry, or by the failure timeout with
+   * heartbeats in between. For a paused process it only matters that a lease was granted.
+   * <li>Monitoring time beyond the failure timeout leaves the node silent.
+   * <li>The format marker is written by any joining process if it is missing.
+   * <li>The primary's election time is wall-clock time, for display only.
+   * <li>Receipt tokens are compared only to resolve an unknown outcome, which a process does before any other step.
+   * <li>The change log yields the same view as the records, which {@link ProductionInvariants#CHANGES} checks.
+   * <li>{@link OtherData} is never read, and {@link StoreRules} checks that it is never written.
+   * <li>Store versions are not persisted by the protocol, and transactions do not span steps.
    * </ul>
    */
   static final class Reader {
@@ -102,19 +98,19 @@ public final class HiddenState {
     private final List<String> labels = new ArrayList<>();
     private final List<String> addresses;
 
-    // Where the store holds what is coded, what the projection shows, and what is declared to make no difference.
+    // The recognized keys: encoded here, covered by the projection, or listed above as irrelevant.
     private final Set<Bytes> known = new HashSet<>();
     private final Predicate<Bytes> isReadElsewhere;
     private final List<KeyRange> suspicions;
     private final KeyRange changes;
 
-    // During one reading.
+    // Scratch state for one call of read().
     private final long[] incarnations;
     private int met;
     private long[] codes;
     private int length;
 
-    /** @param isReadElsewhere keys of the store that are not of the membership */
+    /** @param isReadElsewhere matches the store keys that do not belong to the membership protocol */
     Reader(SimulatedCluster cluster, Predicate<Bytes> isReadElsewhere) {
       this.cluster = cluster;
       this.isReadElsewhere = isReadElsewhere;
@@ -138,7 +134,6 @@ public final class HiddenState {
       labels.add("incarnation of the primary");
     }
 
-    /** Returns the hidden state as it is now. */
     HiddenState read() {
       Registry registry = cluster.registry();
       Map<NodeId, Heartbeat> heartbeats = registry.heartbeats();
@@ -177,7 +172,7 @@ public final class HiddenState {
       return met;
     }
 
-    /** What no code stands for is kept as it is, so that nothing new in the store goes unseen. */
+    /** Returns the entries with unrecognized keys verbatim, so that a new kind of stored data is still compared. */
     private List<KeyValue> unknown() {
       List<KeyValue> unknown = List.of();
       for (KeyValue entry : cluster.snapshot().store()) {

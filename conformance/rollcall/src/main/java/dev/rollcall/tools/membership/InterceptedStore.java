@@ -9,11 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/**
- * A store that hands out other transactions than its own, to observe or to alter what steps do.
- *
- * @param replace returns what stands for a transaction that has just begun
- */
+/** Decorates each transaction of a store, to observe or alter the steps that use it. */
 record InterceptedStore(Store store, UnaryOperator<Transaction> replace) implements Store {
   /** Runs in place of each method of an object. */
   interface Interceptor {

@@ -12,23 +12,22 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The CONSTANTS of ClusterMembership, as a trace has them. Immutable.
+ * The CONSTANTS of ClusterMembership, as read from a trace. Immutable.
  *
- * @param nodes the node ids
- * @param nodeOf process to the node id it is configured with
- * @param votes suspicions wanted before a node may be failed
- * @param odd processes configured with another drift than the rest
- * @param earlier processes of an earlier release, which keeps a claim that the store no longer confirms
- * @param faults what may go wrong
- * @param maxViewNumber bounds the model, where it has {@code Bounds}
- * @param maxTerm the same
+ * @param nodeOf the configured node id of each process
+ * @param votes the number of failure votes required to mark a node as failed
+ * @param odd the processes configured with a different maximum clock drift
+ * @param earlier the processes of an earlier release, which keeps a primary claim that the store no longer confirms
+ * @param faults the kinds of fault that the model enables
+ * @param maxViewNumber the highest view number within the constraint {@code Bounds}
+ * @param maxTerm the highest term within that constraint
  */
 record ModelConstants(
     List<NodeId> nodes, Map<String, NodeId> nodeOf, int votes, Set<String> odd, Set<String> earlier,
     Set<String> faults,
     long maxViewNumber, long maxTerm) {
 
-  /** Returns whether processes may act on a lease that they checked long ago. */
+  /** Returns whether a process can pause between checking its lease and acting on it. */
   boolean pauses() {
     return faults.contains("pause");
   }
@@ -37,19 +36,19 @@ record ModelConstants(
     return faults.contains("clone");
   }
 
-  /** Returns these settings with the votes of the model. Each node watches all others, as in the spec. */
+  /** Applies the model's number of votes, and makes each node monitor all others, as in the specification. */
   MembershipConfig settings(MembershipConfig config) {
     return config.withSuccessors(Math.max(nodeOf.size(), 2 * votes)).withVotes(votes);
   }
 
-  /** Returns the settings of a process where most have these. TLA+ {@code SettingsOf}. */
+  /** Returns the settings of one process, given the cluster's common settings: TLA+ {@code SettingsOf}. */
   MembershipConfig settingsOf(String process, MembershipConfig most) {
     return odd.contains(process) ? most.withMaxDrift(most.maxDrift() / 2) : most;
   }
 
   /**
-   * Reads them from a trace: nodes and processes from its first state, the rest from its constants. A
-   * process has the node id of its own name, but for {@code Second}, which shares that of {@code First}.
+   * Reads the nodes and processes from a trace's first state, and the other constants from its header. A process's node
+   * id is its own name, except that {@code Second} shares the id of {@code First}.
    */
   static ModelConstants of(TraceHeader header, TraceState first) {
     TraceConstants constants = TraceConstants.of(

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An entry of each kind that a real store has and the actions of a model never write. Exploration starts with them, so
- * that an action that wipes such entries breaks {@link StoreRules}.
+ * Creates one entry of each kind that occurs in a real store but that no action of the model writes. Exploration starts
+ * with these entries, so that an action that deletes them violates {@link StoreRules}.
  */
 final class OtherData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
 
   private OtherData() {}
 
-  /** @param isInModel whether the model itself writes under these keys of actors or of elections */
+  /** @param isInModel whether the model itself writes to the given key space of actors or elections */
   static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
     MemoryStore store = MemoryStore.withoutLimits();
     store.run(transaction -> {

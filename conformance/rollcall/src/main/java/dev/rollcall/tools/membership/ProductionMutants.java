@@ -31,15 +31,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * The production protocol without one of its guards, once for each guard, and with other conditions that are wrong. A
- * check that does not notice one of these mutants would not notice the same mistake either.
+ * Mutants of the membership protocol: one for each removed guard, and others with an incorrect condition. A mutant that
+ * survives reveals a bug that verification would miss.
  */
 public final class ProductionMutants {
   private static final String OF_SETTLEMENT = "Settlement.";
 
   private ProductionMutants() {}
 
-  /** Returns the protocols by the names of the spec mutants that lack the same: {@code Action.guard}. */
+  /** Returns the mutated protocols, named like the matching specification mutants: {@code Action.guard}. */
   public static Map<String, Protocol> protocols() {
     Protocol standard = Protocol.standard();
     Map<String, Protocol> mutants = new LinkedHashMap<>();
@@ -72,7 +72,7 @@ public final class ProductionMutants {
     return mutants;
   }
 
-  /** Returns each action without each of its guards, by the names of the mutants. */
+  /** Returns a copy of each action for each of its guards, with that guard removed, by mutant name. */
   public static <A extends Attempt, T extends GuardedAction<A>> Map<String, T> withoutEachGuard(List<T> actions) {
     Map<String, T> mutants = new LinkedHashMap<>();
     for (T action : actions) {
@@ -83,7 +83,7 @@ public final class ProductionMutants {
     return mutants;
   }
 
-  /** Returns all mutants as exploration tries them. */
+  /** Returns all mutants, each with the actions and checks that can kill it. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
     protocols().forEach((name, protocol) -> mutants.add(name.startsWith(OF_SETTLEMENT)
@@ -102,8 +102,9 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant that takes a fresh version only after a conflict, in the action that its name begins with. Each
-   * check finds one consequence: a wrong refusal, a disabled step that succeeds without a write, or a wrong settlement.
+   * Returns a mutant that reads from a stale snapshot except after a conflict. The name starts with the affected
+   * action. The check selects one symptom: a wrong refusal, a disabled step that succeeds without writing, or a wrongly
+   * resolved commit outcome.
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
     return new Implementation.Mutant(new Variant(name, production.through(ProductionMutants::trustingStale),
@@ -125,10 +126,10 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant that differs only in the action that its name begins with. One that is named after a guard lacks
-   * it, so it differs only in the steps that this guard refuses.
+   * Returns a mutant of the single action that its name starts with. A mutant named after a guard lacks that guard, so
+   * it differs only in the steps that the guard refuses.
    *
-   * @param standard the actions with all their guards
+   * @param standard the unmutated actions
    */
   public static Implementation.Mutant inOneAction(
       String name, MembershipFactory factory, List<? extends GuardedAction<?>> standard) {
@@ -140,7 +141,7 @@ public final class ProductionMutants {
     return new Implementation.Mutant(new Variant(name, factory, Set.of(action), checks, refusals), true);
   }
 
-  /** Returns whether the receipt is there, and no other node has left one since: right only at once. */
+  /** A faulty receipt check: it misses a commit as soon as another node has written a later receipt. */
   private static boolean isLatest(Attempt attempt, Receipt receipt) {
     return Settlement.APPLIED.test(attempt, receipt)
         && attempt.registry().records().keySet().stream().map(attempt.registry()::receipt).flatMap(Optional::stream)

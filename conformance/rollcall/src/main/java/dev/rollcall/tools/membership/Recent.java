@@ -3,14 +3,14 @@ package dev.rollcall.tools.membership;
 import java.util.function.Function;
 
 /**
- * Remembers what was made of the objects that were asked for last, for most steps leave most of a cluster alone.
- * Objects are told apart by identity, and must not change. Not thread-safe.
+ * A tiny least-recently-used cache of a function's results. It is effective because most steps leave most of a cluster
+ * unchanged. Keys are compared by identity and must be immutable. Not thread-safe.
  */
 public final class Recent<K, V> {
   private static final int MOST = 4;
 
   private final Function<K, V> make;
-  /** The last ones first, each with its value. */
+  /** The cached keys, most recently used first; parallel to {@link #values}. */
   private final Object[] keys = new Object[MOST];
   private final Object[] values = new Object[MOST];
 

@@ -14,15 +14,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The store that the processes of one simulated cluster share, and all that it holds. Not thread-safe. */
+/** The store that the processes of a simulated cluster share, with snapshots of its contents. Not thread-safe. */
 public final class SharedStore {
   private final Store store;
-  /** The same store if it is embedded: it shows its contents, and goes back, at no cost. Otherwise null. */
+  /** The embedded store, which takes and restores snapshots cheaply; null when replaying on another store. */
   private final MemoryStore embedded;
   private MemorySnapshot contents = MemorySnapshot.EMPTY;
   private MemorySnapshot stale = MemorySnapshot.EMPTY;
   private boolean isCurrent;
-  /** What a mutant puts around each process's connection; set before the processes start. */
+  /** Lets a mutant wrap each process's store connection. Must be set before the processes start. */
   UnaryOperator<Store> wrapper = UnaryOperator.identity();
   private UnaryOperator<Transaction> replacement = UnaryOperator.identity();
 
@@ -31,24 +31,24 @@ public final class SharedStore {
     this.embedded = embedded;
   }
 
-  /** Returns an embedded store. Its time stands still: no transaction is too old, however long a step. */
+  /** Returns an embedded store whose clock is frozen, so that a slow step never makes a transaction too old. */
   public static SharedStore embedded() {
     MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
     return new SharedStore(store, store);
   }
 
   /**
-   * Returns any store, for replays: all its keys are read in one transaction after each step, and it cannot go back.
+   * Adapts any store for replay. All keys are read in one transaction after each step; restoring is not supported.
    *
-   * @param store empty, and used for nothing else; closed with this
+   * @param store an empty, dedicated store, which is closed with the returned object
    */
   static SharedStore on(Store store) {
     return new SharedStore(store, null);
   }
 
   /**
-   * On the embedded store, the transaction misses the latest write, even one of the same process. It runs on a copy,
-   * where that write arrives just before the commit, so that the store itself finds the conflicts.
+   * Begins a transaction that, on the embedded store, misses the latest write, even one by the same process. It runs on
+   * a stale copy that receives that write just before the commit, so the store's own conflict detection applies.
    */
   Optional<Transaction> beginSpeculative(Duration timeout) {
     if (embedded == null) {
@@ -75,12 +75,12 @@ public final class SharedStore {
     return outcome;
   }
 
-  /** Returns what the embedded store held before the change that {@link #contents} found last. */
+  /** Returns the embedded store's contents before the latest change that {@link #contents} observed. */
   MemorySnapshot stale() {
     return stale;
   }
 
-  /** Returns the result of steps in which processes get other transactions than those of the store. */
+  /** Runs the steps with a decorator applied to each of their transactions. */
   <T> T intercepting(UnaryOperator<Transaction> replace, Supplier<T> steps) {
     replacement = replace;
     try {
@@ -91,9 +91,9 @@ public final class SharedStore {
   }
 
   /**
-   * Returns the result of steps in which each commit is amended at once. Only for the embedded store.
+   * Runs the steps and calls {@code amend} after each successful commit. Requires the embedded store.
    *
-   * @param amend gets the store, and what it held before the commit
+   * @param amend receives the store and its contents before the commit
    */
   <T> T amendingCommits(BiConsumer<Store, MemorySnapshot> amend, Supplier<T> steps) {
     return intercepting(transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, any, call) -> {
@@ -110,12 +110,11 @@ public final class SharedStore {
     return embedded != null;
   }
 
-  /** Returns the store to give to processes. */
   public Store store() {
     return store;
   }
 
-  /** Returns all that the store holds; the same object until something changes. */
+  /** Returns a snapshot of the store. The same instance is returned until the store changes. */
   MemorySnapshot contents() {
     if (embedded != null) {
       MemorySnapshot now = embedded.snapshot();
@@ -146,12 +145,12 @@ public final class SharedStore {
     return copy.snapshot();
   }
 
-  /** Call this after each call of production that may have changed something. */
+  /** Invalidates the cached contents. Required after each call of the implementation that may have written. */
   void stepped() {
     isCurrent = false;
   }
 
-  /** Lets the store hold what it held before, with the {@link #stale} contents of that time. */
+  /** Restores earlier contents, together with the {@link #stale} snapshot of that time. */
   public void restore(MemorySnapshot earlier, MemorySnapshot itsStale) {
     if (embedded == null) {
       throw new UnsupportedOperationException("only the embedded store goes back; explore on that");
@@ -161,7 +160,6 @@ public final class SharedStore {
     stale = itsStale;
   }
 
-  /** Closes a store that is not embedded. */
   void close() {
     if (embedded == null) {
       store.close();

@@ -20,13 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The processes of a cluster and the world around them that the spec calls the environment: a clock for each process that
- * stands still until its lease ends or it finds another silent, links and store connections that can be cut, processes
- * that die. A {@link ProcessDriver} lets the processes act. They are known by their places in the order of their names.
- * Not thread-safe.
+ * The state of a cluster's processes and of their environment: clocks, network links, store connections and crashes. A
+ * process's clock advances only to expire its lease or to find another node silent. Processes are identified by their
+ * index in name order, and a {@link ProcessDriver} runs their actions. Not thread-safe.
  */
 public final class SimulatedCluster {
-  /** Polls half a failure timeout apart, with a heartbeat before each, continue a watch and keep a lease. */
+  /** With these settings, a heartbeat and a poll every half failure timeout keep the lease and monitoring going. */
   private static final MembershipConfig CONFIG =
       new MembershipConfig(Duration.ofSeconds(10), Duration.ofSeconds(12), 0.01, Duration.ofSeconds(12), 1, 4);
 
@@ -37,24 +36,23 @@ public final class SimulatedCluster {
   private final List<String> names;
   private final List<NodeId> nodes;
 
-  // Each is replaced when it changes, never changed itself, so that snapshots need no copies.
+  // These collections are copy-on-write, so snapshots can share them.
   private List<ProcessState> processes;
   private Set<Set<NodeId>> partitioned = Set.of();
   private Set<Integer> cut = Set.of();
   private List<Long> clocks;
 
-  /** The latest one, for as long as nothing changes. */
+  /** The latest snapshot, reused until the state changes. */
   private Snapshot snapshot;
 
   private final Recent<MemorySnapshot, Registry> registries = new Recent<>(stored -> new Registry(stored, keys));
 
   /**
-   * All that can change. Immutable; snapshots share what did not change between them, so that most comparisons end at the
-   * same object.
+   * An immutable copy of the cluster's state. Snapshots share unchanged parts, so most comparisons are by identity.
    *
-   * @param clocks in nanoseconds
-   * @param partitioned pairs of nodes that cannot talk
-   * @param cut processes that cannot reach the store
+   * @param clocks the clock of each process, in nanoseconds
+   * @param partitioned the pairs of nodes that cannot reach each other
+   * @param cut the processes that cannot reach the store
    */
   record Snapshot(
       MemorySnapshot store, MemorySnapshot stale, List<ProcessState> processes, List<Long> clocks,
@@ -72,7 +70,7 @@ public final class SimulatedCluster {
     this.snapshot = new Snapshot(shared.contents(), shared.stale(), processes, clocks, partitioned, cut);
   }
 
-  /** Returns what a process gives as its address. A clone has the address of the original, after which its node is named. */
+  /** Returns a process's advertised address. A clone shares the address of its original, which names the node. */
   String address(int process) {
     return "address-of-" + (constants.clones() ? nodeOf(process).value() : names.get(process));
   }
@@ -88,7 +86,7 @@ public final class SimulatedCluster {
         && ownerOf(node, registry().record(node)) == original;
   }
 
-  /** A snapshot of the original's machine is started: the clone has its memory, and its clock. */
+  /** Simulates booting a snapshot of the original's machine: the clone inherits its memory and its clock. */
   void startClone(int original, int clone) {
     put(clone, process(original));
     pass(clone, Duration.ofNanos(clocks.get(original) - clocks.get(clone)));
@@ -112,7 +110,7 @@ public final class SimulatedCluster {
     return changed;
   }
 
-  /** The process's clock moves to where its lease is over. */
+  /** Advances the process's clock to the expiry of its lease. */
   void endLease(int process) {
     pass(process, Duration.ofNanos(process(process).lease().leftNanos(reading(process))));
   }
@@ -123,7 +121,7 @@ public final class SimulatedCluster {
     clocks = List.of(changed);
   }
 
-  /** Puts the process into the state that production gave it; the store may have changed, too. */
+  /** Records the state of a process after a step, and invalidates the cached store contents. */
   void put(int process, ProcessState state) {
     shared.stepped();
     if (processes.get(process) != state) {
@@ -139,7 +137,7 @@ public final class SimulatedCluster {
         && registry().state(target).isAlive() && !silentTo(process).contains(target);
   }
 
-  /** TLA+ {@code Watched}. */
+  /** Returns whether the process may monitor the target: TLA+ {@code Watched}. */
   private boolean isWatched(int process, NodeId target) {
     boolean isOwn = nodeOf(process).equals(target);
     return process(process).isRunning()
@@ -159,7 +157,7 @@ public final class SimulatedCluster {
     return process(process).lease().isLive(reading(process));
   }
 
-  /** Returns the nodes that the process calls silent at their present heartbeats. TLA+ {@code silent}. */
+  /** Returns the nodes whose current heartbeat the process considers timed out: TLA+ {@code silent}. */
   Set<NodeId> silentTo(int process) {
     ProcessState watcher = process(process);
     return watcher.history() == HeartbeatHistory.NONE
@@ -173,7 +171,7 @@ public final class SimulatedCluster {
     return still;
   }
 
-  /** Returns the same object until something changes. */
+  /** Returns a snapshot of the cluster. The same instance is returned until the state changes. */
   Snapshot snapshot() {
     MemorySnapshot stored = shared.contents();
     boolean isSame = snapshot.store == stored && snapshot.processes == processes && snapshot.clocks == clocks
@@ -193,7 +191,7 @@ public final class SimulatedCluster {
     snapshot = earlier;
   }
 
-  /** A stale snapshot doubles the cost of most steps, so larger models try one in a fixed 64th of their states. */
+  /** Returns whether to try a stale read. It doubles a step's cost, so larger models sample 1 state in 64. */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;
     for (int i = 0; i < processes.size(); i++) {
@@ -254,24 +252,22 @@ public final class SimulatedCluster {
     return nodes.get(process);
   }
 
-  /** Returns what the process's clocks show now. */
   public ClockReading reading(int process) {
     long nanos = clocks.get(process);
     return new ClockReading(nanos, Duration.ofNanos(nanos).toMillis());
   }
 
-  /** Returns the same for what a process does on a lease that it checked before it was paused, if it ever is. */
+  /** Returns the time at which the process checks its lease: the lease's start in a model with pauses, else now. */
   ClockReading trusting(int process) {
     Lease lease = process(process).lease();
     return constants.pauses() && lease.granted() ? lease.since() : reading(process);
   }
 
-  /** Returns all that the store holds now; the same object until something changes. */
+  /** Returns a snapshot of the store. The same instance is returned until the store changes. */
   public MemorySnapshot stored() {
     return shared.contents();
   }
 
-  /** Returns the shared state as the store has it now. */
   public Registry registry() {
     return registries.of(shared.contents());
   }
@@ -285,8 +281,8 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns the running process that owns the record of a node, or -1. Of clones, which have one incarnation, it is the one
-   * that sent the latest heartbeat. If both did, the number of all processes stands for either.
+   * Returns the index of the running process that owns a node's record, or -1. Among clones, the owner is the one that
+   * sent the latest heartbeat. A tie returns the number of processes, which encodes TLA+ {@code Either}.
    */
   public int ownerOf(NodeId node, NodeRecord record) {
     int owner = -1;

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Production under the names of a specification. A subclass declares each action once, with its parameters and its
- * effect. The steps to try, and the errors of traces that do not fit, follow from that. Not thread-safe.
+ * Base class that maps a specification's actions to the implementation. A subclass declares each action once, with its
+ * parameters and effect; this class enumerates the steps and validates those of a trace. Not thread-safe.
  */
 public abstract class SpecAdapter implements ClosedSystem {
   private static final Parameter<Void> NONE =
@@ -33,15 +33,14 @@ public abstract class SpecAdapter implements ClosedSystem {
   private final Map<String, Action> actions = new HashMap<>();
   private final List<ActionInstance> instances = new ArrayList<>();
   private final List<ActionInstance> environment = new ArrayList<>();
-  /** The steps by the objects of their parameters: exploration takes each many million times. */
+  /** Finds a step by the identity of its parameter map. Exploration looks up each step millions of times. */
   private final IdentityHashMap<Map<String, Value>, Step> known = new IdentityHashMap<>();
 
   /**
-   * A parameter of actions.
+   * A parameter of a specification's actions.
    *
-   * @param name its name in the specification
-   * @param kind what its values are, for messages
-   * @param values every value, with the production object that it stands for
+   * @param kind a plural noun for its values, used in error messages
+   * @param values maps each TLA+ value to the corresponding object of the implementation
    */
   public record Parameter<T>(String name, String kind, Map<Value, T> values) {
     /** Returns a parameter whose values are strings. */
@@ -75,16 +74,16 @@ public abstract class SpecAdapter implements ClosedSystem {
   }
 
   /**
-   * Declares an action that production may refuse.
+   * Declares an action that the implementation may refuse.
    *
-   * @param isInModel whether the next-state relation has the action with these values
+   * @param isInModel whether the next-state relation includes the action with these arguments
    */
   protected final <T, U> void action(String name, Parameter<T> first, Parameter<U> second, BiPredicate<T, U> isInModel,
       BiFunction<T, U, StepResult> take) {
     declare(name, first, second, NONE, false, isInModel, none -> take);
   }
 
-  /** Declares an action with a third parameter, otherwise as with two. */
+  /** Declares an action with three parameters that the implementation may refuse. */
   protected final <T, U, V> void action(String name, Parameter<T> first, Parameter<U> second, Parameter<V> third,
       BiPredicate<T, U> isInModel, Function<V, BiFunction<T, U, StepResult>> take) {
     declare(name, first, second, third, false, isInModel, take);
@@ -151,7 +150,6 @@ public abstract class SpecAdapter implements ClosedSystem {
     return action;
   }
 
-  /** Returns whether the environment takes this action. */
   protected final boolean isOfEnvironment(String action) {
     return action(action).isOfEnvironment;
   }

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells what became of each entry of a cluster's store in a step. Not thread-safe. */
+/** Classifies each store entry as inserted, updated, deleted or unchanged by a step. Not thread-safe. */
 final class StoreDiff {
   private final Keys keys;
-  /** A model has few keys, and each is met many million times. */
+  /** Caches parsed keys. A model has few keys, and each is looked up millions of times. */
   private final Map<Bytes, Optional<StoredKey>> parsed = new HashMap<>();
 
   enum Change { INSERT, UPDATE, DELETE, NONE }
 
-  /** @param before its value before the step; null if it was inserted */
+  /** @param before the entry's value before the step, or null if the step inserted it */
   record Entry(Bytes key, StoredKey stored, Bytes before, Change change) {
     StoredKey.Kind kind() {
       return stored.kind();
@@ -35,7 +35,7 @@ final class StoreDiff {
     this.keys = keys;
   }
 
-  /** Returns the entries of either store, in key order. Keys of no known kind are left to {@link HiddenState}. */
+  /** Returns the entries of both snapshots in key order. Unrecognized keys are left to {@link HiddenState}. */
   List<Entry> between(MemorySnapshot before, MemorySnapshot after) {
     List<Entry> entries = new ArrayList<>(after.size() + 4);
     Iterator<KeyValue> olds = before.iterator();

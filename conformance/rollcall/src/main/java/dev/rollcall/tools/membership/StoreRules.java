@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What a step may do to the stored data that no variable of the specification shows, such as receipts and the counters
- * that wake watchers. No comparison of states notices if these are lost, but the runtime depends on them.
+ * Checks a step's writes to data that the specification does not model, such as receipts and the counters that trigger
+ * watches. Comparing states cannot detect the loss of this data, but the runtime depends on it.
  */
 final class StoreRules {
-  /** A step changes nothing that is not its own, and deletes nothing that only the runtime cleans up. */
+  /** The rule that a step neither changes unrelated data nor deletes data that only the runtime cleans up. */
   static final String KEPT = "OtherDataIsKept";
-  /** A step makes the writes that go with each of its writes. */
+  /** The rule that each write comes with its accompanying writes, such as a receipt or a change log entry. */
   static final String COMPLETE = "WritesAreComplete";
 
   private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
@@ -45,9 +45,9 @@ final class StoreRules {
   }
 
   /**
-   * Returns the rules that the cluster's last step broke.
+   * Returns the rules that the cluster's last step violated.
    *
-   * @param isInModel whether the model writes under these keys of actors or of elections
+   * @param isInModel whether the model writes to the given key space of actors or elections
    */
   static List<InvariantViolation> violatedBy(
       SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
@@ -102,12 +102,12 @@ final class StoreRules {
           entry, "the node's counter of arrivals must change, or its watch does not fire");
       case PLACEMENT -> requireCompanionsOfPlacement(entry);
       default -> {
-        // Nothing goes with it.
+        // Other kinds of entry need no accompanying write.
       }
     }
   }
 
-  /** A view is the same whether a node left or failed, but applications are told which. */
+  /** Checks the logged kind of change. Views do not distinguish a leave from a failure, but applications do. */
   private void requireKindOfChange(Entry entry) {
     long view = entry.stored().viewNumber();
     if (view == registry.viewNumber()) {
@@ -126,7 +126,7 @@ final class StoreRules {
     return state == NodeState.FAILED ? MembershipChange.Kind.FAILED : MembershipChange.Kind.LEFT;
   }
 
-  /** The heartbeat itself is the receipt of SendHeartbeat, which FindSilent takes too. */
+  /** Requires a receipt, except for SendHeartbeat (also run by FindSilent), whose heartbeat serves as one. */
   private void requireReceipt(Entry entry) {
     require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
         entry,

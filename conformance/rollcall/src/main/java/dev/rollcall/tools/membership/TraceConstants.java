@@ -17,7 +17,7 @@ public record TraceConstants(Map<String, Value> values) {
     return new TraceConstants(values);
   }
 
-  /** Returns the texts of a set's elements, sorted. */
+  /** Returns the elements of a set constant as sorted strings. */
   public List<String> names(String constant) {
     if (values.get(constant) instanceof Value.Set set) {
       return set.elements().stream().map(Value::toString).sorted().toList();
@@ -33,7 +33,7 @@ public record TraceConstants(Map<String, Value> values) {
     throw bad(constant, "a positive number");
   }
 
-  /** Returns a number that bounds the model; the greatest one if there is none. */
+  /** Returns an upper bound of the model, or {@link Long#MAX_VALUE} if the trace does not define it. */
   public long bound(String constant) {
     return values.get(constant) instanceof Value.Int number ? number.value().longValue() : Long.MAX_VALUE;
   }
@@ -42,7 +42,7 @@ public record TraceConstants(Map<String, Value> values) {
     return new BadTraceConstantException(constant, "expected " + expected + ", found " + values.get(constant));
   }
 
-  /** Returns the arguments of a variable that is a function in the first state. */
+  /** Returns the domain of a function-valued variable in the first state. */
   public static List<String> arguments(TraceState first, String variable) {
     if (first.vars().get(variable) instanceof Value.Fun function) {
       return function.entries().keySet().stream().map(Value::toString).toList();

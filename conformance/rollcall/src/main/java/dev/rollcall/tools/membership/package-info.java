@@ -1,5 +1,5 @@
 /**
- * The one package that knows both sides: it maps the actions and variables of ClusterMembership to the
- * production classes. The others work for any spec.
+ * Maps {@code ClusterMembership.tla} to the implementation. Start with {@code MembershipSystem}, which performs the
+ * actions; {@code Projection} reads the variables, and {@code ProductionInvariants} asserts the invariants.
  */
 package dev.rollcall.tools.membership;

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The CONSTANTS of ActorMigration that ClusterMembership does not have, as a trace has them. Immutable.
+ * The CONSTANTS that ActorMigration adds to ClusterMembership, as read from a trace. Immutable.
  *
- * @param actors sorted
- * @param batchSize how many one transaction moves at most
- * @param releasable those that a process may release
- * @param forgettable those that may be forgotten
- * @param maxEpoch bounds the model, where it has {@code Bounds}
+ * @param actors all actors, sorted
+ * @param batchSize the maximum number of actors that one transaction moves
+ * @param releasable the actors that a process may release
+ * @param forgettable the actors whose placement records may be deleted
+ * @param maxEpoch the highest epoch within the model's state constraint
  */
 record ActorConstants(
     List<ActorId> actors, int batchSize, Set<ActorId> releasable, Set<ActorId> forgettable, long maxEpoch) {
@@ -38,14 +38,14 @@ record ActorConstants(
     return constants.names(name).stream().map(ActorId::of).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns the functions from some actors, not too many, to nodes. TLA+: {@code Batches}. */
+  /** Returns all assignments of 1 to {@code batchSize} actors to nodes: TLA+ {@code Batches}. */
   Map<Value, Map<ActorId, NodeId>> batches(List<NodeId> nodes) {
     Map<Value, Map<ActorId, NodeId>> byValue = new TreeMap<>();
     functions(actors, nodes).forEach(moves -> byValue.put(value(moves), moves));
     return byValue;
   }
 
-  /** Returns the sets of forgettable actors that are not too large. TLA+: {@code Some(Forgettable)}. */
+  /** Returns all sets of 1 to {@code batchSize} forgettable actors: TLA+ {@code Some(Forgettable)}. */
   Map<Value, Set<ActorId>> forgettableBatches() {
     Map<Value, Set<ActorId>> byValue = new TreeMap<>();
     functions(forgettable, List.of(true)).forEach(some -> byValue
@@ -53,7 +53,7 @@ record ActorConstants(
     return byValue;
   }
 
-  /** Returns all functions from some of the actors, at least one and not too many. */
+  /** Returns all maps from 1 to {@code batchSize} of the given actors to the given values. */
   private <T> List<Map<ActorId, T>> functions(Collection<ActorId> from, List<T> to) {
     List<Map<ActorId, T>> functions = new ArrayList<>(List.of(Map.of()));
     for (ActorId actor : from) {

@@ -16,24 +16,24 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The invariants of ActorProperties, asked of the production objects through what they show to their users,
- * independently of any projection; and some that the specification does not speak of.
+ * Asserts the invariants of ActorProperties, and four that the specification does not model. The checks query the
+ * implementation's own objects, so a bug in the projection cannot hide a violation.
  */
 final class ActorInvariants {
-  /** The names of the properties that are evaluated here. */
+  /** The invariants of the specification that this class checks. */
   static final List<String> NAMES = List.of(
       "SingleActivation", "RunsWherePlaced", "FencePassesOne", "ActorsNeedIncarnation", "DueIsNotActive");
 
-  /** Index and counters follow from the placements. */
+  /** The invariant that each host's actor index and counter agree with the placement records. */
   static final String INDEX = "IndexFollowsPlacements";
-  /** An actor is among the arrivals of its host until the host runs it: the host learns of it in no other way. */
+  /** The invariant that an actor is listed as arriving until its host runs it. Nothing else notifies the host. */
   static final String ARRIVALS = "ArrivalsFollowPlacements";
   /**
-   * A host runs its actors while its lease is valid, and leads its elections until it first expires. The properties of
-   * the specification also hold if none runs.
+   * The invariant that a host runs its actors while its lease is valid, and leads its elections until the lease first
+   * expires. The specification's invariants would also hold if nothing ever ran.
    */
   static final String RUNS = "RunsWhileLeaseIsValid";
-  /** A fence carries its epoch, and passes exactly while the actor is placed at its host in that epoch. */
+  /** The invariant that a fence's token is its epoch, and it passes exactly while that placement is current. */
   static final String FENCE = "FenceFollowsPlacement";
 
   private final SimulatedCluster cluster;

@@ -17,21 +17,21 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Shows the production objects as the variables of ActorMigration, those of the membership included. It only
- * translates. Values are remembered by what they show. Not thread-safe.
+ * Projects the implementation's state onto the variables of ActorMigration, including the membership variables. It has
+ * no protocol logic, and interns its values. Not thread-safe.
  */
 final class ActorProjection {
-  /** Those that ClusterMembership does not have. */
+  /** The variables that ActorMigration adds to ClusterMembership. */
   private static final Set<String> OWN = Set.of("host", "epoch", "floor", "due", "hosted");
 
-  /** Those of them that are in the store. */
+  /** The actor variables that are kept in the store. */
   static final Set<String> STORED = Set.of("host", "epoch", "floor", "due");
-  /** As TLC has them: in the order of their names. */
+  /** The variable names in alphabetical order, which is TLC's order. */
   private static final VariableMap.Names NAMES = new VariableMap.Names(List.copyOf(all()));
 
   static final Set<String> VARIABLES = Set.copyOf(NAMES.list());
 
-  /** The name of no node. */
+  /** TLA+ {@code None}: the absence of a node. */
   static final Value NONE = Value.of("None");
 
   private final SimulatedCluster cluster;
@@ -41,7 +41,6 @@ final class ActorProjection {
   private final Recent<StoredActors, OfStore> ofStore = new Recent<>(this::ofStore);
   private final List<String> hiddenLabels;
 
-  /** What the store shows of actors. */
   private record OfStore(Value host, Value epoch, Value floor, Value due) {}
 
   ActorProjection(SimulatedCluster cluster, ActorConstants constants, SimulatedHosts hosts) {
@@ -57,12 +56,7 @@ final class ActorProjection {
     return all;
   }
 
-  /**
-   * Returns the variables as they are now.
-   *
-   * @param membership those of the membership
-   * @param stored what the store holds of actors
-   */
+  /** Returns the given membership variables together with the current actor variables. */
   VariableMap now(VariableMap membership, StoredActors stored) {
     OfStore placed = ofStore.of(stored);
     Value[] values = new Value[NAMES.list().size()];
@@ -99,7 +93,7 @@ final class ActorProjection {
         results -> function(actors.stream().map(ActorId::value).toList(), results::get));
   }
 
-  /** @param result returns the value for the name at a place */
+  /** Builds a TLA+ function over the names; {@code result} supplies the value for each index. */
   private static Value function(List<String> names, IntFunction<Value> result) {
     Map<Value, Value> entries = new TreeMap<>();
     for (int i = 0; i < names.size(); i++) {
@@ -118,18 +112,17 @@ final class ActorProjection {
   }
 
   /**
-   * Returns what a later step may depend on and the variables do not show: whether an actor waits to be activated where
-   * it was moved.
+   * Returns the state that can affect a later step but is in no variable: whether each actor awaits activation at its
+   * new host.
    *
-   * <p>Left out, as no later step can tell:
+   * <p>The following are omitted because they cannot affect a later step:
    * <ul>
-   * <li>which incarnation a due actor is placed at: it is not an Active one and never will be, and actions compare it
-   * with Active ones only
-   * <li>whether a leader has stopped because its lease expired: the store allows it the same steps
-   * <li>when an actor was vacated: it says when to forget it, and an actor may be forgotten at any time
-   * <li>arrivals at a process that is gone: only that process reads them, and a move clears them
-   * <li>counters of processes that host nothing: a missing one and zero read alike
-   * <li>how many actors ever arrived at a node: it is watched for changes, and never read
+   * <li>The incarnation of a due actor's host will never be Active again, and is only compared with Active ones.
+   * <li>A leader that has stopped because its lease expired is allowed the same steps by the store.
+   * <li>The time at which an actor was vacated only schedules its deletion, which the model allows at any time.
+   * <li>Arrivals at a dead process are read by no other process, and a move clears them.
+   * <li>The counter of a host without actors reads as zero whether or not it is stored.
+   * <li>A node's arrival counter only triggers watches; its value is never read.
    * </ul>
    */
   HiddenState hidden(StoredActors stored) {

@@ -16,19 +16,18 @@ import dev.rollcall.tools.membership.ProcessDriver;
 import dev.rollcall.tools.membership.SimulatedCluster;
 
 /**
- * Tries an action with the arguments of a transaction that was requested earlier and runs only now: an epoch that the
- * process no longer holds, or an incarnation that is over. The specification has no such step, so it may not write.
+ * Runs an action as a delayed transaction, with an epoch that the process no longer holds or an incarnation that has
+ * ended. The specification has no such step, so the transaction must not write.
  *
- * <p>A state does not tell which arguments a process once had. But the actions compare them with the store only for
- * equality, so it is enough to try those that the store still names, and one earlier value of each kind. Not
- * thread-safe.
+ * <p>A state does not record the arguments that a process had earlier. However, actions only compare them with stored
+ * values for equality, so it suffices to try those values and one older value of each kind. Not thread-safe.
  */
 final class DelayedTransactions {
   private final ProcessDriver driver;
   private final SimulatedCluster cluster;
   private final SimulatedHosts hosts;
 
-  /** One try of an action. Those that name no epoch ignore it. */
+  /** One attempt at an action. Actions without an epoch parameter ignore {@code epoch}. */
   interface Try {
     ActorOutcome with(NodeContext context, ProcessState process, long epoch);
   }
@@ -43,7 +42,7 @@ final class DelayedTransactions {
   boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
     long incarnation = cluster.process(process).incarnation();
     long latest = latest(actor, stored);
-    // No process has the epoch of an actor that waits to be activated.
+    // While an actor awaits activation, no process has held its latest epoch.
     long first = stored.arriving().contains(actor) ? latest - 1 : latest;
     for (long epoch = first; incarnation != 0 && epoch >= Math.max(1, latest - 1); epoch--) {
       if (epoch != hosts.epoch(process, actor) && writes(action, process, incarnation, epoch, step)) {
@@ -54,8 +53,8 @@ final class DelayedTransactions {
   }
 
   /**
-   * Returns whether the action writes as an incarnation that the node's record no longer has. That of a process that
-   * crashed is not among them: what it still commits, it did before the crash.
+   * Returns whether the action writes under an incarnation that is no longer in the node's record. A crashed process
+   * that still has the record is not tried: its late commit is equivalent to a commit before the crash.
    */
   boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
     NodeRecord record = cluster.registry().record(cluster.nodeOf(process));
@@ -66,13 +65,13 @@ final class DelayedTransactions {
     return stale > ActorHost.RELEASED && writes(action, process, stale, latest(actor, stored), step);
   }
 
-  /** TLA+: {@code Latest}. */
+  /** Returns the actor's latest epoch, or the epoch floor if it has no record: TLA+ {@code Latest}. */
   private static long latest(ActorId actor, StoredActors stored) {
     PlacementRecord placement = stored.placement(actor);
     return placement.epoch() == 0 ? stored.epochFloor() : placement.epoch();
   }
 
-  /** The lease was valid when the transaction looked at it, so only the store can refuse. */
+  /** Runs the delayed transaction with a valid lease, as when it was requested, so only the store can refuse it. */
   private boolean writes(ActorAction action, int process, long incarnation, long epoch, Try step) {
     MemorySnapshot before = cluster.stored();
     ActorOutcome outcome = driver.act(action, process, (context, now) -> step.with(context,

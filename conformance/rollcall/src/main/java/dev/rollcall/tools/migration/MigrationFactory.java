@@ -16,21 +16,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts clusters of production processes that host actors, for traces of ActorMigration and Elections. Thread-safe. */
+/** Starts a simulated cluster that hosts actors, for each trace of ActorMigration or Elections. Thread-safe. */
 public final class MigrationFactory extends MembershipFactory {
   private final ActorActions actions;
 
-  /** As shipped. */
   public MigrationFactory() {
     this(ActorActions.STANDARD);
   }
 
-  /** With actions that may have been altered, to see whether replay notices. */
+  /** Creates a factory for the given actions, which may include a mutant. */
   public MigrationFactory(ActorActions actions) {
     this(actions, Journal.OFF);
   }
 
-  /** The same with a journal, as {@link MembershipFactory#MembershipFactory(Protocol, Journal)}. */
+  /** Creates a factory whose processes write a journal, which makes it unsuitable for exploration. */
   public MigrationFactory(ActorActions actions, Journal journal) {
     this(Protocol.standard(), actions, journal);
   }
@@ -59,7 +58,7 @@ public final class MigrationFactory extends MembershipFactory {
   @Override
   public Map<String, Set<String>> refusalReasons() {
     Map<String, Set<String>> reasons = super.refusalReasons();
-    // The models of actors have no process with other settings; those of the membership show this refusal.
+    // In the actor models all processes have the same settings. The membership models cover this refusal.
     reasons.computeIfPresent("NodeJoin", (join, all) -> all.stream()
         .filter(reason -> !reason.equals(Refusal.OTHER_SETTINGS.name())).collect(Collectors.toUnmodifiableSet()));
     return reasons;

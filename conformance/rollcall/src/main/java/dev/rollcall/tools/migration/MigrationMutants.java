@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The production actions on actors without one of their guards, once for each guard. */
+/** Mutants of the actions on actors and elections, including one for each removed guard. */
 public final class MigrationMutants {
   private MigrationMutants() {}
 
-  /** Returns the actions by the names of the spec mutants that lack the same: {@code Action.guard}. */
+  /** Returns the mutated actions, named like the matching specification mutants: {@code Action.guard}. */
   public static Map<String, ActorActions> actions() {
     Map<String, ActorActions> mutants = new LinkedHashMap<>();
     ProductionMutants.withoutEachGuard(ActorActions.STANDARD.all())
@@ -32,7 +32,7 @@ public final class MigrationMutants {
     return mutants;
   }
 
-  /** Returns all mutants as exploration tries them. */
+  /** Returns all mutants of the actor actions, each with the actions and checks that can kill it. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
     actions().forEach((name, actions) -> mutants.add(
@@ -41,14 +41,14 @@ public final class MigrationMutants {
     return mutants;
   }
 
-  /** Returns the mutants of what only elections have. */
+  /** Returns the mutants of the behaviour that is specific to elections. */
   public static List<Implementation.Mutant> ofElections() {
     ActorActions standard = ActorActions.OF_ELECTIONS;
     List<Implementation.Mutant> mutants = new ArrayList<>();
     ProductionMutants.withoutEachGuard(List.<ActorAction>of(standard.action(TakeDueActor.class)))
         .forEach((name, action) -> mutants.add(
             inOneAction(name, new MigrationFactory(standard.with(action)), standard.all())));
-    // A leader that lost its lease for a while takes itself for the leader.
+    // In this mutant, a leader whose lease expired and was renewed still considers itself the leader.
     mutants.add(new Implementation.Mutant("ElectionsFollow.returns", new MigrationFactory(
         Protocol.standard().with(new SendHeartbeat() {
           @Override

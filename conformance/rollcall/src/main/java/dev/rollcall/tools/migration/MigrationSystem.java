@@ -47,9 +47,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Actors on the production protocol, under the names of ActorMigration; or elections, of Elections. Not thread-safe.
- */
+/** Maps ActorMigration, or Elections, to the implementation's actions on actors. Not thread-safe. */
 final class MigrationSystem extends MembershipSystem {
   private final ProcessDriver driver;
   private final ActorConstants constants;
@@ -62,25 +60,24 @@ final class MigrationSystem extends MembershipSystem {
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
 
-  /** Whether the next transaction meets a fault, which is meant for the step itself. */
+  /** Whether a fault is being injected. Delayed transactions are then skipped, as they would consume it. */
   private boolean isUnderFault;
 
-  /** How a process takes an action that gives it an actor. */
+  /** Performs an action by which a process acquires an actor. */
   private interface Acquisition {
     ActorOutcome take(NodeContext context, ProcessState process, ActorId actor);
   }
 
-  /** How a process takes an action that gives up an actor in an epoch. */
+  /** Performs an action by which a process gives up an actor that it holds in the given epoch. */
   private interface Release {
     ActorOutcome take(NodeContext context, ProcessState process, ActorId actor, long epoch);
   }
 
-  /** How a process takes an action on several actors that it does not run. */
+  /** Performs an action on a batch of actors that the process does not run itself. */
   private interface Batch<A, T> {
     ActorOutcome take(A action, NodeContext context, ProcessState process, T actors);
   }
 
-  /** All that can change. */
   private record Snapshot(Object membership, List<SimulatedHosts.Claims> claims) {}
 
   /** @param actions {@link ActorActions#STANDARD} or, for Elections, {@link ActorActions#OF_ELECTIONS} */
@@ -100,7 +97,7 @@ final class MigrationSystem extends MembershipSystem {
     constraint("ForgottenFirst", this::isForgottenFirst);
   }
 
-  /** Declares an action with its kind of parameter, and the way in which a process takes it. */
+  /** Declares an action's parameters and how a process performs it. */
   private void declare(ActorAction declared) {
     if (declared instanceof ActivateActor activation) {
       declareAcquisition(activation, activation::perform, activation::perform);
@@ -141,7 +138,7 @@ final class MigrationSystem extends MembershipSystem {
     return Parameter.of("a", "actors", constants.actors(), ActorId::value);
   }
 
-  /** @param again the step after an unknown outcome */
+  /** @param again the retry after an unknown commit outcome */
   private void declareAcquisition(ActorAction action, Acquisition first, Acquisition again) {
     action(action.name(), processes(), actors(), (p, actor) -> true, (p, actor) -> {
       Try step = (context, process, epoch) -> first.take(context, process, actor);
@@ -157,7 +154,7 @@ final class MigrationSystem extends MembershipSystem {
     });
   }
 
-  /** @param inModel the actors for which the next-state relation has the action */
+  /** @param inModel the actors for which the next-state relation includes the action */
   private void declareRelease(ActorAction action, Collection<ActorId> inModel, Txn txn, Release step) {
     action(action.name(), processes(), actors(), (p, actor) -> inModel.contains(actor),
         (p, actor) -> giveUp(action, p, Set.of(actor), txn,
@@ -171,7 +168,7 @@ final class MigrationSystem extends MembershipSystem {
     });
   }
 
-  /** Stops actors and gives them up. If that is refused, it is as if the process had not begun to stop them. */
+  /** Stops the actors and gives them up in the store. If that is refused, the local stop is discarded too. */
   private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, Try step) {
     ActorId first = actors.iterator().next();
     if (isDelayedWrite(action, process, first, txn != Txn.MOVE, step)) {
@@ -181,7 +178,7 @@ final class MigrationSystem extends MembershipSystem {
     actors.forEach(actor -> stopped.put(actor, hosts.stopped(process, actor, txn)));
     Try again = (context, state, epoch) -> {
       ActorOutcome retried = step.with(context, state, epoch);
-      // The first try was applied, and another process has placed the actor since.
+      // The first attempt was committed, and another process has placed the actor since.
       if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
         stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.DENIED));
       }
@@ -195,7 +192,7 @@ final class MigrationSystem extends MembershipSystem {
     return result(action, process, outcome);
   }
 
-  /** Returns whether a delayed transaction of the action has written. That is the step then, which no spec has. */
+  /** Returns whether the action wrote with stale arguments. Callers report that as the step, so that it diverges. */
   private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, Try step) {
     if (isUnderFault) {
       return false;
@@ -211,10 +208,10 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Returns the outcome of a step once it is known.
+   * Runs a step, and resolves its outcome if that is unknown.
    *
-   * @param again taken after an unknown outcome
-   * @param isApplied whether a step of unknown outcome took effect, so that nothing is taken again
+   * @param again the retry after an unknown commit outcome
+   * @param isApplied tests whether the first attempt was committed, in which case there is no retry
    */
   private ActorOutcome take(ActorAction action, int process, long epoch, Try step, Try again,
       Predicate<ActorOutcome.OutcomeUnknown> isApplied) {
@@ -235,7 +232,7 @@ final class MigrationSystem extends MembershipSystem {
         ? driver.refused(action, process, refused.reason()) : StepResult.performed();
   }
 
-  /** Returns whether all actors have the placement of the step, or had it: a later one has a later epoch. */
+  /** Returns whether the step was committed: each actor has the expected placement, or one with a later epoch. */
   private boolean isApplied(ActorOutcome.OutcomeUnknown unknown) {
     Placements placements = new Placements(cluster().stored(), keys());
     return unknown.ifApplied().entrySet().stream().allMatch(expected -> {
@@ -257,7 +254,7 @@ final class MigrationSystem extends MembershipSystem {
     return hosts;
   }
 
-  /** Takes a step, also one that meets a fault, and does what the drivers of the actors do with it. */
+  /** Performs a step, with or without an injected fault, then updates the hosts' claims as the runtime would. */
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
     StepResult result = super.perform(action, params);
@@ -285,9 +282,10 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * A process that has stopped an actor does not know whether the store knows. If its node is failed meanwhile, the
-   * actor stays stopped in any case. In the spec it stays hosted, by a process without a lease. Nor does a process lead
-   * an election that another takes before it knows that it was elected. In the spec it believes so for a while.
+   * Excludes two interleavings with an unknown commit outcome in which the implementation stops earlier than the
+   * specification. If a node is marked as failed after it has stopped an actor, the actor stays stopped; in the
+   * specification it stays hosted, without a lease. If an election is taken over before its winner learns the outcome,
+   * that winner never leads; in the specification it briefly believes that it does.
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {
@@ -324,7 +322,7 @@ final class MigrationSystem extends MembershipSystem {
     return ofActors.contains(action);
   }
 
-  /** The models of the membership show what its actions do to its own variables. */
+  /** Omits the effects of membership actions on membership variables, which the membership models cover. */
   @Override
   public Set<String> storedVariables(String action) {
     Set<String> variables = new TreeSet<>(ActorProjection.STORED);

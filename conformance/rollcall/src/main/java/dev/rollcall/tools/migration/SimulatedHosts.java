@@ -17,23 +17,21 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The claims that the processes of a cluster have on actors or elections. Production's {@link Machine} decides what
- * each event does to a claim, so that the decision is checked against the specification. Not thread-safe.
- *
- * <p>TLA+: {@code hosted}.
+ * Tracks each process's claims on actors or elections: TLA+ {@code hosted}. Events are applied by the implementation's
+ * own {@link Machine}, so that its decisions are checked against the specification. Not thread-safe.
  */
 final class SimulatedHosts {
   private final SimulatedCluster cluster;
   private final MemberStatus member;
 
-  /** Replaced when it changes, never changed itself, so that snapshots need no copies. */
+  /** The claims by process index. Copy-on-write, so snapshots can share the list. */
   private List<Claims> claims;
 
   /**
    * The claims of one process.
    *
    * @param incarnation the incarnation that acquired them
-   * @param lapses how many expiries of the lease the machine has been told of
+   * @param lapses the number of lease expiries that have been delivered to the state machine
    */
   record Claims(long incarnation, long lapses, Map<ActorId, Claim> byName) {
     static final Claims NONE = new Claims(0, 0, Map.of());
@@ -53,12 +51,12 @@ final class SimulatedHosts {
     return new ActorHost(cluster.nodeOf(process), claims.get(process).incarnation());
   }
 
-  /** Returns the epoch of the claim; 0 if there is none. */
+  /** Returns the epoch in which the process holds the actor, or 0 if it does not hold it. */
   long epoch(int process, ActorId actor) {
     return entry(process, actor).held();
   }
 
-  /** Returns whether the application may work for the actor now. */
+  /** Returns whether the process may currently run the actor's application code. */
   boolean runs(int process, ActorId actor) {
     return entry(process, actor).mayWork() && cluster.process(process).lease().isLive(cluster.reading(process));
   }
@@ -73,7 +71,7 @@ final class SimulatedHosts {
     return claim == null ? Entry.NONE : claim.entry();
   }
 
-  /** The store has confirmed that the actor is placed at the process in this epoch. */
+  /** Records the store's confirmation that the actor is placed at the process in this epoch. */
   void acquired(int process, ActorId actor, long epoch) {
     Entry asked = after(Entry.NONE,
         member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.CAMPAIGN : OwnershipAction.ACTIVATE, OwnershipAction.ARRIVE);
@@ -82,11 +80,10 @@ final class SimulatedHosts {
   }
 
   /**
-   * Returns the entry with which the process begins the transaction that gives up its claim. In the specification that
-   * step is atomic, so the entry replaces the present one only in {@link #settled}.
+   * Returns a claim's state once the actor has stopped and the releasing transaction is about to begin. That step is
+   * atomic in the specification, so the state is recorded only by {@link #settled}.
    *
-   * @throws IllegalStateException if the application still works then: another process may do so as soon as the
-   *     transaction commits
+   * @throws IllegalStateException if the actor is still running; another process may start it right after the commit
    */
   Entry stopped(int process, ActorId actor, Txn txn) {
     Entry held = entry(process, actor);
@@ -103,20 +100,20 @@ final class SimulatedHosts {
     return stopped;
   }
 
-  /** The transaction that gives up the claim has this result. */
+  /** Applies the result of the transaction that releases a claim. */
   void settled(int process, ActorId actor, Entry stopped, OwnershipAction result) {
     put(process, actor, after(stopped, result));
   }
 
-  /** The process has taken NodeLeave, or its incarnation is over. */
+  /** Ends all claims of a process, after NodeLeave or at the end of its incarnation. */
   void end(int process) {
     Claims before = claims.get(process);
     replace(process, before.incarnation(), before.lapses(), (actor, entry) -> after(entry, OwnershipAction.END));
   }
 
   /**
-   * Tells the machine of incarnations that are over, and of leases that were renewed after they had expired. A claim
-   * that ends with the lease counts for as long as the store has it, because the process has yet to vacate it.
+   * Notifies the state machine of ended incarnations, and of leases that expired and were renewed. A claim that ends
+   * with the lease is retained while the store still records it, because the process has yet to vacate it.
    */
   void follow(Supplier<StoredActors> stored) {
     for (int i = 0; i < claims.size(); i++) {
@@ -136,7 +133,7 @@ final class SimulatedHosts {
     }
   }
 
-  /** Returns the entry after those of these events that can happen to it. */
+  /** Applies the events to the entry in order, skipping those that are not enabled. */
   private Entry after(Entry entry, OwnershipAction... events) {
     Machine.Step now = new Machine.Step(member, entry, List.of());
     for (OwnershipAction event : events) {
@@ -168,7 +165,7 @@ final class SimulatedHosts {
     }
   }
 
-  /** Returns the same object until something changes. */
+  /** Returns the claims of all processes. The same instance is returned until a claim changes. */
   List<Claims> snapshot() {
     return claims;
   }

@@ -14,13 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the store holds of actors. Immutable.
+ * A snapshot of the actor data in the store. Immutable.
  *
- * @param placements where each actor of the model is placed
- * @param due actors found where a primary looks for them: in the index of what is placed at processes that are gone
- * @param arriving actors that wait at their hosts to be activated there
- * @param disagreement how index and counters differ from the placements; empty if they do not
- * @param epochFloor the floor under the epochs of forgotten actors
+ * @param due the actors that need a new host, found as the primary finds them: in the index of inactive hosts
+ * @param arriving the actors that await activation at their hosts
+ * @param disagreement describes how the index and counters differ from the placements; empty if they agree
+ * @param epochFloor the highest epoch of any forgotten actor
  */
 record StoredActors(
     Map<ActorId, PlacementRecord> placements, Set<ActorId> due, Set<ActorId> arriving, String disagreement,
@@ -30,19 +29,15 @@ record StoredActors(
     return placements.get(actor);
   }
 
-  /** Returns whether a key of the store is one of actors. */
+  /** Returns whether a store key holds actor or election data. */
   static boolean isOfActors(Bytes key) {
-    // Told from what people read, which names the part of the schema.
+    // Match the human-readable form of the key, which names its part of the schema.
     return Keys.describe(key)
         .matches(
             "cluster/[^/]+/(elections/)?((actors|placed|hosts|arrivals|arrived|vacated|vacancies)/.*|epoch_floor|vacancies)");
   }
 
-  /**
-   * Reads them as they are now.
-   *
-   * @param keys where they are stored
-   */
+  /** Reads the current actor data from the given key space. */
   static StoredActors read(SimulatedCluster cluster, Keys keys, ActorConstants constants) {
     Placements reads = new Placements(cluster.stored(), keys);
     Map<ActorId, PlacementRecord> placements = new TreeMap<>();
@@ -70,7 +65,7 @@ record StoredActors(
         reads.epochFloor());
   }
 
-  /** Returns the actors of each host that has any, by the index. Checks that the counters agree. */
+  /** Returns the indexed actors of each non-empty host, and checks them against the host's counter. */
   private static SortedMap<ActorHost, Set<ActorId>> indexed(Placements reads, int most) {
     SortedMap<ActorHost, Set<ActorId>> indexed = new TreeMap<>();
     reads.loads().forEach((host, count) -> {

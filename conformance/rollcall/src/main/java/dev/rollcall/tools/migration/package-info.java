@@ -1,5 +1,5 @@
 /**
- * Maps the actions and variables of ActorMigration to the production classes, where they are not those of the
- * membership: for these it drives that package.
+ * Maps {@code ActorMigration.tla} and {@code Elections.tla} to the implementation, by extending the membership mapping.
+ * Start with {@code MigrationSystem}.
  */
 package dev.rollcall.tools.migration;

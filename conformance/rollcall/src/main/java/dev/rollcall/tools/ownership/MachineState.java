@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** All that the machine knows of one name. Immutable. */
+/** The state of the ownership machine for one actor or election. Immutable. */
 record MachineState(MemberStatus status, Entry entry) {
-  /** The variables of Ownership. */
+  /** The variables of {@code Ownership.tla}, under their names there. */
   enum Variable {
     PHASE(state -> state.status.phase()),
     LEASE(state -> state.status.lease()),
@@ -61,7 +61,7 @@ record MachineState(MemberStatus status, Entry entry) {
     return new MachineState(step.status(), step.entry());
   }
 
-  /** Takes one transition as it is shipped. */
+  /** Takes one transition with all its guards, or returns empty if it is not enabled. */
   Optional<Machine.Step> take(OwnershipAction transition, long epoch) {
     return take(transition, transition.guards(), epoch);
   }
@@ -70,7 +70,7 @@ record MachineState(MemberStatus status, Entry entry) {
     return Machine.take(status, entry, transition, guards, epoch);
   }
 
-  /** Returns this state with one variable as it is in another. */
+  /** Returns a copy of this state with one variable taken from {@code other}. */
   MachineState with(Variable variable, MachineState other) {
     Function<Variable, MachineState> from = wanted -> wanted == variable ? other : this;
     return new MachineState(

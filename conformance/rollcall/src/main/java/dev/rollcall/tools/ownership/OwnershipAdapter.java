@@ -25,11 +25,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The machine of one name under the names of Ownership. Not thread-safe.
+ * Maps {@code Ownership.tla} to the state machine of one actor or election. Not thread-safe.
  *
- * <p>MCOwnership has the member alone, so there the machine decides every step. A trace of OwnershipSystem also has the
- * store and the other members, which are no part of the machine: their variables are taken from the trace. They
- * withhold events that the machine would take, so such a trace is replayed without trying what it disables.
+ * <p>MCOwnership models an isolated member, so the machine decides every step. OwnershipSystem adds the store and the
+ * other members, whose variables are copied from the trace. They disable events that the machine would accept, so
+ * traces of OwnershipSystem are replayed without trying disabled steps.
  */
 final class OwnershipAdapter implements ClosedSystem {
   /** The variables and the actions that OwnershipSystem adds. */
@@ -45,7 +45,7 @@ final class OwnershipAdapter implements ClosedSystem {
   private static final Map<String, OwnershipAction> TRANSITIONS =
       ALL.stream().collect(Collectors.toMap(OwnershipAdapter::action, transition -> transition));
   private static final String EPOCH = "e";
-  /** For steps that are checked but not taken. The machine only stores an epoch, so one stands for all. */
+  /** The epoch for steps that are only checked. The machine merely stores an epoch, so any value will do. */
   private static final long ANY_EPOCH = 7;
 
   private final MachineRules rules;
@@ -55,8 +55,8 @@ final class OwnershipAdapter implements ClosedSystem {
   private record Snapshot(MachineState state, List<Value> others) {}
 
   /**
-   * @param epochs the highest one that the member alone is given; 0 in OwnershipSystem
-   * @param first the initial state, for {@link #OTHER_VARIABLES}
+   * @param epochs the highest epoch to try in MCOwnership; 0 for OwnershipSystem
+   * @param first the initial state, which supplies {@link #OTHER_VARIABLES}
    */
   OwnershipAdapter(MachineRules rules, MemberStatus.Kind kind, int epochs, Map<String, Value> first) {
     this.rules = rules;

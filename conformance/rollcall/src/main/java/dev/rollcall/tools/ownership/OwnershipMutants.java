@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The machine with one mistake each, all derived from the machine itself: a transition lacks one of its guards
- * ({@code Release.idle}) or leaves a variable that it should change ({@code Begin.keeps-told}); a step ends before an
- * automatic action ({@code Step.skips-Mark}) or lacks an effect ({@code Step.drops-Interrupt}).
+ * Mutants of the ownership state machine, derived from the machine itself. A transition lacks a guard
+ * ({@code Release.idle}) or fails to update a variable ({@code Begin.keeps-told}); or a step skips an automatic action
+ * ({@code Step.skips-Mark}) or drops an effect ({@code Step.drops-Interrupt}).
  */
 public final class OwnershipMutants {
   private static final MachineRules.Call TAKE = MachineRules.STANDARD.take();
@@ -34,7 +34,6 @@ public final class OwnershipMutants {
 
   private OwnershipMutants() {}
 
-  /** Returns all mutants as exploration tries them. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
     WRITES.forEach((transition, variables) -> {
@@ -112,12 +111,12 @@ public final class OwnershipMutants {
             step.status(), step.entry(), step.effects().stream().filter(effect -> effect != dropped).toList())));
   }
 
-  /** The steps of a state are checked when a transition reaches it, and Renew or Lapse reaches nearly all. */
+  /** Mutates whole steps. They are checked on entry to a state, and Renew or Lapse enters nearly every state. */
   private static Implementation.Mutant ofStep(String mistake, MachineRules.Call wrong) {
     return mutant("Step." + mistake, new MachineRules(TAKE, wrong), Set.of("Renew", "Lapse"), Check.TRANSITION);
   }
 
-  /** Not replayable: the committed traces neither try refusals nor take every transition. */
+  /** Creates a mutant for exploration only: committed traces neither try refusals nor cover every transition. */
   private static Implementation.Mutant mutant(String name, MachineRules rules, Set<String> actions, Check check) {
     return new Implementation.Mutant(new Variant(name, new OwnershipFactory(rules), actions, Set.of(check)), false);
   }

@@ -29,25 +29,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What {@link Machine#step} owes the specification: it takes the event, then automatic actions in any order until none
- * is enabled, and returns the effects of just these transitions.
+ * Checks the contract of {@link Machine#step}: it takes the event, then automatic actions in any order until none is
+ * enabled, and returns exactly the effects of these transitions.
  */
 final class StepContract {
   static final String NAME = "StepIsEventThenAutomatic";
 
-  /** TLA+: {@code Automatic}. */
+  /** The actions that need no external event: TLA+ {@code Automatic}. */
   static final List<OwnershipAction> AUTOMATIC =
       List.of(ANSWER, GRANT, REFUSE, CANCEL, SCHEDULE, MARK, STOP, RELEASE, ACQUIRE);
 
   private static final Set<OwnershipAction> BEGIN_A_TRY = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
   private static final Set<OwnershipAction> END_A_TRY = EnumSet.of(DENIED, FAILED, UNKNOWN);
 
-  /** Far more automatic actions than follow any event; it keeps the search finite if they form a cycle. */
+  /** Bounds the search in case automatic actions form a cycle. Real sequences are far shorter. */
   private static final int MOST_AUTOMATIC = 16;
 
   private StepContract() {}
 
-  /** Returns whether no automatic action is enabled. A member's machine gets events in no other state. */
+  /** Returns whether no automatic action is enabled. A member delivers events only in such states. */
   static boolean isAtRest(MachineState state) {
     for (OwnershipAction automatic : AUTOMATIC) {
       if (state.take(automatic, 0).isPresent()) {
@@ -57,7 +57,7 @@ final class StepContract {
     return true;
   }
 
-  /** Returns how the step of an event breaks the contract; empty if it keeps it. */
+  /** Describes how the handling of an event violates the contract, or returns empty if it does not. */
   static Optional<String> breach(MachineRules.Call step, MachineState state, OwnershipAction event, long epoch) {
     Optional<Machine.Step> found = step.on(state, event, epoch);
     boolean isKept = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MOST_AUTOMATIC)
@@ -67,7 +67,7 @@ final class StepContract {
             .orElse("is refused although its action is enabled"));
   }
 
-  /** Returns whether a transition, and automatic ones after it, have this result. */
+  /** Returns whether the transition, followed by some sequence of automatic actions, produces the result. */
   private static boolean leadsTo(
       Machine.Step result, MachineState state, OwnershipAction transition, long epoch, List<Effect> earlier, int left) {
     Optional<Machine.Step> taken = state.take(transition, epoch);
@@ -85,7 +85,7 @@ final class StepContract {
     return after.equals(MachineState.after(result)) && effects.equals(result.effects()) && isAtRest(after);
   }
 
-  /** By the name of the transition where that decides, because the machine derives them from the states alone. */
+  /** Returns the expected effects, by transition where possible, to cross-check the machine's state-based rules. */
   private static List<Effect> effects(OwnershipAction transition, Entry before, MachineState state) {
     Entry after = state.entry();
     List<Effect> effects = new ArrayList<>();

@@ -1,2 +1,2 @@
-/** Ownership tied to production: the machine of one name, taken through every transition of its specification. */
+/** Maps {@code Ownership.tla} to the state machine of one actor or election. Start with {@code OwnershipAdapter}. */
 package dev.rollcall.tools.ownership;

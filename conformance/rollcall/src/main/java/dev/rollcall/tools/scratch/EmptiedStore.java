@@ -9,17 +9,13 @@ import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * A store that a job uses for a while, and that keeps nothing when it is closed.
- *
- * @param left what becomes of its keys if they cannot be removed
- */
+/** A temporary store that deletes all its keys when it is closed. */
 public record EmptiedStore(Store store, String left) implements Store {
-  /** How often it is tried to remove the keys, as each try may meet another transaction. */
+  /** Maximum attempts to delete the keys; each may conflict with another transaction. */
   private static final int ATTEMPTS = 5;
 
   /**
-   * Checks that the store answers, and closes it if it does not.
+   * Checks that the store is reachable, and closes it if it is not.
    *
    * @throws StoreUnavailableException if the cluster does not answer in time
    */
@@ -48,9 +44,9 @@ public record EmptiedStore(Store store, String left) implements Store {
   }
 
   /**
-   * Removes all that the store holds.
+   * Deletes all keys of the store.
    *
-   * @throws StoreUnavailableException if that fails
+   * @throws StoreUnavailableException if no attempt commits
    */
   public void clear() {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

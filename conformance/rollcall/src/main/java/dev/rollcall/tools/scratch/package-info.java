@@ -1,2 +1,2 @@
-/** Stores that a job uses for a while and leaves empty, on clusters that are not its own. */
+/** Temporary stores for jobs that run on a shared cluster and must leave no keys behind. See {@link EmptiedStore}. */
 package dev.rollcall.tools.scratch;

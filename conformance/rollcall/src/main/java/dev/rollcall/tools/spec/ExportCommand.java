@@ -77,7 +77,7 @@ public final class ExportCommand implements Callable<Integer> {
     List<Path> paths;
   }
 
-  /** A form of traces, and the suffix of its files. */
+  /** A diagram format for traces, with its file suffix. */
   enum Format {
     PLANTUML(".puml", SequenceDiagram::of), SHIVIZ(".log", trace -> ShivizLog.of(trace, STORE));
 
@@ -90,7 +90,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  /** How processes learn of each other, in the traces of the membership and of actors. */
+  /** The shared state through which processes communicate in membership and actor traces, for ShiViz. */
   private static final ShivizLog.SharedState STORE = new ShivizLog.SharedState(
       Set.of("registry", "viewNumber", "primary", "term", "suspicions", "host", "epoch", "floor", "due"),
       Set.of("LeaseEnds", "NodeCrash", "CutStore", "HealStore", "PrimaryStepDown"));

@@ -34,15 +34,14 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Production processes on one store whose steps take time. Not thread-safe.
+ * A simulated cluster in which the implementation's steps take time. Not thread-safe.
  *
- * <p>Production takes a step in one call, the spec in several moments, between which others act. So production's step
- * is run when a moment needs to know what it does: on the store as it was when the step reached it, and on clocks that
- * show what they showed at each moment. What the step does to the store is done once, at the moment of its commit; at
- * other moments it runs on a copy of the store.
+ * <p>The implementation runs a step in one call; the specification splits it into sub-steps that can interleave. The
+ * call is therefore repeated for each sub-step that needs its result, with the store contents and clock readings that
+ * the earlier sub-steps recorded. Only the commit sub-step writes to the real store; the others use a copy.
  */
 final class TimedCluster {
-  /** Never reached. */
+  /** A store on which every transaction fails as unavailable. */
   private static final Store UNAVAILABLE = new ScriptedStore(copy(MemorySnapshot.EMPTY), number -> Fault.UNAVAILABLE);
 
   private final TimingConstants constants;
@@ -53,7 +52,7 @@ final class TimedCluster {
   private final List<MembershipConfig> configs = new ArrayList<>();
   private final int[] timeouts;
 
-  // Each is replaced when it changes, never changed itself, so that snapshots need no copies.
+  // These fields are copy-on-write, so snapshots can share them.
   private List<TimedProcess> processes;
   private TimingHistory history;
 
@@ -76,7 +75,7 @@ final class TimedCluster {
     }
   }
 
-  /** As in the spec's Init: the first is a member at once, the others are admitted. */
+  /** Joins a process as in the specification's Init: the first bootstraps the cluster, the others are admitted. */
   private void join(int process) {
     put(process, run(new NodeJoin(), process, null, store, now(process)).process());
     if (process > 0) {
@@ -89,7 +88,7 @@ final class TimedCluster {
     return action.perform(context(process, reached, moments), state(process), target);
   }
 
-  /** Returns the context of a process whose clocks show these moments in turn, and the last from then on. */
+  /** Returns a process context whose clocks return the given readings in turn, and then repeat the last. */
   private NodeContext context(int process, Store reached, ClockReading... moments) {
     ScriptedClocks clocks = new ScriptedClocks(moments);
     InstantSource wallClock = () -> Instant.ofEpochMilli(rules.readsWallClock() ? clocks.shown().wallMillis() : 0);
@@ -97,7 +96,7 @@ final class TimedCluster {
         wallClock, peer -> true, configs.get(process), () -> new UUID(0, 0), Journal.OFF);
   }
 
-  /** By the clocks of the model, of which the store has none, no transaction takes time. */
+  /** Returns a copy of the store with a frozen clock, because the model gives the store no clock. */
   private static MemoryStore copy(MemorySnapshot contents) {
     return new MemoryStore(contents, () -> 0);
   }
@@ -123,13 +122,13 @@ final class TimedCluster {
     return doing(process, Step.NOTHING);
   }
 
-  /** Production finds out before its next step. Until then, any heartbeat in the store may be the lost one. */
+  /** Loses a heartbeat's reply. Until the process resolves the outcome, any stored heartbeat may be its own. */
   StepResult loseReply(int process) {
     put(process, state(process).withAnyHeartbeat());
     return doing(process, Step.NOTHING);
   }
 
-  /** A process that may not poll gives up before it reads a heartbeat. */
+  /** Begins a poll. A process that may not monitor others abandons it before reading a heartbeat. */
   StepResult beginPoll(int process, int target) {
     ProcessState polled = poll(process, target, copy(store.snapshot()), now(process));
     if (polled.history().equals(HeartbeatHistory.NONE)) {
@@ -179,7 +178,7 @@ final class TimedCluster {
     return doing(process, new Step(Doing.VOTE, target, now(process), false, null));
   }
 
-  /** Refused or not, it is over. */
+  /** Casts the pending failure vote. The step ends whether or not the vote is refused. */
   StepResult vote(int process) {
     Step step = step(process);
     Store reached = history.isDown() ? UNAVAILABLE : store;
@@ -187,7 +186,7 @@ final class TimedCluster {
     return doing(process, Step.NOTHING);
   }
 
-  /** The process's wall clock shows a tick more, and its monotonic one does unless its machine is suspended. */
+  /** Advances the process's wall clock by one tick, and its monotonic clock too unless the machine is suspended. */
   StepResult tick(int process, boolean suspended) {
     ClockReading now = now(process);
     long nanos = constants.duration(constants.granularity()).toNanos();
@@ -206,7 +205,7 @@ final class TimedCluster {
     return isLive(process) || willBe;
   }
 
-  /** Returns the lease that the heartbeat under way will earn. */
+  /** Returns the lease that the in-flight heartbeat will grant. */
   Lease leaseOfStep(int process) {
     return Lease.from(step(process).began, configs.get(process).leaseDuration());
   }
@@ -235,7 +234,6 @@ final class TimedCluster {
     return constants;
   }
 
-  /** Returns what the process's clocks show. */
   ClockReading now(int process) {
     return processes.get(process).reading;
   }
@@ -256,7 +254,7 @@ final class TimedCluster {
     return state(process).lease().isLive(now(process));
   }
 
-  /** Returns for how long a process must be watched, in units. */
+  /** Returns how long the target must be monitored before it counts as silent, in model time units. */
   int timeout(int target) {
     return timeouts[target];
   }
@@ -277,7 +275,6 @@ final class TimedCluster {
     return registries.of(contents);
   }
 
-  /** All that can change. Immutable. */
   record Snapshot(MemorySnapshot store, List<TimedProcess> processes, TimingHistory history) {}
 
   Snapshot snapshot() {
@@ -296,28 +293,21 @@ final class TimedCluster {
     store.close();
   }
 
-  /**
-   * A process of production and its clocks. Immutable.
-   *
-   * @param state all that it knows by itself
-   * @param reading what its clocks show
-   * @param step what it is doing
-   */
+  /** A process's local state, its current clock reading and its step in progress. Immutable. */
   private record TimedProcess(ProcessState state, ClockReading reading, Step step) {}
 
-  /** What a process does that takes time. */
+  /** The kinds of step that take time. */
   enum Doing {
     NOTHING, HEARTBEAT, POLL, VOTE
   }
 
   /**
-   * The moments of a process's step that have come so far. Immutable.
+   * A step in progress, with the data that its sub-steps have recorded so far. Immutable.
    *
-   * @param target the process that it is about; -1 if there is none
-   * @param began what the clocks showed
-   * @param found for a poll: whether production finds the target silent up to then
-   * @param store what it held when the step reached it: before the commit of a heartbeat, or when a poll read it; null if
-   *     that has not come
+   * @param target the index of the process that is polled or voted against, or -1
+   * @param began the clock reading at the start of the step
+   * @param found for a poll, whether the target was already silent at its start
+   * @param store the store's contents just before a heartbeat's commit or at a poll's read; null until then
    */
   record Step(Doing doing, int target, ClockReading began, boolean found, MemorySnapshot store) {
     static final Step NOTHING = new Step(Doing.NOTHING, -1, new ClockReading(0, 0), false, null);
@@ -327,7 +317,7 @@ final class TimedCluster {
     }
   }
 
-  /** Clocks that show given moments, one after the other, and the last from then on. */
+  /** Clocks that return the given readings in turn, and then repeat the last. */
   private static final class ScriptedClocks {
     private final ClockReading[] moments;
     private int next;
@@ -336,7 +326,7 @@ final class TimedCluster {
       this.moments = moments;
     }
 
-    /** Moves to the next moment. Production reads this clock first. */
+    /** Advances to the next reading. The implementation always reads the monotonic clock before the wall clock. */
     long nanos() {
       next++;
       return shown().nanos();

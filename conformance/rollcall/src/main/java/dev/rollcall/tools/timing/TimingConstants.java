@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The CONSTANTS of HeartbeatLease, and the settings of production that they stand for. The model's margin is {@link
- * MembershipConfig#MARGIN}, which gives the unit of its time. Immutable.
+ * The CONSTANTS of HeartbeatLease, and the corresponding settings of the implementation. The model's time unit is
+ * chosen so that its margin equals {@link MembershipConfig#MARGIN}. Immutable.
  *
- * @param processes sorted; everywhere else they are known by their places here
- * @param watchers the processes that watch others
- * @param leases in the order of the processes, in units
- * @param slow while one clock advances by so many ticks,
- * @param fast another advances by at most so many
- * @param granularity units of a tick
- * @param margin units of the margin
- * @param faults what may go wrong
+ * @param processes the sorted process names; other classes identify a process by its index here
+ * @param watchers the processes that monitor others
+ * @param leases the lease duration of each process, in time units
+ * @param slow the denominator of the maximum ratio between two clock rates
+ * @param fast the numerator of that ratio
+ * @param granularity the length of a clock tick, in time units
+ * @param margin the safety margin, in time units
+ * @param faults the kinds of fault that the model enables
  */
 record TimingConstants(
     List<String> processes, List<Integer> watchers, List<Integer> leases, int slow, int fast,
     int granularity, int margin, List<String> faults) {
 
-  /** Returns whether processes may act on a lease that they checked long ago. */
+  /** Returns whether a process can pause between checking its lease and acting on it. */
   boolean pauses() {
     return faults.contains("pause");
   }
@@ -35,7 +35,7 @@ record TimingConstants(
     List<String> processes = constants.names("Processes");
     List<String> watchers = constants.names("Watchers");
     if (processes.size() != 2) {
-      // Production polls all nodes at once, the spec one at a time: they are the same where there is one.
+      // The implementation polls all nodes at once and the specification one at a time, so allow only one target.
       throw new BadTraceConstantException(
           "Processes", "expected two, one of which watches the other, found " + processes);
     }
@@ -46,7 +46,7 @@ record TimingConstants(
         constants.positive("Granularity"), constants.positive("Margin"), constants.names("Faults"));
   }
 
-  /** Returns the settings of a process; each watches all others. */
+  /** Returns the settings of a process, under which it monitors all other nodes. */
   MembershipConfig config(int process) {
     Duration lease = duration(leases.get(process));
     Duration timeout = lease.multipliedBy(3).plus(MembershipConfig.MARGIN);
@@ -57,13 +57,13 @@ record TimingConstants(
     return MembershipConfig.MARGIN.multipliedBy(units).dividedBy(margin);
   }
 
-  /** Returns the time in units, rounded up. */
+  /** Converts nanoseconds to model time units, rounding up. */
   int units(long nanos) {
     long unit = duration(1).toNanos();
     return Math.toIntExact((nanos + unit - 1) / unit);
   }
 
-  /** Returns for how long a process must be watched, in units. */
+  /** Returns how long the target must be monitored before it counts as silent, in model time units. */
   int timeout(int target) {
     return units(config(target).silenceAfter(config(target).leaseDuration()).toNanos());
   }

@@ -7,11 +7,10 @@ import dev.rollcall.conformance.trace.TraceState;
 import java.util.Map;
 import java.util.Set;
 
-/** Starts production processes for traces of HeartbeatLease. Thread-safe. */
+/** Starts a simulated cluster of the implementation for each trace of HeartbeatLease. Thread-safe. */
 public final class TimingFactory implements ExplorableSystem.Factory {
   private final TimingRules rules;
 
-  /** As shipped. */
   public TimingFactory() {
     this(TimingRules.STANDARD);
   }

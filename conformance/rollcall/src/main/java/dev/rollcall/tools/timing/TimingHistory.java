@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The state of the spec around the processes: how clocks may still advance, whether the store is up, and the history
- * that only its properties speak of. Immutable; lists are in the order of the processes.
+ * The environment and history variables of HeartbeatLease, which have no counterpart in the implementation. Components
+ * have their TLA+ names, and lists are indexed by process. Immutable.
  *
- * @param lead TLA+ {@code lead}: of each process, by how much it is ahead of each other
- * @param store TLA+ {@code store}
- * @param calm TLA+ {@code calm}, 0 for those that do not watch
- * @param leased TLA+ {@code leased}
- * @param silent TLA+ {@code silent}
+ * @param lead how far each process's clock is ahead of each other's
+ * @param store the store's availability: up, down, or back after an outage
+ * @param calm the time since the outage ended; 0 for processes that monitor nobody
+ * @param leased whether a committed heartbeat gives the process a valid lease
+ * @param silent the targets that the process has found silent
  */
 record TimingHistory(
     TimingConstants constants, List<List<Integer>> lead, String store, List<Integer> calm, List<Boolean> leased,
@@ -48,7 +48,7 @@ record TimingHistory(
     return new TimingHistory(constants, lead, store, calm, with(leased, process, true), left);
   }
 
-  /** Returns the history after the process read what makes the target silent to it; one without a lease watches again. */
+  /** Records that the process found the target silent. Ignored without a lease, since monitoring then restarts. */
   TimingHistory found(int process, int target) {
     if (!leased.get(process)) {
       return this;

@@ -23,16 +23,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Production with one rule of time wrong. Each but {@link #HARMLESS} has a namesake among the spec's mutants, which TLC
- * refutes.
+ * Mutants of the implementation that each break one timing rule. All except {@link #HARMLESS} have a specification
+ * mutant of the same name, which TLC refutes.
  */
 public final class TimingMutants {
-  /** A poll without a lease is wrong, and does no harm: see {@link Observer}. */
+  /** The mutant that polls without a lease. It diverges but violates no property; see {@link Observer}. */
   static final String HARMLESS = "BeginPoll.lease";
 
   private TimingMutants() {}
 
-  /** Returns all mutants, in the order of their namesakes' definitions. */
+  /** Returns all mutants, in the order of the corresponding definitions in the specification. */
   public static List<Implementation.Mutant> all() {
     TimingRules standard = TimingRules.STANDARD;
     return List.of(
@@ -78,7 +78,7 @@ public final class TimingMutants {
         mutant("Vote.silent", standard.with(GuardedAction.without(new DetectFailure(), "silent")), "Vote"));
   }
 
-  /** A wrong timeout is taken at the first poll and shows in the projection only later, so hidden state is compared. */
+  /** Creates a mutant whose hidden state is compared too, since a wrong timeout reaches the projection only later. */
   private static Implementation.Mutant mutant(String name, TimingRules rules, String... actions) {
     return new Implementation.Mutant(name, new TimingFactory(rules), Set.of(actions),
         Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE);
@@ -88,7 +88,7 @@ public final class TimingMutants {
     return mutant(name, TimingRules.STANDARD.with(observer), "BeginPoll", "ReadHeartbeat", "EndPoll");
   }
 
-  /** @param timeout returns how long to watch a node, given its lease */
+  /** @param timeout computes how long to monitor a node, given its lease duration */
   private static Implementation.Mutant waiting(String name, BiFunction<Duration, MembershipConfig, Duration> timeout) {
     return polling(name, targets -> new Observer(targets) {
       @Override

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Shows production as the variables of HeartbeatLease. Not thread-safe. */
+/** Projects the implementation's state onto the variables of HeartbeatLease. Not thread-safe. */
 final class TimingProjection {
   private static final VariableMap.Names NAMES = new VariableMap.Names(
       List.of("lease", "step", "watch", "suspicions", "lead", "store", "calm", "leased", "silent"));
@@ -31,12 +31,12 @@ final class TimingProjection {
   private final TimedCluster cluster;
   private final TimingConstants constants;
   private final List<Integer> all;
-  /** One object for each value: there are few, and equal objects are compared faster. */
+  /** Interns values: there are few distinct ones, and identical objects compare faster. */
   private final Map<Value, Value> shared = new HashMap<>();
   private final Recent<Registry, Value> suspicions = new Recent<>(this::suspicions);
   private final Recent<TimingHistory, OfHistory> ofHistory = new Recent<>(this::ofHistory);
 
-  /** The variables that follow from what happened to production, not from its state. */
+  /** The variables that come from {@link TimingHistory} instead of the implementation's state. */
   private record OfHistory(Value lead, Value store, Value calm, Value leased, Value silent) {}
 
   TimingProjection(TimedCluster cluster) {
@@ -78,7 +78,7 @@ final class TimingProjection {
     return shared.computeIfAbsent(Value.funOf(entries), value -> value);
   }
 
-  /** Returns how long ago the lease began. One that is over is not told from another. */
+  /** Returns the age of a lease, capped at its duration so that all expired leases look alike. */
   private Value age(int process, Lease lease) {
     ClockReading now = cluster.now(process);
     Duration age = Duration.ofMillis(now.wallMillis() - lease.since().wallMillis());
@@ -117,7 +117,7 @@ final class TimingProjection {
     return watch.watchedNanos(target, heartbeat) >= 0;
   }
 
-  /** Returns whether the watch is of the target's present heartbeat. */
+  /** Returns whether the watcher has seen the target's current heartbeat. */
   boolean isWatched(int watcher, int target, Registry registry) {
     NodeId node = cluster.node(target);
     return isSeen(cluster.state(watcher).history(), node, registry.heartbeat(node).orElseThrow());
@@ -130,7 +130,7 @@ final class TimingProjection {
     NodeId node = cluster.node(target);
     Heartbeat heartbeat = registry.heartbeat(node).orElseThrow();
     HeartbeatHistory watch = cluster.state(watcher).history();
-    // A poll now, of which the process knows nothing, tells since when it has seen the heartbeat.
+    // Poll a copy of the history to find out how long ago the watcher first saw this heartbeat.
     long now = cluster.now(watcher).nanos();
     HeartbeatHistory polled = watch.poll(now, now, ANY_GAP, Map.of(node, new HeartbeatSample(heartbeat, ANY_GAP)));
     int since = constants.units(polled.watchedNanos(node, heartbeat));

@@ -7,14 +7,13 @@ import dev.rollcall.protocol.Targets;
 import java.util.function.Function;
 
 /**
- * The parts of production that deal with time, each of which a mutant may replace. Immutable.
+ * The time-dependent parts of the implementation, each of which a mutant may replace. Immutable.
  *
- * @param readsWallClock whether processes are given a wall clock that goes
+ * @param readsWallClock false to freeze the processes' wall clocks
  */
 record TimingRules(
     SendHeartbeat heartbeat, DetectFailure vote, Function<Targets, Observer> observer, boolean readsWallClock) {
 
-  /** As shipped. */
   static final TimingRules STANDARD = new TimingRules(new SendHeartbeat(), new DetectFailure(), Observer::new, true);
 
   TimingRules with(SendHeartbeat other) {

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** The production steps that depend on time, under the names of HeartbeatLease. Not thread-safe. */
+/** Maps {@code HeartbeatLease.tla} to the implementation's heartbeats, polls and failure votes. Not thread-safe. */
 final class TimingSystem extends SpecAdapter {
   private final TimedCluster cluster;
   private final TimingConstants constants;
@@ -43,7 +43,7 @@ final class TimingSystem extends SpecAdapter {
         (d, t) -> cluster.readHeartbeat(d));
     environment("EndPoll", watcher, target,
         (d, t) -> isAt(d, Doing.POLL, true) && isAbout(d, t), (d, t) -> cluster.endPoll(d));
-    // Only a vote can be refused by a guard; heartbeats and polls differ by what comes of them.
+    // Only a vote has a guard that can refuse it. Heartbeats and polls always start, and differ in their results.
     action("CheckLease", watcher, target, isOther, cluster::checkLease);
     environment("Vote", watcher, target,
         (d, t) -> cluster.isDoing(d, Doing.VOTE) && isAbout(d, t), (d, t) -> cluster.vote(d));
@@ -76,7 +76,7 @@ final class TimingSystem extends SpecAdapter {
     return projection.now();
   }
 
-  /** As the spec's property of that name, through what production shows of leases and watches. */
+  /** Checks {@code SilentMeansLeaseOver} on the implementation's leases and heartbeat histories. */
   @Override
   public List<InvariantViolation> violatedInvariants() {
     Registry registry = cluster.registry();
@@ -92,7 +92,7 @@ final class TimingSystem extends SpecAdapter {
     return violated;
   }
 
-  /** @param action is given each watcher with each of its targets */
+  /** Calls the action for each pair of a watcher and a process that it monitors. */
   private void forEachWatched(BiConsumer<Integer, Integer> action) {
     for (int watcher : constants.watchers()) {
       for (int target = 0; target < constants.processes().size(); target++) {
@@ -125,18 +125,17 @@ final class TimingSystem extends SpecAdapter {
   }
 
   /**
-   * Returns the records, what processes know besides leases and watches, and for how long they watch others.
+   * Returns the stored records, the unprojected local state of each process, and its monitoring timeouts.
    *
-   * <p>Left out, as no later step can tell:
+   * <p>The following are omitted because they cannot affect a later step:
    * <ul>
-   * <li>counters of heartbeats: they are only compared for equality; the projection shows which one was seen
-   * <li>the time on the clocks: only differences are ever taken
-   * <li>for how long a lease is over: it is over from then on
-   * <li>how much longer than the timeout a heartbeat has been seen: it is long enough from then on
-   * <li>sightings of former heartbeats: counters only rise, so a former heartbeat never comes back
-   * <li>suspicions that no longer count: they name a former heartbeat
-   * <li>what the store held when a step under way reached it: the step reads there what the projection shows, and
-   * records that never change
+   * <li>Heartbeat counters are only compared for equality, and the projection shows which one was seen.
+   * <li>Absolute clock values are only used in differences.
+   * <li>The time since a lease expired is irrelevant, because it stays expired.
+   * <li>Monitoring time beyond the timeout leaves the node silent.
+   * <li>Samples of earlier heartbeats never match again, since counters only increase.
+   * <li>Obsolete suspicions name an earlier heartbeat.
+   * <li>The store snapshot of a step in progress supplies only projected values and records that never change.
    * </ul>
    */
   @Override

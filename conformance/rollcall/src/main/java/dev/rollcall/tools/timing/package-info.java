@@ -1,2 +1,2 @@
-/** HeartbeatLease tied to production: leases, watches and votes on clocks that the specification moves. */
+/** Maps {@code HeartbeatLease.tla} to leases and monitoring on simulated clocks. Start with {@code TimingSystem}. */
 package dev.rollcall.tools.timing;

@@ -25,11 +25,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Explores production where TLC does not get: no spec runs beside it, so it is held to the properties of states and steps,
- * asked of production itself.
+ * Explores the implementation in models that are too large for TLC. Without a state graph to compare with, it checks
+ * the invariants and action properties directly on the implementation.
  */
 final class DeepExploration {
-  /** States are told apart by this many bits of their hash. */
+  /** The width of the hash that identifies a state. */
   private static final int BITS = 64;
 
   private final Workspace workspace;
@@ -40,11 +40,7 @@ final class DeepExploration {
     this.systems = systems;
   }
 
-  /**
-   * Explores the deep models one after the other, each for its share of the time.
-   *
-   * @return the exit code
-   */
+  /** Explores the deep models in turn, dividing the time among them, and returns the exit code. */
   int run(Duration time) throws IOException {
     List<Manifest.Model> models = Manifest.read(workspace.specDir()).models().stream()
         .filter(model -> model.set() == ModelSet.DEEP).toList();

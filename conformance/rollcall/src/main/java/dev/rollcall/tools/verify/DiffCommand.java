@@ -108,7 +108,7 @@ final class DiffCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns the same text, and a player for the steps that only one version allows. */
+  /** Writes an HTML page with the diff and a player for the steps that only one version allows. */
   private Path page(SpecDiff diff) throws IOException {
     RunPage page = ReportCommand.newPage(workspace, own);
     page.begin("What has changed since " + base, diff.text());
@@ -119,10 +119,10 @@ final class DiffCommand implements Callable<Integer> {
     return page.write(workspace.outDir().resolve("diff.html"));
   }
 
-  /** A version of the directory of a spec. A temporary one is deleted when it is closed. */
+  /** A directory with one version of a specification. A temporary directory is deleted on close. */
   private record Version(Path directory, boolean isTemporary) implements AutoCloseable {
 
-    /** Returns the base if it is a directory with this file, or else the current directory in that revision. */
+    /** Resolves {@code base} as a directory that contains {@code file}, or else as a git revision of {@code now}. */
     static Version of(String base, Path now, String file) throws IOException, InterruptedException {
       if (Files.isRegularFile(Path.of(base, file))) {
         return new Version(Path.of(base), false);
@@ -152,7 +152,7 @@ final class DiffCommand implements Callable<Integer> {
     }
 
     private void read(String name, Path now, String wanted) throws IOException, InterruptedException {
-      // From within a directory, this gives its files alone.
+      // When run in a subdirectory, git archive exports only that directory's files.
       Process git = archive(name, now, wanted);
       try (ZipInputStream files = new ZipInputStream(git.getInputStream())) {
         for (ZipEntry file = files.getNextEntry(); file != null; file = files.getNextEntry()) {
@@ -162,7 +162,7 @@ final class DiffCommand implements Callable<Integer> {
             Files.copy(files, copy);
           }
         }
-        // The directory of the archive follows its files. A git that cannot write all of it fails.
+        // Drain the ZIP central directory, which follows the entries; git fails if it cannot write it.
         git.getInputStream().transferTo(OutputStream.nullOutputStream());
       }
       String said = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -32,20 +32,20 @@ final class ExecOptions {
     return command != null;
   }
 
-  /** Refuses options that have no meaning with {@code --exec}, or none without it. */
+  /** Rejects an option in combination with {@code --exec} if {@code withExec} is true, and otherwise without it. */
   void refuse(String option, boolean withExec) {
     if (isGiven() == withExec && has(option)) {
       throw new BadInputException(option + (withExec ? " cannot be combined with --exec" : " needs --exec COMMAND"));
     }
   }
 
-  /** Returns the program; closing it ends its processes. */
+  /** Returns a factory that runs the program of {@code --exec}. Closing it terminates the child processes. */
   ChildProcess open(ChildProcess.Options subject) {
     return ChildProcess.factory(BadInputException.parsed("--exec", () -> Shell.split(command)),
         subject.withTimeout(timeout));
   }
 
-  /** Returns the options as given. */
+  /** Formats the given options for a command line that reproduces this run. */
   String repeated() {
     return Shell.option("--exec", command) + (has(TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
   }

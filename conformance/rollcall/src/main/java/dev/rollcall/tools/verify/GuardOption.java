@@ -2,14 +2,14 @@ package dev.rollcall.tools.verify;
 
 import picocli.CommandLine.Option;
 
-/** A guard that production does without, to show what it is for. */
+/** The option {@code --without}, which removes one guard from the implementation to show what it prevents. */
 public final class GuardOption {
   @Option(names = "--without", paramLabel = "ACTION.GUARD",
       description = "Remove this guard from the implementation, to see what it prevents. scripts/rollcall demo "
           + "--list prints the guards.")
   public String without;
 
-  /** Returns the option as given; empty if it was not. */
+  /** Formats {@code --without} for a command line, or returns an empty string if it was not given. */
   public String repeated() {
     return without == null ? "" : " --without " + without;
   }

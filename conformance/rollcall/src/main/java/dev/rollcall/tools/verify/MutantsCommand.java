@@ -50,7 +50,7 @@ final class MutantsCommand implements Callable<Integer> {
       description = "Names such as MarkNodeFailed.quorum, with * as a wildcard (default: all).")
   private List<String> names = List.of();
 
-  /** Where guards are taken away. */
+  /** Selects whether to mutate the specification, the implementation or both. */
   enum World { SPEC, PRODUCTION, BOTH }
 
   @Option(names = "--in", paramLabel = "WORLD", defaultValue = "both",
@@ -153,7 +153,7 @@ final class MutantsCommand implements Callable<Integer> {
     return results.stream().allMatch(ProofMutants.Result::passed);
   }
 
-  /** The committed traces are replayed only on request: they may be stale, or kill what survives a verification. */
+  /** Runs a system's code mutants. Traces are opt-in: they may be stale, or kill mutants that verify would miss. */
   private boolean production(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {
     if (!traces.isEmpty() && !passesUnmutated(system, implementation, traces)) {
@@ -167,7 +167,7 @@ final class MutantsCommand implements Callable<Integer> {
     return rows.stream().allMatch(Verdict.MutantRow::killed);
   }
 
-  /** A trace from which the unmutated code diverges would kill every mutant. */
+  /** Replays the traces on the unmutated code first, because a trace that diverges there would kill every mutant. */
   private boolean passesUnmutated(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {
     List<ReplaySuite.Failure> failures =

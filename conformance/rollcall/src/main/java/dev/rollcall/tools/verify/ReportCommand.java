@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
         "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive",
         "  scripts/rollcall report --spec Lock.tla --exec ./lock late-write.itf.json"})
 final class ReportCommand implements Callable<Integer> {
-  /** The properties that the page shows first. */
+  /** The properties that the HTML report shows first, most important first. */
   static final List<Guarantee> GUARANTEES = List.of(
       new Guarantee("NoSplitBrain", "At most one process at a time is primary under a valid lease."),
       new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
@@ -130,18 +130,17 @@ final class ReportCommand implements Callable<Integer> {
     return Rollcall.exitCode(divergence.isEmpty());
   }
 
-  /** Returns an empty page for traces of the user's own specification, if the options name one. */
+  /** Returns an empty report for the user's own module if the options name one, or else for the spec directory. */
   static RunPage newPage(Workspace workspace, OwnSpec own) throws IOException {
     Optional<TlcRun> model = own.model(workspace.spec());
     return model.isPresent() ? new RunPage(model.get()) : newPage(workspace);
   }
 
-  /** Returns an empty page for traces of the spec. */
   static RunPage newPage(Workspace workspace) throws IOException {
     return new RunPage(workspace.specDir(), TRACKS);
   }
 
-  /** Writes the page of the run whose files are in the output directory, and prints where it is. */
+  /** Writes the HTML report of the run in the output directory, and prints its path. */
   static void write(Workspace workspace, boolean namesGuard) throws IOException {
     RunPage page = newPage(workspace);
     page.addRun(workspace.tracesDir(), workspace.outDir());
@@ -160,7 +159,6 @@ final class ReportCommand implements Callable<Integer> {
     return new RunPage.ActionCode(action.name(), action.getClass().getName(), refusals);
   }
 
-  /** Returns where the page of a run is. */
   static Path page(Workspace workspace) {
     return workspace.outDir().resolve("report.html");
   }

@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
         "  scripts/verify --details",
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
-  /** The properties that a result shows first. */
+  /** The properties that the console summary names. */
   private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
 
   static final class SetOption {
@@ -135,7 +135,7 @@ final class VerifyCommand implements Callable<Integer> {
         Rollcall.COMMAND, failFast == null ? Operator.REAL.isThere() : failFast,
         fresh || System.getenv("CI") != null, everyTransition);
     Path file = workspace.outDir().resolve("verdict.json");
-    // One that is interrupted must not leave the verdict of the run before, nor its page.
+    // An interrupted run must not leave the previous run's verdict or report behind.
     Verdict.unfinished(models.toString(), random.seed).write(file);
     Files.deleteIfExists(ReportCommand.page(workspace));
     Verdict verdict;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** Lists the names that a command takes, and suggests one where a name is misspelt. */
 public final class ListOption {
-  /** A misspelt name has at most one wrong character in three. */
+  /** A name is suggested only if it differs from the input by at most one edit per three characters. */
   private static final int RIGHT_FOR_EACH_WRONG = 3;
 
   @Option(names = "--list", description = "List the valid names and exit.")
@@ -37,11 +37,7 @@ public final class ListOption {
     return Rollcall.VERIFIED;
   }
 
-  /**
-   * Returns what to throw for a name that is not there.
-   *
-   * @param command that lists the names
-   */
+  /** Returns the error for an unknown name, which suggests a similar name and the command's {@code --list}. */
   public static BadInputException unknown(String kind, String given, List<String> names, String command) {
     return new BadInputException("no " + kind + " is named " + given + "; "
         + (given.endsWith(".tla") ? "name a module with" + Shell.option("--spec", given) + ". " : "")
@@ -54,7 +50,7 @@ public final class ListOption {
         .filter(name -> distance(given, name) * RIGHT_FOR_EACH_WRONG <= name.length());
   }
 
-  /** Returns how many characters have to be added, removed, replaced or swapped, whatever their case. */
+  /** Returns the case-insensitive edit distance, in which a transposition counts as one edit. */
   private static int distance(String one, String other) {
     return Levenshtein.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
   }

@@ -24,7 +24,7 @@ public final class OwnSpec {
   @Mixin
   private Libraries libraries;
 
-  /** The library path. Only a single module takes one: pins and cached results do not cover libraries. */
+  /** The option {@code --library}. It needs --spec FILE.tla, as pins and cached results do not cover libraries. */
   public static final class Libraries {
     @Option(names = "--library", paramLabel = "DIR|JAR",
         description = "A directory or jar with modules that your own FILE.tla uses. Repeat it for several.")
@@ -62,7 +62,7 @@ public final class OwnSpec {
     return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths));
   }
 
-  /** Does the same, and refuses a module if the command line also has arguments that need a manifest. */
+  /** Like {@link #model(Path)}, but rejects a module if the command line also has arguments that need a manifest. */
   public Optional<TlcRun> model(Path spec, boolean needsManifest, String arguments) {
     if (needsManifest && isModule(spec)) {
       throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
@@ -70,7 +70,7 @@ public final class OwnSpec {
     return model(spec);
   }
 
-  /** Returns the entry that names a model without a manifest in messages and traces. */
+  /** Creates a stand-in manifest entry, which names a standalone model in messages and traces. */
   public static Manifest.Proof entry(TlcRun model) {
     return new Manifest.Proof(model.model(), model.rootModule(), model.configFile().toString(), ModelSet.QUICK);
   }

@@ -27,30 +27,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Events about actors and elections: those of production are possible, and forged ones are not. */
+/** Tests that journal validation accepts real actor and election events, and rejects forged ones. */
 class ActorJournalTest {
   /**
-   * What comes last need not have happened. An actor that comes back has the same epoch whether it was forgotten or not, if
-   * no other had a higher one. If another actor is placed instead, the host still activates this one, as a vacant one.
+   * Forgeries that are valid behaviours. Dropping an actor's last event leaves a valid prefix. A reactivated actor gets
+   * the same epoch whether or not it was forgotten, unless another had a higher one. If a different actor is placed
+   * instead, the host can still activate the original as a vacant actor.
    */
   private static final Set<String> HARMLESS = Set.of("drop ForgetActors, though more happens to the actor",
       "drop MigrateActors", "OfPlacement PlaceActor, though more happens to the actor");
 
-  /** Here, too, what comes last need not have happened. */
+  /** Dropping an election's last event leaves a valid prefix of the journal. */
   private static final Set<String> HARMLESS_TO_ELECTIONS = Set.of("drop TakeDueActor");
 
   private static final Set<String> ALL =
       Stream.of(ActorVariables.OF_ACTORS, ActorVariables.OF_ELECTIONS).flatMap(Set::stream).collect(Collectors.toSet());
 
   @Test
-  void forged_events_are_rejected_or_come_to_the_same() {
+  void a_forged_actor_event_is_rejected_unless_it_is_harmless() {
     List<List<JournalEvent>> journals = TraceJournals.traces("migration").stream()
         .map(trace -> TraceJournals.of(ActorActions.STANDARD, trace)).toList();
     assertThat(accepted(journals, ActorVariables.OF_ACTORS)).isEqualTo(HARMLESS);
   }
 
   @Test
-  void when_an_event_of_an_election_is_forged_then_it_is_rejected_or_comes_to_the_same() {
+  void a_forged_election_event_is_rejected_unless_it_is_harmless() {
     List<List<JournalEvent>> journals = new ArrayList<>();
     for (Trace trace : TraceJournals.traces("elections")) {
       List<JournalEvent> journal = TraceJournals.of(ActorActions.OF_ELECTIONS, trace);
@@ -60,7 +61,7 @@ class ActorJournalTest {
     assertThat(accepted(journals, ActorVariables.OF_ELECTIONS)).isEqualTo(HARMLESS_TO_ELECTIONS);
   }
 
-  /** Returns the journal up to where its election is vacant, and then is forgotten and led again. */
+  /** Truncates the journal after its election is vacated, and appends events that forget and then win it again. */
   private static Optional<List<JournalEvent>> forgotten(List<JournalEvent> journal) {
     return journal.stream().filter(event -> event.action().equals("DeactivateActor")).findFirst().map(vacated -> {
       List<JournalEvent> longer = new ArrayList<>(journal.subList(0, journal.indexOf(vacated) + 1));
@@ -78,7 +79,7 @@ class ActorJournalTest {
         List.of(new Change.OfElection(ofElection)));
   }
 
-  /** Returns the forgeries that are accepted although they lead to something else. */
+  /** Returns the forgeries that are accepted although they change the final contents of the store. */
   private static Set<String> accepted(List<List<JournalEvent>> journals, Set<String> actions) {
     assertThat(journals.stream().flatMap(List::stream).map(JournalEvent::action)).containsAll(actions);
     List<NodeId> nodes = IntStream.rangeClosed(1, 5).mapToObj(i -> NodeId.of("n" + i)).toList();
@@ -110,7 +111,7 @@ class ActorJournalTest {
     }
   }
 
-  /** Returns whether no later event is about an actor that this one is about. */
+  /** Returns whether this is the last event for each of its actors. */
   private static boolean isLast(List<JournalEvent> journal, int place) {
     Set<ActorId> actors = actors(journal.get(place));
     return journal.subList(place + 1, journal.size()).stream()

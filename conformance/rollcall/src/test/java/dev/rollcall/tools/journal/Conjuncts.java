@@ -31,19 +31,16 @@ import tla2sany.semantic.SubstInNode;
 import tla2sany.st.Location;
 import util.SimpleFilenameToStream;
 
-/**
- * The conjuncts of all actions of a next-state relation, as TLA+'s parser finds them: through all definitions that speak of
- * the next state.
- */
+/** Extracts the conjuncts of all actions of a next-state relation with SANY, expanding action-level definitions. */
 final class Conjuncts {
   /**
-   * A conjunct.
+   * One conjunct of an action.
    *
-   * @param number from 1 on
-   * @param name the definition that it stands in, and the formula
-   * @param actions those that have it
-   * @param isGuard whether it says nothing of the next state
-   * @param droppable the formula that it becomes where it can be dropped
+   * @param number its 1-based index
+   * @param name the enclosing definition, followed by the formula
+   * @param actions the actions that contain it
+   * @param isGuard whether it has no primed variables
+   * @param droppable the formula, rewritten so that a test can disable it
    */
   record Conjunct(
       int number, String name, Set<String> actions, Location place, boolean isGuard, String droppable) {}
@@ -70,10 +67,10 @@ final class Conjuncts {
   }
 
   /**
-   * Finds what a formula is made of.
+   * Collects the conjuncts of a formula.
    *
-   * @param definition that it stands in
-   * @param action the outermost definition around it that is no choice of actions; empty for none yet
+   * @param definition the innermost enclosing definition
+   * @param action the outermost enclosing definition that is not just a disjunction of actions; empty if none yet
    */
   private void visit(SemanticNode formula, String definition, String action) {
     if (formula instanceof LetInNode let) {
@@ -123,7 +120,7 @@ final class Conjuncts {
         .actions().add(action);
   }
 
-  /** A variable needs a next value: without the conjunct that gives it, it may also stay as it is. */
+  /** Rewrites a conjunct so that it can be disabled. A disabled assignment may leave its variable unchanged. */
   private String droppable(SemanticNode formula, String isDropped) {
     String text = "(" + text(formula.getLocation()) + ")";
     if (!isOfNextState(formula)) {
@@ -144,7 +141,7 @@ final class Conjuncts {
     }
   }
 
-  /** On one line. */
+  /** Returns the source text at the location, joined into one line. */
   private String text(Location at) {
     List<String> lines = new ArrayList<>(lines(at.source()).subList(at.beginLine() - 1, at.endLine()));
     lines.set(lines.size() - 1, lines.get(lines.size() - 1).substring(0, at.endColumn()));
@@ -153,8 +150,8 @@ final class Conjuncts {
   }
 
   /**
-   * The module with conjuncts that can be dropped. Which one is dropped stands in the variable {@code cut}, beside the
-   * processes that it is for: there no action changes it.
+   * Returns the module's source with conjuncts that can be disabled. The selector is an extra element of the variable
+   * {@code cut}, because no action removes it from there.
    */
   String droppable(String module) {
     List<String> lines = lines(module);

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The journal of a leader whose resignation reaches the store only after later steps of its own. */
+/** Tests the journal of a leader whose resignation reaches the store after its own later steps. */
 class DelayedDeactivationTest {
   private static final ActorId ELECTION = ActorId.of("e");
 
@@ -41,7 +41,7 @@ class DelayedDeactivationTest {
   private ProcessState process = ProcessState.NEW;
 
   @Test
-  void when_it_comes_after_the_leave_then_it_is_refused_and_the_journal_is_valid() {
+  void a_resignation_that_arrives_after_the_leave_is_refused_and_the_journal_stays_valid() {
     assertThat(resignAfter(new NodeLeave(), new DeactivateActor()))
         .isEqualTo(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE));
     does(new NodeLeaveComplete());
@@ -49,20 +49,20 @@ class DelayedDeactivationTest {
   }
 
   @Test
-  void when_it_is_applied_after_the_leave_then_the_journal_is_rejected() {
+  void a_journal_with_a_resignation_after_the_leave_is_rejected() {
     assertThat(resignAfter(new NodeLeave(), GuardedAction.without(new DeactivateActor(), "placed")))
         .isInstanceOf(ActorOutcome.Performed.class);
     assertThat(validate().rejection().orElseThrow()).contains("DeactivateActor", "hosted[p][a] = epoch[a]");
   }
 
   @Test
-  void when_it_comes_after_an_expired_lease_was_renewed_then_it_vacates_the_term_and_the_journal_is_valid() {
+  void a_resignation_that_arrives_after_a_lease_renewal_vacates_the_election_and_the_journal_stays_valid() {
     assertThat(resignAfter(new SendHeartbeat(), new DeactivateActor())).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(lead()).isEqualTo(2);
     assertThat(validate().rejection()).isEmpty();
   }
 
-  /** The leader resigns, and then its lease expires and it takes a step before the transaction begins. */
+  /** Delays a leader's resignation until its lease has expired and it has taken the given step. */
   private ActorOutcome resignAfter(ProtocolAction step, DeactivateActor deactivate) {
     does(new NodeJoin());
     long term = lead();

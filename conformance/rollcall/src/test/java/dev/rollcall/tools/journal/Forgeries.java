@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Journals with one thing changed. */
+/** Generates copies of a journal that each contain one alteration. */
 public final class Forgeries {
   private static final ActorId OTHER = ActorId.of("another");
 
@@ -30,8 +30,8 @@ public final class Forgeries {
   /**
    * A forged journal.
    *
-   * @param what was done
-   * @param at the place of the first event that differs
+   * @param what describes the alteration
+   * @param at the index of the first event that differs
    */
   public record Forgery(String what, int at, List<JournalEvent> journal) {}
 
@@ -41,7 +41,7 @@ public final class Forgeries {
     this.nodes = journal.stream().map(JournalEvent::node).distinct().toList();
   }
 
-  /** Returns what the store holds after a journal: the last change of each of its keys, and the floor of epochs. */
+  /** Returns the store's final contents after a journal: the last change of each key, and the epoch floor. */
   public static Map<Object, Object> end(List<JournalEvent> journal) {
     Map<Object, Object> last = new HashMap<>();
     journal.stream().flatMap(event -> event.changes().stream()).forEach(change -> {
@@ -53,7 +53,7 @@ public final class Forgeries {
     return last;
   }
 
-  /** Returns all that can be done to one event. */
+  /** Returns all forgeries of the event at the given index. */
   public List<Forgery> at(int place) {
     JournalEvent event = journal.get(place);
     List<Forgery> all = new ArrayList<>();

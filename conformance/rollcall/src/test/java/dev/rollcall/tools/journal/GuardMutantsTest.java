@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each guard of an action has a mutant of the specification, and so a property that needs the guard. */
+/** Tests that each guard has a specification mutant, which shows that some property depends on the guard. */
 class GuardMutantsTest {
   private static final Path SPEC = Path.of("../../tla");
 
-  /** Guards without a mutant, as a pattern, and why. */
+  /** Patterns of the guards that need no mutant, each with the reason. */
   private static final Map<String, String> SPARED = Map.of(
       "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*", "it only says when a step is one",
       "FindSilent: t \\\\notin silent\\[d]", "it only spares a step that changes nothing",
@@ -37,7 +37,7 @@ class GuardMutantsTest {
   }
 
   @Test
-  void when_an_action_has_a_guard_then_a_mutant_lacks_it() throws Exception {
+  void every_guard_has_a_specification_mutant_that_drops_it() throws Exception {
     List<Manifest.Mutant> mutants = Manifest.read(SPEC).mutants();
     List<Conjunct> guards = Stream.of(new Conjuncts(SPEC, "ActorMigration", "ActorNext"),
         new Conjuncts(SPEC, "Elections", "ElectionNext")).flatMap(conjuncts -> conjuncts.all().stream())

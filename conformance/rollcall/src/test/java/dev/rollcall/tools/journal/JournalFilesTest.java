@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JournalFilesTest {
   @ParameterizedTest
   @CsvSource({"UTF-8, '', \\n", "UTF-8, \uFEFF, \\r\\n", "UTF-16LE, \uFEFF, \\r\\n", "UTF-16BE, \uFEFF, \\n"})
-  void when_a_journal_is_saved_as_others_save_text_then_its_events_are_the_same(
+  void a_journal_is_read_in_utf8_or_utf16_with_either_line_ending(
       Charset encoding, String mark, String end, @TempDir Path folder) throws IOException {
     JournalEvent event =
         new JournalEvent(1_000, "X", NodeId.of("a"), 0, 1, Optional.empty(), List.of(new Change.OfView(4)));

@@ -32,32 +32,32 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What production does when one of its guards is missing, seen from the journal that it leaves. */
+/** Tests which missing guards of the implementation journal validation detects. */
 class JournalMutantsTest {
   private enum Found { NOTHING_DONE, ACCEPTED, REJECTED }
 
-  /** Starts production, or a mutant of it, as a trace begins. */
+  /** Starts the implementation, or a mutant, in the initial state of a trace. */
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
 
   /**
-   * Guards whose loss no journal shows, besides every guard of the lease: it tells neither what clocks say, who reaches
-   * whom, nor whose settings or memory is whose, and the others write nothing on these traces.
+   * The guard mutants, besides those of lease guards, that journal validation cannot detect. A journal records neither
+   * clocks nor reachability, nor which process has which settings or memory. The rest write nothing on these traces.
    */
   private static final Set<String> UNSEEN = Set.of("ElectPrimary.quorum", "MarkNodeFailed.quorum",
       "MigrateActors.quorum", "NodeJoinComplete.quorum", "NodeRecover.superseded", "SyncViews.owns", "SyncViews.state",
       "NodeJoin.settings", "SendHeartbeat.clone");
 
   /**
-   * Guards without which nothing else is written: another check still refuses, only a process's belief differs, or no
-   * trace leads to where the guard matters.
+   * The guard mutants that cause no extra write: another check still refuses, only local state differs, or no trace
+   * reaches a state in which the guard matters.
    */
   private static final Set<String> WRITING_NOTHING =
       Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease");
 
-  /** Until its guard matters, each mutant leaves the same journals as the others. */
+  /** Caches validation results, because all mutants write the same journal until their missing guard matters. */
   private final Map<List<JournalEvent>, Boolean> rejected = new HashMap<>();
 
-  /** Takes a mutant along all traces, and tries what the specification forbids there until a journal shows it. */
+  /** Replays the traces on a mutant, trying the forbidden steps in each state, until its journal is rejected. */
   private Found find(Start mutant, String name, List<Trace> traces, JournalValidator validator) {
     Found found = Found.NOTHING_DONE;
     for (Trace trace : traces) {
@@ -113,7 +113,7 @@ class JournalMutantsTest {
       return rejected.computeIfAbsent(
           TraceJournals.in(store), journal -> !validator.validate(journal.iterator()).isAccepted());
     } catch (DamagedValueException e) {
-      // The event itself is out of range.
+      // The event has an out-of-range value and cannot even be decoded.
       return true;
     }
   }
@@ -134,7 +134,7 @@ class JournalMutantsTest {
   }
 
   @Test
-  void the_journal_shows_what_a_missing_guard_lets_pass() {
+  void journal_validation_detects_each_missing_guard_that_a_journal_can_observe() {
     Map<String, Found> found = validating(validator -> {
       Map<String, Found> all = new TreeMap<>();
       List<Trace> ofMembership = TraceJournals.traces("membership");

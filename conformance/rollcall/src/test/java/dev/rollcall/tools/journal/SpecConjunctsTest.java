@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each conjunct of the specification that journals are compared with matters: without it, a journal is accepted that is
- * rejected with it. TLA+'s parser finds the conjuncts. A new one needs a state in {@link #RUN} where it forbids
- * something, or a reason in {@link #UNSEEN}.
+ * Tests that every conjunct of the specification matters to journal validation: dropping it makes some rejected journal
+ * acceptable. A new conjunct needs a state in {@link #RUN} in which it forbids a step, or an exemption in
+ * {@link #UNSEEN}.
  */
 class SpecConjunctsTest {
   private static final Path SPEC = Path.of("../../tla");
 
-  /** Conjuncts that no journal shows, as a pattern, and why. */
+  /** Patterns of the conjuncts that a journal cannot observe, each with the reason. */
   private static final Map<String, String> UNSEEN = Map.ofEntries(
       Map.entry(".*: UNCHANGED (?!store$).*", "it cannot be dropped: its variables would have no next value"),
       Map.entry(".*: Connected\\(.\\)", "nothing tells when a process lost the store"),
@@ -62,7 +62,7 @@ class SpecConjunctsTest {
       Map.entry("Renew: owner' = .*", "it changes the owner only where a machine was cloned"),
       Map.entry("(Renew|StopWatching): silent' = .*", "a node that is watched again may be found silent again"));
 
-  /** A run in whose states steps are tried: actions with their processes and nodes. */
+  /** The behaviour in whose states the test tries forbidden steps, as actions with their arguments. */
   private static final List<String> RUN =
       List.of("NodeJoin a1", "NodeJoin b1", "NodeJoinComplete b1", "PrimaryResign a1",
           "ElectPrimary a1", "NodeJoin c1",
@@ -114,9 +114,9 @@ class SpecConjunctsTest {
   @TempDir
   private Path temp;
 
-  /** Those for which no journal is found yet. */
+  /** The conjuncts that have not yet been shown to matter, by number. */
   private final Map<Integer, Conjunct> open = new HashMap<>();
-  /** Many conjuncts lead to the same journals, and a rejection takes a long search. */
+  /** Caches validation results: many conjuncts yield the same journals, and a rejection takes a long search. */
   private final Map<List<TraceState>, Boolean> rejected = new HashMap<>();
 
   private TlcRun spec(Conjuncts conjuncts) throws IOException {
@@ -129,7 +129,7 @@ class SpecConjunctsTest {
   }
 
   @Test
-  void without_any_of_its_conjuncts_the_spec_accepts_a_journal_that_it_rejects() throws Exception {
+  void dropping_any_observable_conjunct_makes_the_spec_accept_an_invalid_journal() throws Exception {
     Conjuncts conjuncts = new Conjuncts(SPEC, "TraceElections", "TraceElectionsNext");
     conjuncts.all().forEach(conjunct -> open.put(conjunct.number(), conjunct));
     assertThat(UNSEEN.keySet()).allMatch(pattern -> open.values().removeIf(each -> each.name().matches(pattern)));
@@ -165,7 +165,7 @@ class SpecConjunctsTest {
         .map(value -> " " + value.toString().replaceAll("\\W", "")).collect(Collectors.joining());
   }
 
-  /** The journal with this step, if it leaves an event. */
+  /** Returns the journal extended by this step, or unchanged if the action is not logged. */
   private static List<TraceState> after(List<TraceState> journal, ActionLabel action, StateHandle state) {
     if (!LOGGED.contains(action.action())) {
       return journal;
@@ -180,7 +180,7 @@ class SpecConjunctsTest {
     return longer;
   }
 
-  /** Drops each conjunct in this state, and tries the steps that only this makes possible. */
+  /** Drops each remaining conjunct in this state, and tries the steps that become enabled. */
   private void tryWithout(Evaluator spec, TraceValidator validator, StateHandle state, List<TraceState> journal) {
     for (ActionLabel drop : spec.actions(state)) {
       Conjunct conjunct = drop.action().equals("Drop") ? open.get(Integer.parseInt(text(drop).substring(5))) : null;
@@ -194,7 +194,7 @@ class SpecConjunctsTest {
       ActionLabel drop, List<TraceState> journal) {
     StateHandle without = spec.successors(state, drop).get(0);
     for (ActionLabel action : spec.actions(state)) {
-      // What follows for actors stands beside all steps of the membership.
+      // ActorsFollow is conjoined with every membership action.
       if (conjunct.actions().contains(action.action()) || conjunct.actions().contains("ActorsFollow")) {
         List<Map<String, Value>> allowed =
             spec.successors(state, action).stream().map(SpecConjunctsTest::rest).toList();
@@ -212,7 +212,7 @@ class SpecConjunctsTest {
     return false;
   }
 
-  /** All but what tells which conjunct is dropped. */
+  /** Returns all variables except {@code cut}, which selects the dropped conjunct. */
   private static Map<String, Value> rest(StateHandle state) {
     Map<String, Value> values = new HashMap<>(state.values());
     values.remove("cut");

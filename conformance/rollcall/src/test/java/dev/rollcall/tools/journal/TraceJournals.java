@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The journals that production leaves when it follows committed traces. */
+/** Produces journals by replaying committed traces on the implementation. */
 final class TraceJournals {
   static final Journal JOURNAL = Journal.keeping(Duration.ofDays(900));
 
@@ -38,7 +38,7 @@ final class TraceJournals {
     }
   }
 
-  /** Returns the journal of production with actors or elections, along one of their traces. */
+  /** Replays a trace of actors or elections, and returns the resulting journal. */
   static List<JournalEvent> of(ActorActions actions, Trace trace) {
     SharedStore store = SharedStore.embedded();
     try (ExplorableSystem system = new MigrationFactory(actions, JOURNAL)
@@ -50,7 +50,7 @@ final class TraceJournals {
     return in(store);
   }
 
-  /** What a replayed system has written. */
+  /** Reads all journal events from the store of a replay. */
   static List<JournalEvent> in(SharedStore store) {
     List<JournalEvent> events = new ArrayList<>();
     new JournalReader(store.store(), new Keys("replay"))

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a journal is compared with is the protocol: nothing that the specification forbids is possible there. */
+/** Tests that the specification used for journal validation allows no step that the protocol forbids. */
 class TraceSpecTest {
   private static final String MODULE = """
       ---- MODULE Small ----
@@ -57,14 +57,14 @@ class TraceSpecTest {
   }
 
   @Test
-  void each_step_is_one_of_the_protocol_or_changes_only_the_network() throws IOException {
+  void every_step_of_the_trace_spec_is_a_protocol_step_or_changes_only_the_network() throws IOException {
     CheckResult found = check();
     assertThat(found.outcome()).isEqualTo(new Outcome.Passed());
     assertThat(found.stats().distinct()).isGreaterThan(1_000);
   }
 
   @Test
-  void a_step_that_the_protocol_does_not_have_is_noticed() throws IOException {
+  void an_extra_step_in_the_trace_spec_violates_its_refinement_of_the_protocol() throws IOException {
     String spec = Files.readString(Path.of("../../tla/TraceActorMigration.tla"));
     String step = "StepDownLocally(p)   == PrimaryStepDown(p) /\\ UNCHANGED store";
     assertThat(spec).contains(step);

@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The checks of locks can fail. */
+/** Tests that the verification of locks detects mutants and invalid steps. */
 class LockAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
   @Test
-  void the_machine_conforms_and_each_of_its_mutants_is_killed() throws IOException, InterruptedException {
+  void the_lock_machine_conforms_and_all_its_mutants_are_killed() throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
         .isNotEmpty().allMatch(Verdict.MutantRow::killed);
   }
 
   @Test
-  void each_property_has_a_mutant_of_the_specification() {
+  void each_lock_property_is_violated_by_a_specification_mutant() {
     Manifest manifest = Manifest.read(SPECS);
     assertThat(manifest.models().stream().filter(model -> model.system().equals("locks"))
         .flatMap(model -> model.config(SPECS).properties().stream()))

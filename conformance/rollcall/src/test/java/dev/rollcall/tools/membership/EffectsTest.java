@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** That an action writes neither too much nor too little is checked, and the check knows where it is blind. */
+/** Tests that exploration detects extra and missing writes, and reports the cases that a model does not cover. */
 class EffectsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Map<String, ClosedModel> READ = new HashMap<>();
@@ -46,7 +46,7 @@ class EffectsTest {
         List.of(new Variant("any", factory, Set.of(), Set.of())), ClosedExplorer.Options.DEFAULT);
   }
 
-  /** Returns production with a PrimaryResign that also does this in its transaction. */
+  /** Returns a mutant whose PrimaryResign makes additional writes in its transaction. */
   private static MembershipFactory resigningAnd(Consumer<WritableRegistry> more) {
     List<Guard<? super Attempt>> guards = new ArrayList<>(new PrimaryResign().guards());
     guards.add(new Guard<Attempt>("more", Refusal.FENCED, attempt -> {
@@ -56,20 +56,20 @@ class EffectsTest {
     return new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(new PrimaryResign(), guards)));
   }
 
-  /** It stays valid after an edit that changes no behaviour, which needs no new pins. */
+  /** Returns the pinned digest without checking the spec's hash, so that a cosmetic edit needs no new pins. */
   private static Optional<GraphDigest> pinnedDigest() {
     return Optional.of(GraphDigest.parse(model("QuickBystanders").digest()));
   }
 
   @Test
-  void a_resignation_that_clears_all_suspicions_has_another_state_graph() {
+  void a_resignation_that_clears_all_suspicions_changes_the_state_graph() {
     Exploration found = explore("QuickBystanders",
         resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
     assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
   }
 
   @Test
-  void a_write_that_no_variable_shows_breaks_a_rule_of_the_store() {
+  void a_write_to_data_outside_the_model_violates_a_store_rule() {
     Exploration found = explore("QuickClones",
         resigningAnd(registry -> registry.records().keySet().forEach(node -> registry.putEviction(node, 2))));
     assertThat(found.divergence().orElseThrow().text(""))
@@ -77,7 +77,7 @@ class EffectsTest {
   }
 
   @Test
-  void next_to_other_nodes_each_derived_mutant_is_killed() {
+  void a_model_with_bystander_nodes_kills_every_derived_write_mutant() {
     Exploration found = explore("QuickBystanders", new MembershipFactory());
     assertThat(found.digest()).isEqualTo(pinnedDigest());
     assertThat(found.effects().situations())
@@ -91,7 +91,7 @@ class EffectsTest {
   }
 
   @Test
-  void a_model_of_one_node_does_not_show_that_other_nodes_are_left_alone() {
+  void a_single_node_model_reports_effects_on_other_nodes_as_not_covered() {
     assertThat(explore("QuickClones", new MembershipFactory()).effects().situations())
         .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), false)
         .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), false)

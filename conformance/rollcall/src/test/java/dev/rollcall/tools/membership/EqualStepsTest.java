@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Injecting store failures only once in equal steps finds what injecting them in all steps finds. */
+/** Tests that injecting store failures once per group of equivalent steps finds the same bugs as in all steps. */
 class EqualStepsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final ClosedModel MODEL =
@@ -36,7 +36,7 @@ class EqualStepsTest {
   }
 
   @Test
-  void each_action_still_meets_each_kind_of_failure() {
+  void skipping_equivalent_steps_still_injects_each_kind_of_failure_into_each_action() {
     Exploration all = explore(Protocol.standard(), ALL_STEPS);
     Exploration reduced = explore(Protocol.standard(), ALL_STEPS.skippingEqualWork());
     assertThat(reduced.passed()).isTrue();
@@ -46,7 +46,7 @@ class EqualStepsTest {
         reduced.faults().counts().get(action).get(kind) > 0).as("%s, %s", action, kind).isEqualTo(count > 0)));
   }
 
-  /** Each depends on something that the undisturbed step does not look at. */
+  /** Returns conditions on state that a step reads only after a store failure. */
   static Stream<Named<Predicate<Attempt>>> rareSituations() {
     return Stream.of(
         Named.of("a key", attempt -> attempt.registry().viewNumber() == 3),
@@ -56,7 +56,7 @@ class EqualStepsTest {
 
   @ParameterizedTest
   @MethodSource("rareSituations")
-  void a_settlement_that_is_rarely_wrong_diverges_at_the_same_step(Predicate<Attempt> isWrong) {
+  void skipping_equivalent_steps_still_finds_a_rare_bug_in_commit_resolution(Predicate<Attempt> isWrong) {
     Protocol flawed = Protocol.standard()
         .with(new Settlement((attempt, receipt) -> isWrong.test(attempt) || Settlement.APPLIED.test(attempt, receipt)));
     assertThat(explore(flawed, ALL_STEPS.skippingEqualWork()).divergence().orElseThrow().text(""))

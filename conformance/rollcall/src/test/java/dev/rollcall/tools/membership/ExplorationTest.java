@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an explorer asks of the production protocol: to go back, to show what is hidden, to fail under way. */
+/** Tests what exploration needs from the membership adapter: snapshots, hidden state and fault injection. */
 class ExplorationTest {
   private final ExplorableSystem system = start();
 
@@ -60,10 +60,8 @@ class ExplorationTest {
     return new FaultedStep(StepResult.performed(), struck);
   }
 
-  // Back.
-
   @Test
-  void it_goes_back_to_exactly_where_it_was() {
+  void restoring_a_snapshot_restores_the_projected_and_the_hidden_state() {
     take("NodeJoin n1", "NodeJoin n2", "LeaseEnds n2", "FindSilent n1,n2", "SendHeartbeat n1");
     Object snapshot = system.snapshot();
     Map<String, Value> projected = system.project();
@@ -77,7 +75,7 @@ class ExplorationTest {
   }
 
   @Test
-  void a_system_goes_where_another_has_been() {
+  void a_snapshot_can_be_restored_in_another_system() {
     take("NodeJoin n1", "LeaseEnds n1");
     ExplorableSystem other = start();
     other.restore(system.snapshot());
@@ -88,9 +86,9 @@ class ExplorationTest {
   }
 
   @Test
-  void equal_paths_lead_to_equal_snapshots_also_of_what_was_watched() {
+  void equal_paths_lead_to_equal_snapshots_including_the_heartbeat_history() {
     String[] path = {"LeaseEnds n2", "FindSilent n1,n2", "SendHeartbeat n1"};
-    // Joins leave receipts, no two of which are the same.
+    // Join before taking the snapshot, because each join writes a unique receipt.
     take("NodeJoin n1", "NodeJoin n2");
     Object start = system.snapshot();
     take(path);
@@ -100,38 +98,34 @@ class ExplorationTest {
     assertThat(system.snapshot()).isNotSameAs(once).isEqualTo(once).hasSameHashCodeAs(once);
   }
 
-  // Hidden.
-
   @Test
-  void numbers_that_are_only_compared_for_equality_are_not_hidden_state() {
+  void heartbeat_counters_and_incarnation_numbers_are_not_hidden_state() {
     assertThat(hiddenAfter("NodeJoin n1", "SendHeartbeat n1")).isEqualTo(hiddenAfter("NodeJoin n1"));
     assertThat(hiddenAfter("NodeJoin n1", "NodeJoin n2", "NodeLeave n2", "NodeJoin n2"))
         .isEqualTo(hiddenAfter("NodeJoin n1", "NodeJoin n2"));
   }
 
   @Test
-  void a_lease_that_is_over_is_not_one_that_never_was() {
+  void an_expired_lease_and_no_lease_are_different_hidden_states() {
     assertThat(hiddenAfter("NodeJoin n1", "LeaseEnds n1")).isNotEqualTo(hiddenAfter("NodeJoin n1", "NodeCrash n1"));
   }
 
   @Test
-  void whose_an_incarnation_is_is_hidden_state() {
+  void the_owner_of_an_incarnation_is_part_of_the_hidden_state() {
     assertThat(hiddenAfter("NodeJoin n1", "NodeCrash n1").toString())
         .contains("incarnation in the record of n1 = 3").contains("incarnation of the primary = 3");
     assertThat(hiddenAfter("NodeJoin n1").toString()).contains("incarnation in the record of n1 = 1");
   }
 
-  // Faults.
-
   @Test
-  void the_environment_uses_no_store() {
+  void store_faults_are_not_injected_into_environment_steps() {
     assertThat(system.performUnder(StoreFault.CONFLICT, "CutStore", params("n1"))).isEmpty();
     assertThat(system.performUnder(StoreFault.CONFLICT, "LeaseEnds", params("n1"))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
-  void a_store_that_is_lost_under_way_changes_nothing(int call) {
+  void a_store_outage_during_a_step_leaves_the_state_unchanged(int call) {
     Object before = system.snapshot();
     assertThat(under(StoreFault.unavailableAt(call), "NodeJoin", "n1"))
         .isEqualTo(refused(Refusal.STORE_UNAVAILABLE, true));
@@ -139,21 +133,21 @@ class ExplorationTest {
   }
 
   @Test
-  void a_step_that_ends_before_the_fault_does_not_meet_it() {
+  void a_fault_is_not_triggered_if_the_step_ends_before_reaching_it() {
     assertThat(under(StoreFault.unavailableAt(99), "NodeJoin", "n1")).isEqualTo(performed(false));
     assertThat(under(StoreFault.CONFLICT, "NodeJoin", "n1")).isEqualTo(refused(Refusal.NOT_IN_THIS_STATE, false));
     assertThat(under(StoreFault.UNKNOWN_COMMITTED, "SyncViews", "n1")).isEqualTo(performed(false));
   }
 
   @Test
-  void a_process_that_is_cut_off_does_not_meet_the_fault() {
+  void a_fault_is_not_triggered_for_a_process_that_is_cut_off_from_the_store() {
     take("CutStore n1");
     assertThat(under(StoreFault.unavailableAt(0), "NodeJoin", "n1"))
         .isEqualTo(refused(Refusal.STORE_UNAVAILABLE, false));
   }
 
   @Test
-  void a_conflict_changes_nothing() {
+  void a_commit_conflict_leaves_the_state_unchanged() {
     Object before = system.snapshot();
     assertThat(under(StoreFault.CONFLICT, "NodeJoin", "n1")).isEqualTo(refused(Refusal.CONFLICT, true));
     assertThat(system.snapshot()).isEqualTo(before);
@@ -161,7 +155,7 @@ class ExplorationTest {
 
   @ParameterizedTest
   @EnumSource(value = StoreFault.Kind.class, names = {"UNKNOWN_COMMITTED", "UNKNOWN_NOT_COMMITTED"})
-  void after_an_unknown_outcome_the_step_is_taken_once(StoreFault.Kind kind) {
+  void a_step_with_an_unknown_commit_outcome_takes_effect_exactly_once(StoreFault.Kind kind) {
     Object before = system.snapshot();
     take("NodeJoin n1");
     Object joined = system.hiddenState();
@@ -172,10 +166,8 @@ class ExplorationTest {
     assertThat(system.hiddenState()).isEqualTo(joined);
   }
 
-  // What the factory says.
-
   @Test
-  void the_reasons_to_refuse_are_those_of_the_guards_and_of_a_store_that_is_not_reached() {
+  void refusal_reasons_cover_the_guards_and_an_unavailable_store() {
     Map<String, Set<String>> reasons = new MembershipFactory().refusalReasons();
     assertThat(reasons).hasSameSizeAs(Protocol.standard().actions())
         .containsEntry("NodeJoin", Set.of("NOT_IN_THIS_STATE", "OTHER_SETTINGS", "STORE_UNAVAILABLE"))

@@ -56,7 +56,7 @@ class FdbStoresTest {
   }
 
   @Test
-  void aStoreIsEmptyAndSharesNothingAndKeepsNothingWhenItIsClosed() {
+  void a_temporary_store_starts_empty_is_isolated_and_is_cleared_on_close() {
     try (Store one = stores.open(); Store other = stores.open(); Transaction transaction = one.begin()) {
       assertThat(contents(one)).isEmpty();
       transaction.set(KEY, mark);
@@ -69,7 +69,7 @@ class FdbStoresTest {
   }
 
   @Test
-  void aWitnessReplaysOnIt() throws IOException {
+  void a_witness_trace_replays_on_foundationdb() throws IOException {
     ReplayResult result = new Replayer(new MembershipFactory().on(stores::open))
         .replay(TraceSource.file(Path.of("../traces/SecondNodeJoins.itf.json")), new ActionCoverage());
     assertThat(result).isInstanceOf(ReplayResult.Conforms.class);

@@ -38,11 +38,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The journal of a run that follows a trace: an event for each step that writes, and the store rebuilt from it. */
+/** Tests that each writing step of a trace produces a journal event, and that the events reconstruct the store. */
 class JournalReplayTest {
   private static final Protocol PROTOCOL = Protocol.standard();
 
-  /** A process watches for the failure timeout, and sends one before each half of it. */
+  /** During FindSilent, a process sends a heartbeat before each half of the failure timeout. */
   private static final int HEARTBEATS_OF_A_WATCH = 2;
 
   static List<Path> traces() {
@@ -51,24 +51,24 @@ class JournalReplayTest {
 
   @ParameterizedTest
   @MethodSource("traces")
-  void eachStepThatWritesLeavesItsEvent(Path file) throws IOException {
+  void each_writing_step_produces_a_journal_event(Path file) throws IOException {
     new Run(file, Optional.empty()).checkAll();
   }
 
   @ParameterizedTest
   @MethodSource("traces")
-  void soDoesAStepThatWasAppliedWithItsOutcomeUnknown(Path file) throws IOException {
+  void a_step_that_commits_with_an_unknown_outcome_produces_a_journal_event(Path file) throws IOException {
     new Run(file, Optional.of(StoreFault.UNKNOWN_COMMITTED)).checkAll();
   }
 
   @ParameterizedTest
   @MethodSource("traces")
-  void soDoesAStepThatWasTriedAgain(Path file) throws IOException {
+  void a_step_that_is_retried_after_a_lost_commit_produces_one_journal_event(Path file) throws IOException {
     new Run(file, Optional.of(StoreFault.UNKNOWN_NOT_COMMITTED)).checkAll();
   }
 
   @Test
-  void theTracesHaveEveryActionThatWrites() throws IOException {
+  void the_committed_traces_cover_every_action_that_writes() throws IOException {
     Set<String> written = new TreeSet<>();
     for (Path file : traces()) {
       Run run = new Run(file, Optional.empty());
@@ -81,7 +81,7 @@ class JournalReplayTest {
     assertThat(written).isEqualTo(all);
   }
 
-  /** One run of production along a trace. */
+  /** One replay of a trace on the implementation, with the journal enabled. */
   private static final class Run {
     private final Trace trace;
     private final Optional<StoreFault> fault;
@@ -134,7 +134,7 @@ class JournalReplayTest {
       return writes(before, step) ? timesApplied(step) : 0;
     }
 
-    /** As the spec has it: whether the step is one of the store's. */
+    /** Returns whether the step writes to the store, according to the specification. */
     private boolean writes(TraceState before, TraceState step) {
       ProtocolAction action = PROTOCOL.action(step.action());
       if (action == null || action.name().equals("SyncViews")) {
@@ -165,10 +165,7 @@ class JournalReplayTest {
       }
     }
 
-    /**
-     * The spec's owner, but for a process that died, which no transaction tells. Nor does one tell clones apart, which
-     * have one incarnation.
-     */
+    /** Compares record owners with the trace. Crashes and clones are skipped, because the journal cannot show them. */
     private void assertOwners(TraceState state) {
       for (NodeId node : constants.nodes()) {
         Value owner = of(state, "owner", node.value());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** A store that breaks its promise in one of the commits that write. */
+/** A store that misreports the outcome of one writing commit. */
 final class LyingStore implements Store {
   private static final Set<String> WRITES = Set.of("set", "clear", "clearRange", "add", "setVersionstampedKey");
 
@@ -24,7 +24,7 @@ final class LyingStore implements Store {
     this.lie = lie;
   }
 
-  /** Loses what it says it committed, after so many honest commits. */
+  /** Returns a store that, after the given number of correct commits, acknowledges a commit but drops it. */
   static Store losing(int after) {
     return new LyingStore(after, transaction -> {
       transaction.close();
@@ -32,7 +32,7 @@ final class LyingStore implements Store {
     });
   }
 
-  /** Applies what it says conflicts, after so many honest commits. */
+  /** Returns a store that, after the given number of correct commits, applies a commit but reports a conflict. */
   static Store applyingAConflict(int after) {
     return new LyingStore(after, transaction -> {
       transaction.tryCommit();

@@ -48,7 +48,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void the_instances_are_each_protocol_action_at_each_process_and_of_each_other_node() {
+  void the_adapter_lists_each_protocol_action_for_each_process_and_target() {
     Stream<String> actions = Protocol.standard().actions().stream()
         .flatMap(action -> Stream.of("n1", "n2").map(self -> action.hasTarget()
             ? action.name() + "(d = " + self + ", t = " + (self.equals("n1") ? "n2" : "n1") + ")"
@@ -61,9 +61,9 @@ class MembershipSystemTest {
   }
 
   @Test
-  void production_refuses_all_that_the_spec_forbids() {
+  void the_implementation_refuses_every_step_that_the_spec_disables() {
     int instances = start().instances().size();
-    // Of the enabled steps, one is the environment's.
+    // Subtract LeaseEnds, which is a step of the environment.
     int enabled = TwoNodes.ENABLED_AT_INIT.size() + TwoNodes.ENABLED_AFTER_JOIN.size() - 1;
     assertThat(replay(TwoNodes.join())).isEqualTo(new Conforms(1, 2 * instances - enabled));
     assertThat(coverage.refusals().counts().get("ElectPrimary"))
@@ -71,7 +71,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void a_step_that_the_trace_wrongly_calls_disabled_diverges() {
+  void replay_diverges_if_the_trace_marks_an_enabled_step_as_disabled() {
     List<String> enabled = TwoNodes.without(TwoNodes.ENABLED_AFTER_JOIN, "SyncViews(p = n1)");
     var diverged = (Diverged) replay(TwoNodes.join(TwoNodes.ENABLED_AT_INIT, enabled));
     assertThat(diverged.kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
@@ -80,7 +80,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void production_without_a_guard_diverges_and_shows_what_it_did() {
+  void a_missing_guard_causes_a_divergence_that_lists_the_changed_variables() {
     var diverged = (Diverged) replay(with(GuardedAction.without(new ElectPrimary(), "vacant")), TwoNodes.join());
     assertThat(diverged.kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(diverged.tried()).map(ActionInstance::step).contains("ElectPrimary(p = n1)");
@@ -89,7 +89,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void production_that_throws_for_want_of_a_guard_crashes_in_that_instance() {
+  void an_exception_in_the_implementation_is_reported_as_a_crash_of_that_step() {
     var mutant = GuardedAction.withGuards(new NodeJoin(), List.of());
     var diverged = (Diverged) replay(with(mutant), TwoNodes.join());
     assertThat(diverged.kind()).isEqualTo(Kind.CRASHED);
@@ -97,7 +97,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void a_fingerprint_stays_equal_while_steps_are_refused() {
+  void refused_steps_do_not_change_the_fingerprint() {
     SystemUnderTest system = start();
     system.perform("NodeJoin", process("n1"));
     Object before = system.fingerprint();
@@ -107,13 +107,13 @@ class MembershipSystemTest {
   }
 
   @Test
-  void a_fingerprint_sees_every_change_and_is_not_changed_by_later_ones() {
+  void each_state_change_yields_a_new_immutable_fingerprint() {
     SystemUnderTest system = start();
     Value link = Value.setOf(Value.of("n1"), Value.of("n2"));
     Object first = system.fingerprint();
     system.perform("NodeJoin", process("n1"));
     Object joined = system.fingerprint();
-    // A second heartbeat changes only what the spec does not count.
+    // A second heartbeat changes only the heartbeat counter, which the specification does not model.
     system.perform("SendHeartbeat", process("n1"));
     Object beaten = system.fingerprint();
     system.perform("CutStore", process("n2"));
@@ -128,7 +128,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void the_heartbeats_and_polls_of_find_silent_are_listed_for_that_step_only() {
+  void extra_heartbeats_and_polls_are_reported_only_for_the_step_that_ran_them() {
     SystemUnderTest system = start();
     system.perform("NodeJoin", process("n1"));
     system.perform("FindSilent", Map.of("d", Value.of("n1"), "t", Value.of("n2")));

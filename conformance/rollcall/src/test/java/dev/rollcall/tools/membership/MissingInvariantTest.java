@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/concepts/proofs.md. */
+/** Tests the example of a missing invariant in docs/concepts/proofs.md. */
 class MissingInvariantTest {
   private static final Path SPECS = Path.of("../../tla");
 
   @Test
-  void when_an_invariant_of_the_protocol_is_missing_then_tlc_confirms_the_counterexamples(@TempDir Path temp)
+  void tlc_confirms_the_counterexamples_to_induction_caused_by_a_missing_invariant(@TempDir Path temp)
       throws IOException {
     TlcRun run = Manifest.read(SPECS).proofs().stream().filter(proof -> proof.name().equals("ClusterMembership"))
         .findFirst().orElseThrow().runIn(SPECS);

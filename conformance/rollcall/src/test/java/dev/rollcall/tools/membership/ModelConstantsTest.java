@@ -42,7 +42,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void aTraceWithoutConstantsIsOfOneVoteAndNoPauses() {
+  void missing_constants_default_to_one_vote_and_no_pauses() {
     ModelConstants read = read();
     assertThat(read.nodes()).containsExactlyInAnyOrder(N1, N2);
     assertThat(read.nodeOf()).isEqualTo(Map.of("n1", N1, "n2", N2));
@@ -51,7 +51,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void votesAndPausesAreRead() {
+  void votes_and_pauses_are_read_from_the_trace_constants() {
     constants.put("Votes", Value.of(2));
     constants.put("Faults", Value.setOf(Value.of("cut"), Value.of("pause")));
     assertThat(read().votes()).isEqualTo(2);
@@ -59,7 +59,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void aTwinHasTheIdOfTheFirst() {
+  void the_second_process_of_a_node_shares_the_node_id_of_the_first() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n1"));
     constants.put("Second", Value.of("n1b"));
@@ -73,33 +73,33 @@ class ModelConstantsTest {
 
   @ParameterizedTest
   @MethodSource("noVotes")
-  void votesThatAreNoPositiveNumberAreRejected(Value votes) {
+  void a_vote_count_that_is_not_a_positive_integer_is_rejected(Value votes) {
     constants.put("Votes", votes);
     isRejected("Votes", "expected a positive number, found " + votes);
   }
 
   @Test
-  void faultsThatAreNoSetAreRejected() {
+  void a_faults_constant_that_is_not_a_set_is_rejected() {
     constants.put("Faults", Value.of("pause"));
     isRejected("Faults", "expected a set");
   }
 
   @Test
-  void aTwinWithoutSecondIsRejected() {
+  void an_extra_process_is_rejected_unless_a_constant_declares_it() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n1"));
     isRejected("Second", "whose id it shares");
   }
 
   @Test
-  void aTwinWithoutFirstIsRejected() {
+  void an_extra_process_is_rejected_unless_a_constant_names_its_node() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("Second", Value.of("n1b"));
     isRejected("First", "found null");
   }
 
   @Test
-  void aTwinOfANodeThatIsNotThereIsRejected() {
+  void an_extra_process_of_an_unknown_node_is_rejected() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n9"));
     constants.put("Second", Value.of("n1b"));
@@ -107,7 +107,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void aFirstStateWithoutNodesOrProcessesIsRejected() {
+  void a_first_state_without_nodes_or_processes_is_rejected() {
     vars.remove("running");
     isRejected("running", "expected a function in the first state, found null");
     vars.put("registry", Value.of("n1"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The committed traces tell each production mutant from production itself. */
+/** Tests that replaying the committed traces kills each replayable mutant of the membership protocol. */
 class ProductionMutantsTest {
   private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
@@ -31,12 +31,12 @@ class ProductionMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void when_production_lacks_a_guard_then_a_trace_shows_it(SystemUnderTest.Factory mutant) throws Exception {
+  void a_committed_trace_kills_each_membership_guard_mutant(SystemUnderTest.Factory mutant) throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 
   @Test
-  void when_production_lacks_nothing_then_all_traces_replay() throws Exception {
+  void all_membership_traces_replay_on_the_unmutated_implementation() throws Exception {
     ReplaySuite.Summary summary = replay(new MembershipFactory(), false);
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.traces()).isEqualTo(CommittedTraces.of("membership").size());

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Some mutants of each kind; {@code scripts/rollcall mutants --prove} tries all. */
+/** Tests the proofs against a sample of the mutants; {@code scripts/rollcall mutants --prove} runs all of them. */
 class ProofTeethTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Set<String> SOME = Set.of("NodeJoin.settings", "SendHeartbeat.alive", "MarkNodeFailed.votes",
@@ -22,7 +22,7 @@ class ProofTeethTest {
   private Path temp;
 
   @Test
-  void when_a_guard_is_missing_then_the_proofs_have_a_gap_or_the_manifest_says_why_not() {
+  void a_missing_guard_breaks_a_proof_unless_the_manifest_exempts_it() {
     Manifest manifest = Manifest.read(SPEC);
     List<Manifest.Mutant> some = manifest.mutants().stream().filter(mutant -> SOME.contains(mutant.name())).toList();
     List<Result> results =

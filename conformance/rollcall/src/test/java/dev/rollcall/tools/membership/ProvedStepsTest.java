@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is proved for any number of nodes is about the steps that TLC takes with two. */
+/** Tests that the prover's translation allows the same steps as TLC in a model with two nodes. */
 class ProvedStepsTest {
   private static final Path SPECS = Path.of("../../tla");
   private static final long SEED = Long.getLong("seed", 1);
@@ -20,7 +20,7 @@ class ProvedStepsTest {
   }
 
   @Test
-  void when_members_take_a_step_then_the_prover_knows_it() {
+  void the_prover_and_tlc_agree_on_membership_steps() {
     Result result = compare("MCClusterMembership", "Quick.cfg");
 
     assertThat(result.actions()).contains("NodeJoin", "NodeLeave", "SendHeartbeat", "MarkNodeFailed", "ElectPrimary");
@@ -28,7 +28,7 @@ class ProvedStepsTest {
   }
 
   @Test
-  void when_actors_take_a_step_then_the_prover_knows_it() {
+  void the_prover_and_tlc_agree_on_actor_steps() {
     Result result = compare("MCActorMigration", "ActorsQuick.cfg");
 
     assertThat(result.actions()).contains("ActivateActor", "DeactivateActor", "MigrateActors", "NodeRecover");

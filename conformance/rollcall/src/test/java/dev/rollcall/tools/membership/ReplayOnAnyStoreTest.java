@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Production on a store that is known by its transactions only, as a remote one is. */
+/** Tests replay on a store that, like a remote one, is accessible only through transactions. */
 class ReplayOnAnyStoreTest {
   private final List<Store> opened = new ArrayList<>();
   private final ActionCoverage coverage = new ActionCoverage();
@@ -71,7 +71,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void witnesses_replay_as_they_do_on_the_embedded_store() throws IOException {
+  void witness_traces_give_the_same_results_on_an_external_store_as_on_the_embedded_one() throws IOException {
     ActionCoverage embedded = new ActionCoverage();
     for (TraceSource witness : witnesses()) {
       ReplayResult expected = new Replayer(new MembershipFactory()).replay(witness, embedded);
@@ -84,7 +84,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void when_the_store_of_a_replay_is_closed_then_nothing_is_left_in_it() {
+  void closing_a_temporary_store_deletes_its_keys() {
     MemoryStore cluster = new MemoryStore();
     try (Store scratch = new EmptiedStore(cluster, ""); Transaction transaction = scratch.begin()) {
       transaction.set(Bytes.utf8("key"), Bytes.utf8("value"));
@@ -95,7 +95,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_mutant_diverges_where_it_does_on_the_embedded_store() throws IOException {
+  void a_mutant_diverges_at_the_same_step_on_an_external_store() throws IOException {
     MembershipFactory mutant = new MembershipFactory(ProductionMutants.protocols().get("MarkNodeFailed.quorum"));
     TraceSource witness = TraceSource.file(Path.of("../traces/MinorityDecidesNothingAlone.itf.json"));
     var embedded = (Diverged) new Replayer(mutant).replay(witness, coverage);
@@ -108,17 +108,17 @@ class ReplayOnAnyStoreTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3})
-  void a_store_that_loses_a_commit_is_noticed(int honest) throws IOException {
+  void replay_detects_a_store_that_loses_a_commit(int honest) throws IOException {
     assertThat(divergences(() -> LyingStore.losing(honest))).isNotEmpty().extracting(Diverged::kind)
         .contains(Kind.STATE_DIFFERS);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3})
-  void a_store_that_applies_what_it_calls_a_conflict_is_noticed(int honest) throws IOException {
+  void replay_detects_a_store_that_commits_but_reports_a_conflict(int honest) throws IOException {
     List<Diverged> found = divergences(() -> LyingStore.applyingAConflict(honest));
     assertThat(found).extracting(Diverged::kind).contains(Kind.REFUSED);
-    // A watch whose heartbeat is refused outlives the lease of the process, and finds no node silent.
+    // If a heartbeat is refused during FindSilent, the watcher's lease expires and it finds no node silent.
     assertThat(found).filteredOn(diverged -> diverged.kind() != Kind.REFUSED).allSatisfy(diverged -> {
       assertThat(diverged.kind()).isEqualTo(Kind.STATE_DIFFERS);
       assertThat(diverged.expected().action()).isEqualTo("FindSilent");
@@ -128,7 +128,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_key_that_somebody_else_writes_between_steps_is_noticed_in_a_refused_try() {
+  void replay_detects_a_write_by_another_client_during_a_refused_step() {
     Store shared = new MemoryStore();
     Store disturbed = new DisturbedStore(shared, 12);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> disturbed), TwoNodes.join());
@@ -137,7 +137,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_store_that_fails_is_not_taken_for_a_guard_that_refuses() {
+  void a_store_outage_is_not_mistaken_for_a_refusal_by_a_guard() {
     Store failing = new ScriptedStore(new MemoryStore(), begun -> begun == 3 ? Fault.UNAVAILABLE : Fault.NONE);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> failing), TwoNodes.join());
     assertThat(diverged.kind()).isEqualTo(Kind.CRASHED);
@@ -146,7 +146,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_trace_of_another_spec_opens_no_store() {
+  void a_trace_of_another_spec_is_rejected_before_a_store_is_opened() {
     TraceState nothing = new TraceState(0, TraceState.INIT, Map.of(), Map.of());
     SystemUnderTest.Factory factory = new MembershipFactory().on(this::open);
     assertThatThrownBy(() -> factory.start(TwoNodes.join().header(), nothing))
@@ -155,7 +155,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void what_runs_on_such_a_store_does_not_go_back() {
+  void a_system_on_an_external_store_cannot_restore_a_snapshot() {
     Trace trace = TwoNodes.join();
     SystemUnderTest system = new MembershipFactory().on(this::open).start(trace.header(), trace.states().get(0));
     Object first = system.fingerprint();
@@ -165,7 +165,7 @@ class ReplayOnAnyStoreTest {
         .isInstanceOf(UnsupportedOperationException.class);
   }
 
-  /** Somebody else writes a key of its own before one of the transactions begins. */
+  /** Simulates another client that writes an unrelated key just before the nth transaction begins. */
   private static final class DisturbedStore implements Store {
     private final Store store;
     private int before;

@@ -55,7 +55,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void a_speculative_transaction_misses_the_latest_write_also_after_a_step_without_one() {
+  void a_speculative_transaction_misses_the_latest_write_even_after_a_read_only_step() {
     step(reading -> reading.get(UPDATED));
     try (Transaction stale = speculative()) {
       assertThat(stale.getAll(List.of(KEPT, UPDATED, DELETED, INSERTED))).containsExactly(OLD, OLD, OLD, null);
@@ -63,7 +63,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void a_read_of_anything_that_has_changed_conflicts_and_changes_nothing() {
+  void a_stale_read_of_a_changed_key_causes_a_conflict() {
     MemorySnapshot before = shared.contents();
     List<Consumer<Transaction>> reads = List.of(stale -> stale.get(UPDATED), stale -> stale.get(DELETED),
         stale -> stale.get(INSERTED), stale -> stale.getRange(KeyRange.ALL));
@@ -78,7 +78,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void any_other_commit_is_applied_to_the_current_contents() {
+  void a_speculative_commit_without_a_conflict_is_applied_to_the_current_contents() {
     MemorySnapshot before = shared.contents();
     try (Transaction stale = speculative()) {
       assertThat(stale.get(KEPT)).isEqualTo(stale.snapshot().get(UPDATED));
@@ -98,7 +98,7 @@ class StaleSnapshotsTest {
 
   /** The heartbeat of a clone must notice that the original has become primary since. */
   @Test
-  void a_read_without_its_conflict_changes_the_state_graph() {
+  void omitting_read_conflicts_changes_the_state_graph() {
     ExplorableSystem.Factory flawed = new MembershipFactory().through(store -> new InterceptedStore(store,
         begun -> InterceptedStore.proxy(Transaction.class, begun,
             (method, any, call) -> method.equals("addReadConflict") ? null : call.get())));

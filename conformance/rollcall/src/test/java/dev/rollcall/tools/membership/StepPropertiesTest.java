@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The checks in Java say what the spec's properties say. That they refute no step of the spec is shown by exploration. */
+/** Tests that the Java action properties reject the steps that TLC rejects. Exploration checks the converse. */
 class StepPropertiesTest {
   private static final Path SPEC = Path.of("../../tla");
 
   @TempDir
   private Path temp;
 
-  /** For each property the first mutant that TLC refutes by it. */
+  /** Returns, for each action property, the first specification mutant that violates it. */
   static Stream<Manifest.Mutant> mutants() {
     StepProperties all =
         new StepProperties(new ModelConstants(List.of(), Map.of(), 1, Set.of(), Set.of(), Set.of(), 1, 1));
@@ -37,7 +37,7 @@ class StepPropertiesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mutants")
-  void whatTlcRefutesByAPropertyIsRefutedByItsCheck(Manifest.Mutant mutant) {
+  void each_java_action_property_rejects_the_same_step_as_tlc(Manifest.Mutant mutant) {
     CheckResult result = new SpecMutants(SPEC, temp).runWithoutBaseline(mutant).result();
     assertThat(result.outcome()).isInstanceOf(Outcome.Violated.class);
     List<TraceState> steps = ((Outcome.Violated) result.outcome()).counterexample().steps();

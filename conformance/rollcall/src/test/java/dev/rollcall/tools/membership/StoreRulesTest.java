@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Writes that lead to the right state of the specification can still be wrong. */
+/** Tests that incorrect writes are detected even if the resulting state matches the specification. */
 class StoreRulesTest {
   private static String divergence(SystemUnderTest.Factory factory, String witness) throws IOException {
     ReplayResult result = new Replayer(factory)

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What ClusterMembership does with two nodes when the first joins, written down by hand. */
+/** A hard-coded trace of ClusterMembership in which the first of two nodes joins. */
 final class TwoNodes {
   private static final Value NO = Value.of(false);
   private static final Value ZERO = Value.of(0);
@@ -24,7 +24,7 @@ final class TwoNodes {
 
   private TwoNodes() {}
 
-  /** A function of n1 and n2. */
+  /** Returns the TLA+ function with the given values for n1 and n2. */
   private static Value of(Value n1, Value n2) {
     return Value.funOf(Map.of(Value.of("n1"), n1, Value.of("n2"), n2));
   }
@@ -71,7 +71,7 @@ final class TwoNodes {
     return join(ENABLED_AT_INIT, ENABLED_AFTER_JOIN);
   }
 
-  /** The join with these steps said to be enabled before and after. */
+  /** Returns the join trace, with the given steps marked as enabled before and after the join. */
   static Trace join(List<String> before, List<String> after) {
     Map<String, Value> n1 = Map.of("p", Value.of("n1"));
     List<TraceState> states = List.of(

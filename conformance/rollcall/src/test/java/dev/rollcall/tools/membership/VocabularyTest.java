@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The specification, production and the manual know the same actions, guards and properties. */
+/** Tests that the specification, the implementation and the manual name the same actions, guards and properties. */
 class VocabularyTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
@@ -62,7 +62,7 @@ class VocabularyTest {
   }
 
   @Test
-  void when_production_has_an_action_then_the_specification_has_it_and_a_class_bears_its_name() {
+  void every_implemented_action_is_in_the_specification_and_has_a_class_of_its_name() {
     Set<String> specified = specified("migration");
     specified.addAll(specified("elections"));
     specified.addAll(specified("membership"));
@@ -74,8 +74,7 @@ class VocabularyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"membership", "migration", "elections"})
-  void when_the_specification_has_an_action_then_production_takes_it_with_its_parameters(String system)
-      throws IOException {
+  void every_specified_action_is_implemented_and_requires_its_parameters(String system) throws IOException {
     try (ClosedSystem started = start(system)) {
       assertThat(specified(system)).isNotEmpty().allSatisfy(
           action -> assertThatThrownBy(() -> started.perform(action, Map.of()))
@@ -94,14 +93,14 @@ class VocabularyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Crash", "", "nodejoin"})
-  void when_the_specification_lacks_an_action_then_it_is_refused(String action) throws IOException {
+  void an_action_that_is_not_in_the_specification_is_rejected(String action) throws IOException {
     try (ClosedSystem system = start("membership")) {
       assertThatThrownBy(() -> system.perform(action, Map.of())).isInstanceOf(UnknownActionException.class);
     }
   }
 
   @Test
-  void when_production_checks_a_guard_then_a_mutant_of_the_specification_lacks_it() {
+  void every_guard_of_the_implementation_has_a_specification_mutant() {
     List<String> ofSpec = MANIFEST.mutants().stream().map(Manifest.Mutant::name).toList();
     assertThat(
         Stream.of(ProductionMutants.all(), MigrationMutants.all(), MigrationMutants.ofElections()).flatMap(List::stream)
@@ -111,7 +110,7 @@ class VocabularyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"membership", "migration", "elections"})
-  void when_production_is_asked_for_a_property_then_the_specification_has_it(String system) throws IOException {
+  void every_property_checked_in_java_is_also_checked_by_a_model(String system) throws IOException {
     Set<String> checked = MANIFEST.models().stream().flatMap(model -> model.config(SPECS).properties().stream())
         .collect(Collectors.toSet());
     try (ClosedSystem started = start(system)) {
@@ -120,7 +119,7 @@ class VocabularyTest {
   }
 
   @Test
-  void when_there_is_an_action_refusal_or_property_then_the_manual_explains_it() throws IOException {
+  void the_manual_mentions_every_action_refusal_and_property() throws IOException {
     String manual = Files.readString(Path.of("..", "..", "docs", "concepts", "protocol.md"))
         + Files.readString(Path.of("..", "..", "docs", "reference", "properties.md"));
     Stream<String> properties = MANIFEST.models().stream()

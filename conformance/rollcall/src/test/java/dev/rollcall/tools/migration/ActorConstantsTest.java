@@ -36,14 +36,14 @@ class ActorConstantsTest {
   }
 
   @Test
-  void actorsAreThoseThatHaveAHostAndTheRestAreConstants() {
+  void actors_are_read_from_the_first_state_and_other_constants_from_the_header() {
     assertThat(read(HOST, Value.of(2)))
         .isEqualTo(new ActorConstants(
             List.of(A1, A2), 2, Set.of(A2), Set.of(A1, A2), Long.MAX_VALUE));
   }
 
   @Test
-  void theBatchesAreAllFunctionsFromSomeActorsToNodes() {
+  void batches_are_all_assignments_of_actors_to_nodes_up_to_the_batch_size() {
     List<NodeId> nodes = List.of(NodeId.of("n1"), NodeId.of("n2"));
     assertThat(read(HOST, Value.of(1)).batches(nodes).keySet().stream().map(Value::toString))
         .containsExactlyInAnyOrder("(a1 :> n1)", "(a1 :> n2)", "(a2 :> n1)", "(a2 :> n2)");
@@ -53,7 +53,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void whatIsForgottenTogetherAreSomeForgettableActors() {
+  void forgettable_batches_are_all_sets_of_forgettable_actors_up_to_the_batch_size() {
     assertThat(read(HOST, Value.of(1)).forgettableBatches().values()).containsExactlyInAnyOrder(Set.of(A1), Set.of(A2));
     assertThat(read(HOST, Value.of(2)).forgettableBatches()).hasSize(3)
         .containsEntry(Value.setOf(Value.of("a1"), Value.of("a2")), Set.of(A1, A2));
@@ -65,19 +65,19 @@ class ActorConstantsTest {
 
   @ParameterizedTest
   @MethodSource("noSizes")
-  void aBatchSizeThatIsNoPositiveNumberIsRejected(Value size) {
+  void a_batch_size_that_is_not_a_positive_integer_is_rejected(Value size) {
     assertThatThrownBy(() -> read(HOST, size)).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expected a positive number, found " + size);
   }
 
   @Test
-  void actorsToReleaseThatAreNoSetAreRejected() {
+  void a_releasable_constant_that_is_not_a_set_is_rejected() {
     assertThatThrownBy(() -> read(HOST, Value.of(1), Value.of("a2"))).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expected a set, found a2");
   }
 
   @Test
-  void aTraceWithoutHostsIsRejected() {
+  void a_trace_whose_host_variable_is_not_a_function_is_rejected() {
     assertThatThrownBy(() -> read(Value.of("n1"), Value.of(1))).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expected a function in the first state");
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each invariant of actors on the production objects can fail, and says of which. */
+/** Tests that each actor invariant detects a state that violates it. */
 class ActorInvariantsTest {
   private static final ActorId ACTOR = ActorId.of("a1");
   private static final Value STATES = functionOf("n1", "n2");
@@ -88,19 +88,19 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void when_two_processes_run_one_actor_then_it_is_found() {
+  void two_processes_running_one_actor_violate_single_activation() {
     hosts.restore(List.of(running(0, 1), running(1, 1)));
     assertThat(violated()).containsExactly("SingleActivation", "RunsWherePlaced");
   }
 
   @Test
-  void when_a_process_runs_an_actor_that_is_placed_in_another_epoch_then_it_is_found() {
+  void running_an_actor_in_an_epoch_other_than_the_stored_one_is_a_violation() {
     hosts.restore(List.of(running(0, 2), Claims.NONE));
     assertThat(violated()).containsExactly("RunsWherePlaced");
   }
 
   @Test
-  void when_a_leaving_process_runs_its_actor_on_then_it_is_found() {
+  void a_leaving_process_that_keeps_running_its_actor_is_a_violation() {
     List<Claims> before = hosts.snapshot();
     take("NodeLeave", "n1");
     assertThat(violated()).isEmpty();
@@ -109,7 +109,7 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void when_a_process_runs_an_actor_and_has_not_joined_then_it_is_found() {
+  void running_an_actor_without_having_joined_is_a_violation() {
     take("NodeLeave", "n2");
     take("NodeLeaveComplete", "n2");
     hosts.restore(List.of(hosts.snapshot().get(0), running(1, 1)));
@@ -117,15 +117,15 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void when_two_processes_pass_the_fence_then_it_is_found() {
-    // Only where two processes share an incarnation, which the fence compares.
+  void two_processes_passing_the_fence_of_one_actor_are_a_violation() {
+    // The fence compares incarnations, so two processes can pass it only if they share one.
     shared.restore(MemorySnapshot.EMPTY, MemorySnapshot.EMPTY);
     start(functionOf("n1"), Map.of("First", Value.of("n1"), "Second", Value.of("n2")));
     take("NodeJoin", "n1");
     system.perform("ActivateActor", Map.of("p", Value.of("n1"), "a", Value.of("a1")));
     hosts.restore(List.of(running(0, 1), running(1, 1)));
     assertThat(violated()).contains("ActorsNeedIncarnation").doesNotContain("FencePassesOne");
-    // So that the next process to join is given the same incarnation.
+    // Reset the counter so that the next process to join gets the same incarnation.
     write(transaction -> {
       transaction.clear(cluster.keys().node(cluster.nodeOf(0)));
       transaction.clear(cluster.keys().incarnation());
@@ -136,7 +136,7 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void when_the_index_does_not_follow_the_placements_then_it_is_found() {
+  void an_index_that_disagrees_with_the_placements_is_a_violation() {
     write(transaction -> {
       transaction.clear(cluster.keys().actors().placed(host(0), ACTOR));
       transaction.add(cluster.keys().actors().host(host(0)), -1);

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What TLC's symmetry needs of the constants must not narrow the proofs, which take every ASSUME for granted. */
+/** Tests that TLC's symmetry requirements are not ASSUMEs, which would narrow what the proofs cover. */
 class ActorSymmetryTest {
   private static final Path SPEC = Path.of("../../tla");
 
@@ -20,7 +20,7 @@ class ActorSymmetryTest {
   private Path temp;
 
   @Test
-  void when_only_some_actors_are_releasable_then_the_assumptions_hold_but_symmetry_is_refused() throws IOException {
+  void asymmetric_actor_constants_satisfy_the_assumptions_but_cannot_use_symmetry_reduction() throws IOException {
     String config = Files.readString(SPEC.resolve("ActorsQuick.cfg")).replace("Actors = {a1}", "Actors = {a1, a2}")
         .replace("Releasable = {}", "Releasable = {a1}").replace("Forgettable = {}", "Forgettable = {a2}")
         .replace("MaxViewNumber = 3", "MaxViewNumber = 0");

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A guard that is wrong only for the arguments of a delayed transaction is noticed, and the shipped ones are right. */
+/** Tests that a guard that accepts a delayed transaction's stale arguments is detected, and the real guards pass. */
 class DelayedTransactionsTest {
   private static final String LEFT = "NodeJoin n1, ActivateActor n1, NodeLeave n1";
   private static final String ACTIVATED_AGAIN = "NodeJoin n1, ActivateActor n1, DeactivateActor n1, ActivateActor n1";
@@ -55,7 +55,7 @@ class DelayedTransactionsTest {
         new Case(BACK, with(new TakeDueActor(), "owns", hasJoined), "incarnation 2"));
   }
 
-  /** Returns the action with another test in one of its guards. */
+  /** Returns the action with the condition of one guard replaced. */
   private static ActorAction with(ActorAction action, String guard, Predicate<ActorAttempt> test) {
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
     guards.replaceAll(each -> each.name().equals(guard) ? new Guard<>(guard, each.refusal(), test) : each);
@@ -64,7 +64,7 @@ class DelayedTransactionsTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void when_a_guard_lets_stale_arguments_pass_then_the_step_shows_it(Case wrong) {
+  void a_guard_that_accepts_a_stale_epoch_or_incarnation_is_detected(Case wrong) {
     ActorActions shipped = wrong.mutant() instanceof TakeDueActor ? ActorActions.OF_ELECTIONS : ActorActions.STANDARD;
     assertThat(extraSteps(shipped, wrong)).isEmpty();
     assertThat(extraSteps(shipped.with(wrong.mutant()), wrong)).singleElement().asString()

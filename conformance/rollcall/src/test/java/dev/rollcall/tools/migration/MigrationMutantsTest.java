@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The committed traces tell each mutant of the actions on actors from production itself. */
+/** Tests that replaying the committed traces kills each replayable mutant of the actor actions. */
 class MigrationMutantsTest {
   private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
@@ -35,12 +35,12 @@ class MigrationMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void when_production_lacks_a_guard_then_a_trace_shows_it(SystemUnderTest.Factory mutant) throws Exception {
+  void a_committed_trace_kills_each_actor_guard_mutant(SystemUnderTest.Factory mutant) throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 
   @Test
-  void when_production_lacks_nothing_then_all_traces_replay() throws Exception {
+  void all_actor_traces_replay_on_the_unmutated_implementation() throws Exception {
     ReplaySuite.Summary summary = replay(new MigrationFactory(), false);
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.traces()).isEqualTo(CommittedTraces.of("migration").size());
@@ -50,7 +50,7 @@ class MigrationMutantsTest {
   }
 
   @Test
-  void when_the_store_is_another_then_traces_replay_alike() throws Exception {
+  void actor_traces_give_the_same_results_on_an_external_store() throws Exception {
     ReplaySuite.Summary embedded = replay(new MigrationFactory(), false);
     ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new), false);
     assertThat(other.failures()).isEmpty();
@@ -59,7 +59,7 @@ class MigrationMutantsTest {
   }
 
   @Test
-  void when_a_store_does_not_say_whether_it_committed_then_traces_replay_alike() throws Exception {
+  void actor_traces_replay_despite_unknown_commit_outcomes() throws Exception {
     Supplier<Store> unsure = () -> new ScriptedStore(
         new MemoryStore(), begun -> begun % 3 == 0 ? Fault.UNKNOWN_COMMITTED : Fault.NONE);
     assertThat(replay(new MigrationFactory().on(unsure), false).failures()).isEmpty();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MigrationSystemTest {
   private final ExplorableSystem system = MigrationTraces.start();
 
-  /** Of {@code ActivateActor n1}: the actor is always a1, and moves are to the node named. */
+  /** Builds the parameters of a step on actor a1. {@code name} is the process, or the destination of a migration. */
   private static Map<String, Value> params(String action, String name) {
     Map<String, Value> params = new LinkedHashMap<>();
     params.put("p", Value.of(action.equals("MigrateActors") ? "n1" : name));
@@ -53,7 +53,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void theInstancesAreTheMembershipsAndThoseOfEachProcessActorAndBatch() {
+  void the_adapter_lists_membership_steps_and_steps_for_each_actor_and_batch() {
     assertThat(system.instances()).extracting(ActionInstance::step)
         .contains("NodeJoin(p = n1)", "ActivateActor(p = n2, a = a1)", "DeactivateActor(p = n1, a = a1)",
             "MigrateActors(p = n1, moves = (a1 :> n2))")
@@ -61,7 +61,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void aLeavingNodesActorIsDueAndStopsAndRunsWhereItIsMoved() {
+  void the_actor_of_a_leaving_node_stops_and_restarts_at_its_new_host() {
     leave();
     assertThat(shown("due")).hasToString("{a1}");
     assertThat(shown("hosted")).hasToString("(n1 :> (a1 :> 0) @@ n2 :> (a1 :> 0))");
@@ -74,21 +74,21 @@ class MigrationSystemTest {
   }
 
   @Test
-  void aNodeThatMayNotLeaveRunsItsActorsOn() {
+  void a_node_whose_leave_is_refused_keeps_running_its_actors() {
     take("NodeJoin n1", "ActivateActor n1", "CutStore n1");
     assertThat(perform("NodeLeave n1")).isEqualTo(StepResult.refused("STORE_UNAVAILABLE"));
     assertThat(shown("hosted")).hasToString("(n1 :> (a1 :> 1) @@ n2 :> (a1 :> 0))");
   }
 
   @Test
-  void whatAProcessRanIsForgottenWithItsIncarnation() {
+  void a_crash_stops_the_actors_of_a_process_but_keeps_their_placements() {
     take("NodeJoin n1", "ActivateActor n1", "NodeCrash n1");
     assertThat(shown("hosted")).hasToString("(n1 :> (a1 :> 0) @@ n2 :> (a1 :> 0))");
     assertThat(shown("host")).hasToString("(a1 :> n1)");
   }
 
   @Test
-  void itGoesBackToExactlyWhereItWas() {
+  void restoring_a_snapshot_restores_the_projected_and_the_hidden_state() {
     leave();
     Object snapshot = system.snapshot();
     Map<String, Value> projected = system.project();
@@ -102,7 +102,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void whatWaitsToBeActivatedIsHiddenState() {
+  void a_pending_activation_is_part_of_the_hidden_state() {
     leave();
     take("MigrateActors n1");
     Object waiting = system.hiddenState();
@@ -113,7 +113,7 @@ class MigrationSystemTest {
 
   @ParameterizedTest
   @CsvSource({"ActivateActor,n1", "DeactivateActor,n2", "MigrateActors,n1"})
-  void afterAnUnknownOutcomeAStepIsTakenOnce(String action, String name) {
+  void a_step_with_an_unknown_commit_outcome_takes_effect_exactly_once(String action, String name) {
     take("NodeJoin n1", "NodeJoin n2", "NodeJoinComplete n2");
     take(action.equals("ActivateActor") ? new String[0] : new String[] {"ActivateActor n2"});
     take(action.equals("MigrateActors") ? new String[] {"NodeLeave n2"} : new String[0]);
@@ -132,7 +132,7 @@ class MigrationSystemTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ActivateActor", "NodeLeave"})
-  void aConflictChangesNothing(String action) {
+  void a_commit_conflict_leaves_the_state_unchanged(String action) {
     take("NodeJoin n1", "ActivateActor n1", "DeactivateActor n1");
     if (action.equals("NodeLeave")) {
       take("ActivateActor n1");
@@ -144,19 +144,19 @@ class MigrationSystemTest {
   }
 
   @Test
-  void aBatchThatIsNoneOfTheModelIsRejected() {
+  void an_empty_migration_batch_is_rejected() {
     Map<String, Value> params = Map.of("p", Value.of("n1"), "moves", Value.funOf(Map.of()));
     assertThatThrownBy(() -> system.perform("MigrateActors", params)).isInstanceOf(BadParameterException.class);
   }
 
   @Test
-  void theReasonsToRefuseAreThoseOfTheMembershipAndOfActors() {
+  void refusal_reasons_cover_both_membership_and_actor_actions() {
     assertThat(new MigrationFactory().refusalReasons())
         .containsKeys("NodeJoin", "ActivateActor", "DeactivateActor", "MigrateActors");
   }
 
   @Test
-  void whatTheHarnessDoesWithActorsBesideAStepIsListed() {
+  void actors_stopped_by_the_harness_are_reported_as_extra_steps() {
     leave();
     assertThat(system.extraSteps()).singleElement().asString().startsWith("n2 stops its actors");
     take("MigrateActors n1", "ActivateActor n1", "NodeCrash n1");

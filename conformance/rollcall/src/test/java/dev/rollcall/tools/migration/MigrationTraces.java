@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** Systems that a committed trace of actors begins with. */
+/** Starts actor systems with the constants of a committed trace. */
 public final class MigrationTraces {
   private static final Path FORGETS = named("ForgottenActorComesBack");
   private static final Path MOVES = named("LeavingNodeHandsOver");
@@ -21,7 +21,7 @@ public final class MigrationTraces {
         .filter(file -> file.getFileName().toString().startsWith(trace + ".")).findFirst().orElseThrow();
   }
 
-  /** Two nodes and one actor, which may be forgotten, in the initial state. */
+  /** Starts a system with two nodes and one forgettable actor. */
   public static ExplorableSystem start() {
     return start(new MigrationFactory());
   }

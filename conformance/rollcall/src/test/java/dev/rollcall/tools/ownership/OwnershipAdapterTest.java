@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The specification of one name and its Java machine have one vocabulary. */
+/** Tests that Ownership.tla and the Java state machine have the same actions and variables. */
 class OwnershipAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
@@ -52,7 +52,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_the_member_is_alone_then_its_actions_are_the_transitions() {
+  void the_single_member_model_has_the_same_actions_and_variables_as_the_java_machine() {
     SpecInfo spec = read("MCOwnership", "OwnershipActorQuick.cfg");
 
     assertThat(actions(spec)).containsExactlyInAnyOrderElementsOf(TRANSITIONS);
@@ -60,13 +60,13 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_the_member_has_its_surroundings_then_they_only_add_their_own_actions() {
+  void the_whole_system_model_adds_only_actions_of_the_store_and_other_members() {
     assertThat(actions(read("OwnershipProperties", "OwnershipProof.cfg"))).containsExactlyInAnyOrderElementsOf(
         Stream.concat(TRANSITIONS.stream(), OwnershipAdapter.OTHER_ACTIONS.stream()).toList());
   }
 
   @Test
-  void when_the_specification_calls_an_action_automatic_then_a_step_must_take_it() {
+  void the_step_contract_lists_the_same_automatic_actions_as_the_specification() {
     String automatic = ModuleFiles.definition(SPECS, "OwnershipSystem", "Automatic").orElseThrow().text();
 
     assertThat(Pattern.compile("\\W+").splitAsStream(automatic).skip(1))
@@ -74,7 +74,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_a_promise_is_checked_then_a_mutant_of_the_specification_breaks_it() {
+  void each_ownership_property_is_violated_by_a_specification_mutant() {
     Stream<String> broken = MANIFEST.mutants().stream().filter(mutant -> mutant.module().contains("Ownership"))
         .map(Manifest.Mutant::violates);
 
@@ -83,7 +83,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_mutants_are_derived_then_they_cover_guards_and_exactly_the_variables_that_change() {
+  void derived_mutants_cover_each_guard_and_each_variable_that_a_transition_changes() {
     List<String> names = OwnershipMutants.all().stream().map(Implementation.Mutant::name).toList();
 
     assertThat(names).doesNotHaveDuplicates().contains("Step.skips-Mark", "Step.drops-HandOver");
@@ -92,7 +92,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_a_guard_does_not_hold_then_the_refusal_names_it() throws IOException {
+  void a_refusal_names_the_guard_that_failed() throws IOException {
     try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
       assertThat(actor.perform("Campaign", Map.of())).isEqualTo(StepResult.refused("ELECTION"));
       assertThat(actor.perform("Arrive", Map.of())).isEqualTo(StepResult.refused("ACTIVE"));
@@ -100,7 +100,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void when_a_trace_does_not_fit_then_the_error_says_where() throws IOException {
+  void invalid_constants_actions_and_parameters_in_a_trace_are_rejected() throws IOException {
     assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("IsElection");
     assertThatThrownBy(() -> start(Map.of("IsElection", Value.of(true), "HasFactory", Value.of(true))))

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Wrong steps that no derived mutant takes. */
+/** Tests violations of the step contract that the derived mutants do not cover. */
 class StepContractTest {
   private static final MachineRules.Call STEP = MachineRules.STANDARD.step();
 
@@ -32,30 +32,30 @@ class StepContractTest {
   }
 
   @Test
-  void when_automatic_actions_come_in_either_order_then_the_contract_is_kept() {
+  void the_step_contract_allows_automatic_actions_in_either_order() {
     assertThat(breachWith(Effect.GRANT, Effect.START)).isEmpty();
     assertThat(breachWith(Effect.START, Effect.GRANT)).isEmpty();
   }
 
   @Test
-  void when_a_step_has_an_effect_too_many_then_the_contract_is_broken() {
+  void an_extra_effect_violates_the_step_contract() {
     assertThat(breachWith(Effect.GRANT, Effect.START, Effect.START)).isPresent();
   }
 
   @Test
-  void when_a_step_refuses_an_enabled_event_then_the_contract_is_broken() {
+  void refusing_an_enabled_event_violates_the_step_contract() {
     assertThat(StepContract.breach((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
         .hasValueSatisfying(breach -> assertThat(breach).contains("ACQUIRED", "refused"));
   }
 
   @Test
-  void when_a_step_takes_a_disabled_event_then_the_contract_is_broken() {
+  void accepting_a_disabled_event_violates_the_step_contract() {
     assertThat(StepContract.breach((state, event, epoch) -> state.take(event, List.of(), epoch), acquiring,
         OwnershipAction.RETURN, 0)).isPresent();
   }
 
   @Test
-  void when_a_step_loses_the_epoch_then_the_contract_is_broken() {
+  void recording_the_wrong_epoch_violates_the_step_contract() {
     assertThat(
         StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED, 2))
         .isPresent();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Exit codes of {@code check --distributed} and {@code worker}, and what the user is told with them. */
+/** Tests the exit codes and messages of {@code check --distributed} and {@code worker}. */
 class DistributedCheckTest {
   @TempDir
   private Path temp;
@@ -41,15 +41,15 @@ class DistributedCheckTest {
   }
 
   @Test
-  void oneCommandServesStartsItsWorkersAndComparesWithTheManifest() {
+  void a_distributed_check_starts_local_workers_and_matches_the_pinned_counts() {
     assertThat(check()).as(err).isZero();
     assertThat(out).contains("ok   Small: 21 distinct states, 24 transitions, depth about ", "Acquire", "Release");
-    // The second worker may come when the first has done it all.
+    // Expect only one worker: the first may finish before the second joins.
     assertThat(err).contains("serving at 127.0.0.1:", "joined, 1 now");
   }
 
   @Test
-  void aViolationIsToldWithItsTrace() {
+  void a_violation_is_reported_with_its_trace() {
     door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     assertThat(check("--local-workers", "1")).isEqualTo(1);
     assertThat(out).contains("FAIL Small", "MutualExclusion is violated after 2 steps", "Acquire(c = ",
@@ -58,14 +58,14 @@ class DistributedCheckTest {
   }
 
   @Test
-  void numbersOtherThanThePinnedOnesAreAViolation() {
+  void counts_that_differ_from_the_pinned_ones_fail_the_check() {
     door.replacing("models.json", "\"transitions\": 24", "\"transitions\": 25");
     assertThat(check("--local-workers", "1")).isEqualTo(1);
     assertThat(out).contains("transitions: found 24, the manifest says 25.").doesNotContain("depth: found");
   }
 
   @Test
-  void temporalPropertiesAreRefused() {
+  void a_distributed_check_refuses_temporal_properties() {
     door.replacing("Door.tla", "MutualExclusion ==", "SomebodyEnters == <>(holder # {})\nMutualExclusion ==")
         .replacing("Small.cfg", "UsesNeverFall", "UsesNeverFall SomebodyEnters");
     assertThat(check()).isEqualTo(2);
@@ -74,7 +74,7 @@ class DistributedCheckTest {
   }
 
   @Test
-  void whereToServeIsOnlySaidOfADistributedCheck() {
+  void the_host_option_requires_the_distributed_option() {
     assertThat(execute("check", "Small", "--host", "127.0.0.1")).isEqualTo(2);
     assertThat(err).contains("--distributed", "Usage: rollcall check");
   }
@@ -87,7 +87,7 @@ class DistributedCheckTest {
       "worker 127.0.0.1:70000 | a port is 0 to 65535, not 70000",
       "worker 127.0.0.1:x | not a HOST[:PORT]: 127.0.0.1:x",
       "worker 127.0.0.1:1 --patience 1s | no server can be reached at 127.0.0.1:1 within 1 s"})
-  void whatCannotBeDoneIsToldInOneParagraph(String line, String message) {
+  void usage_and_connection_errors_are_reported_without_a_stack_trace(String line, String message) {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     if (line.startsWith("check")) {
       words.addAll(List.of("--spec", door.directory().toString()));

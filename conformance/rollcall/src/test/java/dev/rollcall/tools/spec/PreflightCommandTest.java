@@ -18,7 +18,7 @@ class PreflightCommandTest {
   private Path temp;
 
   @Test
-  void it_shows_the_spec_and_writes_the_interface_once() throws IOException {
+  void preflight_summarizes_the_spec_and_writes_an_adapter_but_never_overwrites_one() throws IOException {
     Path adapter = temp.resolve("DoorSpec.java");
     CommandRun first = CommandRun.of("preflight", SPEC, CFG, "--time", "1m", "--adapter", adapter.toString());
     assertThat(first.exit()).as(first.err()).isEqualTo(Rollcall.VERIFIED);
@@ -30,7 +30,7 @@ class PreflightCommandTest {
   }
 
   @Test
-  void a_file_that_is_not_there_is_named() {
+  void a_missing_file_is_named_in_the_error() {
     assertThat(CommandRun.of("preflight", "No.tla", CFG).err()).startsWith("error: No.tla is not a TLA+ module");
     assertThat(CommandRun.of("preflight", SPEC, "No.cfg").err()).startsWith("error: No.cfg is not a TLC configuration");
   }

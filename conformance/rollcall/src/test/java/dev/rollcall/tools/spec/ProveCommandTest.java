@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Proofs of a small specification in a directory of its own. */
+/** Tests {@code prove} on a small lock specification in a temporary directory. */
 class ProveCommandTest {
   private static final String SPEC = """
       ---- MODULE Lock ----
@@ -73,7 +73,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void a_refused_proof_is_reported_and_the_later_ones_run() throws IOException {
+  void an_untranslatable_proof_is_reported_and_the_later_proofs_still_run() throws IOException {
     write("Arms.tla", """
         ---- MODULE Arms ----
         VARIABLE x
@@ -96,7 +96,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_all_follows_from_the_invariants_then_it_says_for_which_constants_and_what_is_left() {
+  void a_successful_proof_lists_its_constants_and_the_properties_left_to_tlc() {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients, where ")
@@ -105,7 +105,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_tlc_refutes_a_property_that_is_left_to_it_then_the_proof_fails() throws IOException {
+  void a_proof_fails_if_tlc_refutes_an_unproved_property() throws IOException {
     write("Lock.tla", SPEC.replace("(holders) < 2", "(holders) < 1"));
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
@@ -114,7 +114,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_a_step_may_break_a_property_then_both_states_are_shown_and_written() throws IOException {
+  void a_counterexample_to_induction_is_printed_and_written_as_a_trace() throws IOException {
     write("Lock.tla", SPEC.replace("  /\\ holders = {}\n", ""));
     CommandRun done = prove("Lock");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
@@ -131,7 +131,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_an_invariant_is_missing_then_the_suggested_command_prints_it_and_changes_no_file() throws IOException {
+  void inference_prints_a_missing_invariant_and_changes_no_file() throws IOException {
     String spec = SPEC.replace("  /\\ holders = {}\n", "  /\\ latest = None\n");
     write("Lock.tla", spec);
     assertThat(prove().out()).contains(
@@ -149,14 +149,14 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_a_time_is_given_without_a_search_then_that_is_bad_usage() {
+  void the_time_option_requires_the_infer_option() {
     CommandRun done = prove("--time", "1m");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: --time limits the search of --infer");
   }
 
   @Test
-  void when_a_name_is_unknown_then_a_similar_one_is_suggested() {
+  void a_misspelt_proof_name_gets_a_suggestion() {
     CommandRun done = prove("AnyClient");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: no proof is named AnyClient; did you mean AnyClients?")
@@ -165,7 +165,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_the_manifest_lists_no_proof_then_that_is_bad_input() throws IOException {
+  void a_manifest_without_proofs_is_bad_input() throws IOException {
     write("models.json", MODELS.replaceAll("\\{\"name[^}]*}", ""));
     Files.delete(temp.resolve("Lock.cfg"));
     CommandRun done = prove();
@@ -174,7 +174,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_the_spec_does_not_parse_then_its_line_is_named() throws IOException {
+  void a_parse_error_names_its_line_in_the_spec() throws IOException {
     write("Lock.tla", SPEC.replace("\\subseteq Clients", "\\subseteq Clients2"));
     CommandRun done = prove();
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
@@ -182,7 +182,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_a_next_value_cannot_be_translated_then_the_construct_is_named() throws IOException {
+  void an_untranslatable_assignment_is_reported_with_the_unsupported_construct() throws IOException {
     write("Lock.tla", SPEC.replace("latest' = c", "latest' = LET RECURSIVE Same(_) Same(d) == Same(d) IN Same(c)"));
     CommandRun done = prove();
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
@@ -191,14 +191,13 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_no_invariant_names_the_set_of_a_variable_then_its_type_is_inferred() throws IOException {
+  void the_type_of_a_variable_is_inferred_without_a_type_invariant() throws IOException {
     write("Lock.cfg", CONFIG.replace("TypeOK ", ""));
     assertThat(prove().out()).startsWith("ok   AnyClients: 1 of 2 properties proved");
   }
 
   @Test
-  void when_a_property_that_counts_is_not_inductive_then_left_decides_what_its_counterexample_means()
-      throws IOException {
+  void the_manifest_decides_whether_an_unproved_cardinality_property_fails_the_proof() throws IOException {
     String counted = SPEC.replace("FewHolders == Size", "FewHolders == Cardinality");
     write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest = None\n"));
     write("Lock.cfg", CONFIG.replace("OneHolder ", ""));
@@ -226,7 +225,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_z3_is_missing_then_the_dependency_is_named() throws IOException, InterruptedException {
+  void the_error_for_a_missing_z3_names_the_dependency() throws IOException, InterruptedException {
     String separator = System.getProperty("path.separator");
     String libraries = Stream.of(System.getProperty("java.class.path").split(separator))
         .filter(library -> !library.contains("z3-turnkey")).collect(Collectors.joining(separator));

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Production's leases, watches and votes under the names of HeartbeatLease. */
+/** Tests the mapping of HeartbeatLease to the implementation's leases, polls and failure votes. */
 class TimingSystemTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
@@ -32,7 +32,7 @@ class TimingSystemTest {
     spec = Tlc.evaluate(TlcRun.of(SPECS, "LeaseInvariant", SPECS.resolve("LeaseQuick.cfg")), Evaluator::spec);
   }
 
-  /** Leases of one tick and a half (n1) and of two (n2), timeouts of five ticks. */
+  /** In this model, leases last 1.5 ticks (n1) and 2 ticks (n2), and timeouts 5 ticks. */
   private final ExplorableSystem system = start(new TimingFactory());
 
   private static ExplorableSystem start(TimingFactory factory) {
@@ -87,7 +87,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void aNodeWatchedForTheTimeoutIsSilentAndMayBeSuspectedUntilItsNextHeartbeat() {
+  void a_node_that_is_silent_for_the_timeout_can_be_suspected_until_its_next_heartbeat() {
     take("Tick n2", "Tick n2", "Tick n2");
     n1WatchesForATimeout();
     assertThat(shown("watch", "n1", "n2", "silent")).isEqualTo(Value.of(true));
@@ -101,20 +101,20 @@ class TimingSystemTest {
   }
 
   @Test
-  void aSilentNodeWithALiveLeaseBreaksThePropertyOfThatName() {
+  void a_silent_node_with_a_valid_lease_is_a_violation() {
     n1WatchesForATimeout();
     assertThat(system.violatedInvariants()).as("n2's clock stands still, which HeartbeatLease does not allow")
         .singleElement().satisfies(broken -> assertThat(broken.name()).isEqualTo("SilentMeansLeaseOver"));
   }
 
   @Test
-  void aLeaseCountsFromWhereItsHeartbeatBegan() {
+  void a_lease_is_measured_from_the_start_of_its_heartbeat() {
     take("BeginHeartbeat n2", "Tick n2", "CommitHeartbeat n2", "ReceiveReply n2");
     assertThat(shown("lease", "n2")).isEqualTo(Value.of(20));
   }
 
   @Test
-  void aPollThatBeginsWithoutALeaseOrFailsBeginsTheWatchAgain() {
+  void a_failed_poll_or_an_expired_lease_restarts_monitoring() {
     n1Polls();
     take("BeginPoll n1 n2", "FailPoll n1");
     assertThat(shown("watch", "n1", "n2", "since")).isEqualTo(Value.of(-1));
@@ -125,13 +125,13 @@ class TimingSystemTest {
   }
 
   @Test
-  void aSuspendedMachineLosesItsLeaseThoughItsMonotonicClockStoodStill() {
+  void a_suspended_machine_loses_its_lease_although_its_monotonic_clock_stopped() {
     take("Suspend n1", "Suspend n1");
     assertThat(take(system, "CheckLease n1 n2")).isEqualTo(StepResult.refused("NO_LIVE_LEASE"));
   }
 
   @Test
-  void aVoteThatCannotReachTheStoreChangesNothing() {
+  void a_failure_vote_during_a_store_outage_changes_nothing() {
     take("Tick n2", "Tick n2", "Tick n2");
     n1WatchesForATimeout();
     take("StoreDown", "CheckLease n1 n2", "Vote n1 n2");
@@ -139,7 +139,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void itGoesBackToWhereItWas() {
+  void restoring_a_snapshot_restores_the_projected_state() {
     n1Polls();
     Object snapshot = system.snapshot();
     Map<String, Value> before = Map.copyOf(system.project());
@@ -150,7 +150,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void itKnowsEveryActionOfNextAndNoOther() {
+  void an_unknown_action_is_rejected_with_a_list_of_all_specified_actions() {
     List<String> actions = spec.actions().stream().map(SpecInfo.ActionInfo::name).toList();
     assertThat(actions).isNotEmpty();
     assertThatThrownBy(() -> system.perform("Nothing", Map.of())).isInstanceOf(UnknownActionException.class)
@@ -158,12 +158,12 @@ class TimingSystemTest {
   }
 
   @Test
-  void theProjectionIsTheSpecsVariables() {
+  void the_projection_has_exactly_the_variables_of_the_spec() {
     assertThat(new TimingFactory().variables()).containsExactlyInAnyOrderElementsOf(spec.variables());
   }
 
   @Test
-  void aModelThatItCannotStandForIsRefused() {
+  void a_model_with_unsupported_constants_is_rejected() {
     assertThatThrownBy(() -> new TimingFactory().start(header(Map.of("Processes", Value.setOf())), null))
         .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("Processes");
     assertThatThrownBy(() -> new TimingFactory().start(header(Map.of("Margin", Value.of("much"))), null))
@@ -171,7 +171,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void everyMutantButAHarmlessOneHasANamesakeInTheSpec() {
+  void every_harmful_timing_mutant_has_a_specification_mutant_of_the_same_name() {
     List<String> mutants = TimingMutants.all().stream().map(mutant -> mutant.name()).toList();
     assertThat(mutants).doesNotHaveDuplicates().contains(TimingMutants.HARMLESS);
     List<String> ofTiming = Manifest.read(SPECS).mutants().stream()

@@ -38,14 +38,14 @@ class DiffCommandTest {
   }
 
   @Test
-  void aSpecThatIsAsItWasDoesNotDiffer() {
+  void an_unchanged_spec_has_no_differences() {
     CommandRun run = diff("HEAD");
     assertThat(run.out()).as(run.err()).startsWith("No behaviour differs in 1 model.");
     assertThat(run.exit()).isZero();
   }
 
   @Test
-  void aNewActionThatNeverFiresIsNoPass() {
+  void diff_fails_if_a_new_action_is_never_taken() {
     door.replacing("Door.tla", "Next == ", "Jam == holder = Clients /\\ UNCHANGED vars\nNext == Jam \\/ ");
     CommandRun run = diff("HEAD");
     assertThat(run.out()).as(run.err()).contains("never fires: Jam (Door.tla) in Small")
@@ -54,7 +54,7 @@ class DiffCommandTest {
   }
 
   @Test
-  void aChangeOfBehaviourIsTold() {
+  void a_new_variable_is_reported_in_the_text_json_and_html_diffs() {
     door.replacing("Door.tla", "  holder,\n", "  holder, other,\n").replacing("Door.tla", "<<holder, uses>>",
         "<<holder, other, uses>>").replacing("Door.tla", "/\\ holder = {}\n  /\\ uses = ",
             "/\\ holder = {}\n  /\\ other = 0\n  /\\ uses = ")
@@ -70,7 +70,7 @@ class DiffCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nowhere", "", "src"})
-  void whatIsNeitherARevisionNorASpecIsBadInput(String base) {
+  void a_base_that_is_neither_a_revision_nor_a_spec_directory_is_bad_input(String base) {
     CommandRun run = diff(base);
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err())

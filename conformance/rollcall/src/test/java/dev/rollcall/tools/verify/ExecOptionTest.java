@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code explore}, {@code replay} and {@code report} with {@code --exec}. */
+/** Tests {@code explore}, {@code replay} and {@code report} with {@code --exec}. */
 class ExecOptionTest {
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -62,7 +62,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_program_conforms_then_the_result_has_its_speed_and_what_was_not_checked() throws IOException {
+  void a_conforming_program_is_reported_with_its_speed_and_the_omitted_checks() throws IOException {
     CommandRun run = run("explore", "none");
 
     assertThat(run.out()).as(run.err()).contains("ok   Counter: 9 of 9 states, 18 steps performed, 18 refused",
@@ -72,7 +72,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_guard_is_missing_then_it_is_named_and_the_printed_commands_work() {
+  void a_missing_guard_is_named_and_the_suggested_commands_reproduce_the_failure() {
     CommandRun run = run("explore", "unguarded");
 
     assertThat(run.exit()).isEqualTo(1);
@@ -84,7 +84,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_an_action_is_never_taken_then_it_is_no_pass_unless_it_is_rare() throws IOException {
+  void an_action_that_is_never_taken_fails_the_check_unless_it_is_declared_rare() throws IOException {
     String cfg = Files.writeString(temp.resolve("One.cfg"), CounterFiles.config(1)).toString();
 
     CommandRun run = run("explore", "none", "--cfg", cfg);
@@ -96,7 +96,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_the_model_has_no_step_then_it_is_no_pass() throws IOException {
+  void a_model_without_steps_fails_the_check() throws IOException {
     Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(0));
 
     CommandRun run = run("explore", "none", "--rare", "Up,Clear");
@@ -106,7 +106,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_program_crashes_then_its_error_output_is_shown() {
+  void the_error_output_of_a_crashed_program_is_shown() {
     CommandRun run = run("explore", "crashes");
 
     assertThat(run.exit()).isEqualTo(2);
@@ -114,7 +114,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_program_does_not_answer_in_time_then_it_is_bad_input() {
+  void a_program_that_times_out_is_bad_input() {
     CommandRun run = CommandRun.of("explore", "--spec", spec.toString(), "--out", out.toString(), "--exec",
         program("hangs"), "--exec-timeout", "200ms");
 
@@ -123,7 +123,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_the_command_is_ended_by_a_signal_then_the_program_ends_too() throws Exception {
+  void terminating_the_command_also_terminates_the_checked_program() throws Exception {
     Process command = new ProcessBuilder(JAVA, "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, Rollcall.class.getName(),
         "explore", "--spec", spec.toString(), "--out", out.toString(), "--exec", program("hangs"), "--exec-timeout",
         "10m").redirectErrorStream(true).redirectOutput(temp.resolve("output").toFile()).start();
@@ -143,7 +143,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_exported_traces_are_replayed_then_a_missing_guard_is_found() {
+  void replaying_exported_traces_detects_a_missing_guard() {
     String traces = coveringTraces();
 
     assertThat(run("replay", "none", traces).exit()).isZero();
@@ -154,7 +154,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_traces_are_replayed_without_their_specification_then_the_result_says_what_is_missing() {
+  void replay_without_a_specification_reports_that_refusals_were_not_checked() {
     CommandRun run = CommandRun.of("replay", "--out", out.toString(), "--exec", program("unguarded"), "--exec-timeout",
         "2m", coveringTraces());
 
@@ -162,7 +162,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_report_replays_a_program_that_diverges_then_the_page_has_its_state() {
+  void the_report_of_a_diverging_program_contains_its_state() {
     CommandRun run = run("report", "wrong", coveringTraces());
 
     assertThat(run.exit()).as(run.err()).isEqualTo(1);
@@ -179,7 +179,7 @@ class ExecOptionTest {
       explore --exec ./no-such-program Quick | no-such-program
       report --exec x                       | give traces
       """)
-  void when_options_do_not_fit_then_it_is_bad_input(String line, String message) {
+  void invalid_option_combinations_are_bad_input(String line, String message) {
     CommandRun run = CommandRun.into(temp, line + " --spec ../../tla");
 
     assertThat(run.exit()).isEqualTo(2);
@@ -187,7 +187,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void when_a_command_is_split_then_only_quotes_and_white_space_are_special() {
+  void command_splitting_treats_only_quotes_and_white_space_as_special() {
     assertThat(Shell.split(" a\t'b \"c' \"\" x\"y z\" C:\\bin\\$HOME ")).containsExactly("a", "b \"c", "", "xy z",
         "C:\\bin\\$HOME");
   }

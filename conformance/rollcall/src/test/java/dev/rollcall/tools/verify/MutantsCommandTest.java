@@ -25,7 +25,7 @@ class MutantsCommandTest {
   }
 
   @Test
-  void the_committed_traces_are_not_replayed_by_default(@TempDir Path temp) {
+  void the_mutants_command_does_not_replay_committed_traces_by_default(@TempDir Path temp) {
     CommandRun run = mutant(temp, "--threads=2");
     assertThat(run.out()).as(run.err()).containsPattern("ok   production: ElectPrimary.vacant .* in Quick");
     assertThat(run.exit()).isEqualTo(Rollcall.VERIFIED);
@@ -44,7 +44,7 @@ class MutantsCommandTest {
   }
 
   @Test
-  void pinStoresTheCounterexampleOfASpecMutant(@TempDir Path temp) {
+  void the_pin_option_stores_the_counterexample_of_a_spec_mutant(@TempDir Path temp) {
     DoorSpec door = DoorSpec.in(temp);
     CommandRun run = CommandRun.of("mutants", "Acquire.free", "--pin", "--spec", door.directory().toString(),
         "--out", temp.resolve("out").toString());

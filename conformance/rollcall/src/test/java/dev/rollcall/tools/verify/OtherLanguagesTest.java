@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in Python and Rust conform, and no longer do without one of their guards. */
+/** Tests that the Python and Rust examples conform, and diverge when a guard is removed. */
 class OtherLanguagesTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final Path PYTHON = ROOT.resolve("conformance/examples/membership.py");
@@ -66,33 +66,33 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void when_the_python_example_is_explored_then_it_takes_every_transition_of_quick() throws InterruptedException {
-    // The walks would take every transition again, and nearly double the time.
+  void the_python_example_conforms_in_every_transition_of_the_quick_model() throws InterruptedException {
+    // Skip the live walks, which would repeat every transition and nearly double the run time.
     assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
         "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 154,676 refused");
   }
 
   @Test
-  void when_the_python_example_replays_a_trace_then_it_also_refuses_steps() throws InterruptedException {
+  void the_python_example_refuses_disabled_steps_during_replay() throws InterruptedException {
     CommandRun run = python("replay", PYTHON, ROOT.resolve("conformance/traces/MemberLeaves.itf.json").toString());
     assertRun(run, 0, "ok   1 traces");
     assertThat(run.out()).doesNotContain(" 0 refused");
   }
 
   @Test
-  void when_the_python_example_lacks_a_guard_then_the_guard_is_named() throws IOException, InterruptedException {
+  void a_guard_missing_from_the_python_example_is_named() throws IOException, InterruptedException {
     assertRun(
         python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
         1, "NodeJoinComplete", "Broken guard: HasQuorum(p)");
   }
 
   @Test
-  void when_the_rust_example_is_explored_then_it_conforms() throws IOException, InterruptedException {
+  void the_rust_example_conforms_to_its_specification() throws IOException, InterruptedException {
     assertRun(rust(RUST), 0, "ok   FencedLock: 227 of 227 states, 710 steps performed, 732 refused");
   }
 
   @Test
-  void when_the_rust_example_lacks_a_guard_then_the_guard_is_named() throws IOException, InterruptedException {
+  void a_guard_missing_from_the_rust_example_is_named() throws IOException, InterruptedException {
     assertRun(rust(without(RUST, "require(token >= self.written, \"the token is stale\")?;")), 1,
         "Broken guard: held[c] >= written");
   }

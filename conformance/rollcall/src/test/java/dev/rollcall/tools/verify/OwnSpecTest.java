@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code validate} and {@code export} with {@code --spec FILE.tla}. */
+/** Tests {@code validate} and {@code export} with {@code --spec FILE.tla}. */
 class OwnSpecTest {
   private static final String UP = "{\"action\": \"Up\", \"params\": {\"n\": \"a\"}}\n";
 
@@ -48,7 +48,7 @@ class OwnSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void when_a_log_has_a_mark_and_windows_line_ends_then_it_is_read_alike(String charset) throws IOException {
+  void a_log_with_a_byte_order_mark_and_windows_line_endings_is_accepted(String charset) throws IOException {
     Files.writeString(log, "\uFEFF" + """
         {"action": "Init", "state": {"count": {"a": 0, "b": 0}}}
 
@@ -63,14 +63,14 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_a_log_with_given_values_passes_then_they_are_listed() throws IOException {
+  void variables_set_by_given_events_are_listed_as_not_checked() throws IOException {
     CommandRun run = validate("{\"action\": \"Given\", \"state\": {\"count\": {\"b\": 1}}}\n" + UP);
 
     assertThat(run.out()).as(run.err()).contains("VERIFIED", "not checked: count, as set by 1 Given event");
   }
 
   @Test
-  void when_an_event_is_impossible_then_its_line_and_the_guard_are_named() throws IOException {
+  void an_impossible_event_is_reported_with_its_line_and_the_failed_guard() throws IOException {
     CommandRun run = validate(UP + "\n" + UP + UP);
 
     assertThat(run.exit()).isEqualTo(1);
@@ -78,14 +78,14 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_a_value_differs_then_the_log_is_rejected() throws IOException {
+  void a_log_with_a_wrong_variable_value_is_rejected() throws IOException {
     CommandRun run = validate("{\"action\": \"Up\", \"state\": {\"count\": {\"a\": 2}}}");
 
     assertThat(run.exit()).isEqualTo(1);
   }
 
   @Test
-  void when_an_action_is_unlogged_then_its_steps_are_filled_in() throws IOException {
+  void steps_of_an_unlogged_action_are_inferred() throws IOException {
     CommandRun run = validate(UP.repeat(3), "--unlogged", "Clear");
 
     assertThat(run.exit()).isZero();
@@ -93,7 +93,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_another_configuration_is_given_then_its_constants_count() throws IOException {
+  void validation_uses_the_constants_of_the_given_configuration() throws IOException {
     Path cfg = Files.writeString(temp.resolve("Three.cfg"), CounterFiles.config(3));
 
     assertThat(validate(UP.repeat(3), "--cfg", cfg.toString()).exit()).isZero();
@@ -110,7 +110,7 @@ class OwnSpecTest {
       {"action": "Up", "state": {"cont": 1}} | the variables of the spec are count
       {"action": "Init"}                     | only the first event
       """)
-  void when_a_line_is_bad_then_file_line_and_remedy_are_named(String line, String message) throws IOException {
+  void a_malformed_line_is_reported_with_its_location_and_a_remedy(String line, String message) throws IOException {
     CommandRun run = validate(UP + line + "\n" + UP);
 
     assertThat(run.exit()).isEqualTo(2);
@@ -118,7 +118,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_the_initial_state_has_an_unknown_variable_then_it_is_bad_input() throws IOException {
+  void an_unknown_variable_in_the_initial_state_is_bad_input() throws IOException {
     CommandRun run = validate("{\"action\": \"Init\", \"state\": {\"cont\": 1}}\n" + UP);
 
     assertThat(run.err()).startsWith("error: " + log + ":1:").contains("cont");
@@ -126,7 +126,7 @@ class OwnSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n \n", "{\"action\": \"Init\"}\n"})
-  void when_a_log_has_no_step_then_it_is_no_pass(String text) throws IOException {
+  void a_log_without_steps_is_bad_input(String text) throws IOException {
     CommandRun run = validate(text);
 
     assertThat(run.exit()).isEqualTo(2);
@@ -134,14 +134,14 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_the_configuration_is_missing_then_the_option_is_named() throws IOException {
+  void the_error_for_a_missing_configuration_suggests_the_cfg_option() throws IOException {
     Files.delete(temp.resolve("Counter.cfg"));
 
     assertThat(validate(UP).err()).contains("Counter.cfg", "--cfg");
   }
 
   @Test
-  void when_the_module_has_a_syntax_error_then_it_is_bad_input() throws IOException {
+  void a_module_with_a_syntax_error_is_bad_input() throws IOException {
     Files.writeString(spec, Files.readString(spec).replace("Init ==", "Init"));
 
     for (CommandRun run : List.of(validate(UP), run("export", "--out", temp.toString()))) {
@@ -151,7 +151,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_a_command_needs_a_manifest_then_a_module_is_refused() {
+  void a_command_that_needs_a_manifest_rejects_a_single_module() {
     CommandRun run = run("mutants");
 
     assertThat(run.exit()).isEqualTo(2);
@@ -159,7 +159,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void when_traces_are_exported_then_they_take_every_transition() throws IOException {
+  void exported_traces_cover_every_transition() throws IOException {
     assertThat(run("export", "--out", temp.toString()).exit()).isZero();
 
     Set<String> transitions = new HashSet<>();
@@ -171,7 +171,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void integer_keys_written_as_strings_are_read_with_one_note() throws IOException {
+  void integer_keys_written_as_strings_are_converted_and_noted_once() throws IOException {
     spec = Files.writeString(temp.resolve("Slots.tla"), """
         ---- MODULE Slots ----
         EXTENDS Naturals
@@ -197,7 +197,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void a_line_beyond_the_limit_is_refused_with_its_place_and_the_option() throws IOException {
+  void an_overlong_line_is_rejected_with_its_location_and_the_option_to_raise_the_limit() throws IOException {
     String lines = UP + " ".repeat(200) + UP;
 
     CommandRun run = validate(lines, "--limit", "charsPerState=100");
@@ -211,7 +211,7 @@ class OwnSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lines=5", "textLength=0", "depth=501"})
-  void a_limit_that_cannot_be_set_is_refused(String limit) throws IOException {
+  void an_unknown_or_out_of_range_limit_is_rejected(String limit) throws IOException {
     CommandRun run = validate(UP, "--limit", limit);
 
     assertThat(run.err()).contains("--limit: give one of [depth, textLength,");

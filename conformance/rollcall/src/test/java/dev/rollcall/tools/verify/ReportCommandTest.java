@@ -21,9 +21,9 @@ class ReportCommandTest {
   @TempDir
   private Path folder;
 
-  /** The page counts the states of each such model as states in which the guarantee was asserted. */
+  /** The report assumes that the implementation asserts a guarantee in every state of a model that checks it. */
   @Test
-  void when_a_model_checks_a_guarantee_then_its_implementation_asserts_it() throws IOException {
+  void every_guarantee_that_a_model_checks_is_also_asserted_on_the_implementation() throws IOException {
     Manifest manifest = Manifest.read(Path.of("../../tla"));
     for (Guarantee guarantee : ReportCommand.GUARANTEES) {
       Set<String> systems = new TreeSet<>();
@@ -44,7 +44,7 @@ class ReportCommandTest {
   }
 
   @Test
-  void without_a_run_there_is_no_page() {
+  void the_report_command_fails_without_a_previous_verification() {
     CommandRun run = CommandRun.into(folder, "report --spec ../../tla");
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(run.err()).isEqualToIgnoringNewLines(

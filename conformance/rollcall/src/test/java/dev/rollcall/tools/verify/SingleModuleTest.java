@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code check}, {@code prove} and {@code diff} with {@code --spec FILE.tla}, and {@code --library}. */
+/** Tests {@code check}, {@code prove} and {@code diff} with {@code --spec FILE.tla} and {@code --library}. */
 class SingleModuleTest {
   private static final String RING = """
       ---- MODULE Ring ----
@@ -134,7 +134,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_change_in_a_library_is_seen_by_the_next_run() throws IOException {
+  void a_change_in_a_library_module_is_seen_by_the_next_run() throws IOException {
     Path library = library();
 
     expect(run("check"), 2, "Limits.tla", "--library");
@@ -144,7 +144,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void preflight_and_validate_take_a_library() throws IOException {
+  void preflight_and_validate_accept_the_library_option() throws IOException {
     String library = write("library/Counter.tla", Files.readString(CounterFiles.write(temp.resolve("counter"))))
         .resolveSibling("").toString();
     String module = write("Top.tla", "---- MODULE Top ----\nEXTENDS Counter\n====\n").toString();
@@ -157,7 +157,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void an_own_tlaps_module_replaces_the_built_in_one() throws IOException {
+  void a_user_supplied_tlaps_module_replaces_the_built_in_one() throws IOException {
     write("spec/TLAPS.tla", "---- MODULE TLAPS ----\nPTL == TRUE\nSMTT(t) == TRUE\nMax == 1\n====\n");
     write("spec/Ring.tla", RING.replace("Max == 3\n", ""));
 
@@ -165,7 +165,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_takes_a_file_with_another_name() throws IOException {
+  void diff_accepts_a_base_module_with_a_different_name() throws IOException {
     Path library = library();
     Path old = write("Old.tla", Files.readString(spec).replace("MODULE Ring", "MODULE Old"));
 
@@ -178,7 +178,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_takes_the_configuration_of_a_directory() throws IOException {
+  void diff_uses_the_configuration_in_the_base_directory() throws IOException {
     write("old/Ring.tla", RING);
     write("old/Ring.cfg", "SPECIFICATION Spec CONSTANT Max = 2");
 
@@ -186,14 +186,14 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_does_not_pass_a_model_that_it_cannot_compare() throws IOException {
+  void diff_fails_for_a_model_that_it_cannot_compare() throws IOException {
     write("spec/Ring.tla", RING.replace("Init ==", "ASSUME Max = 2\nInit =="));
 
     expect(run("diff", write("old/Ring.tla", RING.replace("x < Max", "Max > x"))), 1, "could not be compared");
   }
 
   @Test
-  void diff_takes_a_git_revision() throws IOException, InterruptedException {
+  void diff_accepts_a_git_revision() throws IOException, InterruptedException {
     for (String git : List.of("init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm first")) {
       assertThat(new ProcessBuilder(Shell.split("git " + git)).directory(temp.toFile()).start().waitFor()).isZero();
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class StoreOptionsTest {
   @Test
-  void theClusterFileIsTheOptionsOrElseTheEnvironments() {
+  void the_cluster_file_option_overrides_the_environment_variable() {
     Path file = Path.of("some.cluster");
     assertThat(StoreOptions.clusterFile(file, "other.cluster")).contains(file);
     assertThat(StoreOptions.clusterFile(null, "some.cluster")).contains(file);

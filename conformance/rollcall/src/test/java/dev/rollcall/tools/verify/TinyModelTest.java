@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that take long on the models of the specification, on one of a few states. */
+/** Tests otherwise slow commands on a model with only a few states. */
 class TinyModelTest {
   @TempDir
   private Path temp;
@@ -29,7 +29,7 @@ class TinyModelTest {
         Stream.of("--spec", specs.toString(), "--out", temp.resolve("out").toString())).toArray(String[]::new));
   }
   @Test
-  void when_a_verification_fails_then_it_prints_its_problems_and_tables_only_with_details() {
+  void a_failed_verification_prints_its_tables_only_with_the_details_option() {
     CommandRun brief = run("verify", "--quick", "--no-fail-fast");
     assertThat(brief.exit()).as(brief.err()).isEqualTo(Rollcall.VIOLATION);
     assertThat(brief.out()).contains("FAIL The specification is wrong: this set has no witness",
@@ -41,7 +41,7 @@ class TinyModelTest {
   }
 
   @Test
-  void verify_deep_explores_production_and_says_what_it_does_not_check() throws IOException {
+  void deep_verification_explores_the_implementation_and_lists_unchecked_properties() throws IOException {
     CommandRun none = run("verify", "--deep", "--minutes", "1");
     assertThat(none.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(none.err()).contains("no model of", "is in the set \"deep\"");
@@ -56,7 +56,7 @@ class TinyModelTest {
   }
 
   @Test
-  void diff_writes_a_page_that_plays_what_only_one_version_allows() throws IOException {
+  void diff_writes_a_page_with_the_steps_that_only_one_version_allows() throws IOException {
     Path before = TinyModel.write(temp.resolve("before"));
     Path module = specs.resolve("ClusterMembership.tla");
     Files.writeString(module, Files.readString(module).replace("registry[n] \\in {\"Joining\", \"Active\"}\n  /\\ IF",

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code scripts/verify --watch} in a project whose only source says what a verification prints. */
+/** Tests {@code scripts/verify --watch} in a fake project, whose source file scripts the output of each run. */
 class WatchTest {
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 
@@ -22,7 +22,7 @@ class WatchTest {
 
   private void save(String... source) throws IOException {
     Path saved = Files.writeString(home.resolve("saved"), String.join("\n", source));
-    // As where a backup is put back.
+    // Use an old modification time, as when a file is restored from a backup.
     Files.setLastModifiedTime(saved, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
     Files.move(saved, home.resolve("tla/Source.tla"), StandardCopyOption.REPLACE_EXISTING);
   }
@@ -42,7 +42,7 @@ class WatchTest {
   }
 
   @Test
-  void eachSaveIsAnsweredWithTheVerdictInOneLineAndWhatIsWrongBelow() throws IOException, InterruptedException {
+  void each_save_prints_a_one_line_verdict_followed_by_any_failures() throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
     Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
     save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");

@@ -30,7 +30,7 @@ class ConsoleProgressTest {
 
   @ParameterizedTest
   @CsvSource({"FULL, 31", "BRIEF, 2"})
-  void when_a_stage_takes_five_minutes_without_a_terminal_then_verbosity_decides_the_number_of_lines(
+  void verbosity_sets_how_often_progress_is_printed_without_a_terminal(
       ConsoleProgress.Verbosity verbosity, int lines) {
     try (Progress progress = progress(0, 1, verbosity)) {
       for (int second = 1; second <= 300; second++) {
@@ -42,7 +42,7 @@ class ConsoleProgressTest {
   }
 
   @Test
-  void when_a_brief_stage_ends_on_a_terminal_then_its_bar_leaves_no_line() {
+  void a_brief_progress_bar_is_erased_when_its_stage_ends() {
     try (Progress progress = progress(80, 1, ConsoleProgress.Verbosity.BRIEF)) {
       progress.done("one");
     }
@@ -51,7 +51,7 @@ class ConsoleProgressTest {
   }
 
   @Test
-  void withoutATerminalShortJobsPrintNothing() {
+  void short_jobs_print_no_progress_without_a_terminal() {
     try (Progress progress = progress(0, 2)) {
       progress.at("one", "begins");
       progress.at("two", "");
@@ -63,7 +63,7 @@ class ConsoleProgressTest {
   }
 
   @Test
-  void a_narrow_terminal_shows_whole_parts_of_what_goes_on() {
+  void progress_text_is_truncated_at_a_separator_on_a_narrow_terminal() {
     String text = "Quick 3,872 states, 1,505/s, queue 636 | Crashes 12 states";
     assertThat(ConsoleProgress.shortened(text, 80)).isEqualTo(text);
     assertThat(ConsoleProgress.shortened(text, 50)).isEqualTo("Quick 3,872 states, 1,505/s, queue 636");
@@ -73,7 +73,7 @@ class ConsoleProgressTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
-  void itNeverGetsInTheWayOfTheJobs(int jobs) {
+  void the_progress_display_never_throws_on_unexpected_calls(int jobs) {
     for (int columns : new int[] {0, 20, 80}) {
       assertThatCode(() -> {
         try (Progress progress = progress(columns, jobs)) {
