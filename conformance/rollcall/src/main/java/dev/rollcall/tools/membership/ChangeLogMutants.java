@@ -9,6 +9,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -50,13 +51,15 @@ final class ChangeLogMutants {
   }
 
   private static Store altered(Store store, Way way) {
-    return new InterceptedStore(store,
-        transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, arguments, original) -> {
-          if (!method.equals("set") || !Keys.describe((Bytes) arguments[0]).matches(ENTRY)) {
-            return original.get();
-          }
-          way.set(store, transaction, (Bytes) arguments[0], (Bytes) arguments[1]);
-          return null;
-        }));
+    return new InterceptedStore(store, transaction -> new ForwardingTransaction(transaction) {
+      @Override
+      public void set(Bytes key, Bytes value) {
+        if (Keys.describe(key).matches(ENTRY)) {
+          way.set(store, delegate, key, value);
+        } else {
+          super.set(key, value);
+        }
+      }
+    });
   }
 }

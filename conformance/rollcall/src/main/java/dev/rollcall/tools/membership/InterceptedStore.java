@@ -1,51 +1,34 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Supplier;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Decorates each transaction of a store, to observe or alter the steps that use it. */
-record InterceptedStore(Store store, UnaryOperator<Transaction> replace) implements Store {
-  /** Runs in place of each method of an object. */
-  interface Interceptor {
-    /** @param original makes the call that was intercepted */
-    Object call(String method, Object[] arguments, Supplier<Object> original);
+final class InterceptedStore extends ForwardingStore {
+  private final UnaryOperator<Transaction> decorator;
+
+  InterceptedStore(Store delegate, UnaryOperator<Transaction> decorator) {
+    super(delegate);
+    this.decorator = decorator;
   }
 
-  /** Returns an object whose calls go to the interceptor, which may pass them on to the target. */
-  static <T> T proxy(Class<T> type, T target, Interceptor interceptor) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-        (proxy, method, arguments) -> interceptor.call(method.getName(), arguments, () -> {
-          try {
-            return method.invoke(target, arguments);
-          } catch (InvocationTargetException | IllegalAccessException e) {
-            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
-          }
-        })));
-  }
-
-  @Override
-  public Transaction begin() {
-    return replace.apply(store.begin());
+  /** Returns a transaction that commits by calling {@code commit} on the given one. */
+  static Transaction committingWith(Transaction transaction, Function<Transaction, CommitOutcome> commit) {
+    return new ForwardingTransaction(transaction) {
+      @Override
+      public CommitOutcome tryCommit() {
+        return commit.apply(delegate);
+      }
+    };
   }
 
   @Override
-  public Transaction begin(Duration timeout) {
-    return replace.apply(store.begin(timeout));
-  }
-
-  @Override
-  public Optional<Transaction> beginSpeculative(Duration timeout) {
-    return store.beginSpeculative(timeout).map(replace);
-  }
-
-  @Override
-  public void close() {
-    store.close();
+  protected Transaction wrap(Transaction transaction) {
+    return decorator.apply(transaction);
   }
 }

@@ -20,6 +20,7 @@ import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
@@ -107,22 +107,41 @@ public final class ProductionMutants {
    * resolved commit outcome.
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
-    return new Implementation.Mutant(new Variant(name, production.through(ProductionMutants::trustingStale),
+    return new Implementation.Mutant(new Variant(name, production.through(StaleReadStore::new),
         Set.of(name.replaceAll("\\..*", "")), Set.of(check)), false);
   }
 
-  private static Store trustingStale(Store store) {
-    AtomicBoolean hasConflicted = new AtomicBoolean();
-    Store noting = new InterceptedStore(store, begun -> InterceptedStore.proxy(Transaction.class, begun,
-        (method, any, call) -> {
-          Object result = call.get();
-          hasConflicted.compareAndSet(false, result instanceof CommitOutcome.Conflict);
-          return result;
-        }));
-    return InterceptedStore.proxy(Store.class, noting, (method, any, call) -> {
-      boolean trusts = !hasConflicted.getAndSet(false) && method.equals("begin");
-      return trusts ? noting.beginSpeculative(Duration.ofSeconds(1)).orElseGet(noting::begin) : call.get();
-    });
+  /** Begins every transaction speculatively if it can, except the first one after a conflict. */
+  private static final class StaleReadStore extends ForwardingStore {
+    private boolean hasConflicted;
+
+    StaleReadStore(Store delegate) {
+      super(delegate);
+    }
+
+    @Override
+    public Transaction begin() {
+      return hasConflicted ? super.begin() : beginSpeculative(Duration.ofSeconds(1)).orElseGet(super::begin);
+    }
+
+    @Override
+    public Transaction begin(Duration timeout) {
+      return hasConflicted ? super.begin(timeout) : begin();
+    }
+
+    @Override
+    protected void beforeBegin() {
+      hasConflicted = false;
+    }
+
+    @Override
+    protected Transaction wrap(Transaction begun) {
+      return InterceptedStore.committingWith(begun, transaction -> {
+        CommitOutcome outcome = transaction.tryCommit();
+        hasConflicted |= outcome instanceof CommitOutcome.Conflict;
+        return outcome;
+      });
+    }
   }
 
   /**

@@ -56,11 +56,11 @@ public final class SharedStore {
     }
     MemorySnapshot current = contents();
     MemoryStore copy = new MemoryStore(stale, () -> 0);
-    return Optional.of(replacement.apply(InterceptedStore.proxy(Transaction.class, copy.begin(),
-        (method, any, call) -> method.equals("tryCommit") ? commitOn(copy, current, call) : call.get())));
+    return Optional.of(replacement.apply(
+        InterceptedStore.committingWith(copy.begin(), transaction -> commitOn(copy, current, transaction))));
   }
 
-  private Object commitOn(MemoryStore copy, MemorySnapshot current, Supplier<Object> commit) {
+  private CommitOutcome commitOn(MemoryStore copy, MemorySnapshot current, Transaction transaction) {
     copy.run(latest -> {
       stale.getRange(KeyRange.ALL).stream().map(KeyValue::key).filter(key -> current.get(key) == null)
           .forEach(latest::clear);
@@ -68,7 +68,7 @@ public final class SharedStore {
           .forEach(entry -> latest.set(entry.key(), entry.value()));
     });
     MemorySnapshot before = copy.snapshot();
-    Object outcome = commit.get();
+    CommitOutcome outcome = transaction.tryCommit();
     if (copy.snapshot() != before) {
       embedded.restore(copy.snapshot());
     }
@@ -96,9 +96,9 @@ public final class SharedStore {
    * @param amend receives the store and its contents before the commit
    */
   <T> T amendingCommits(BiConsumer<Store, MemorySnapshot> amend, Supplier<T> steps) {
-    return intercepting(transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, any, call) -> {
+    return intercepting(begun -> InterceptedStore.committingWith(begun, transaction -> {
       MemorySnapshot before = embedded.snapshot();
-      Object result = call.get();
+      CommitOutcome result = transaction.tryCommit();
       if (result instanceof CommitOutcome.Committed) {
         amend.accept(embedded, before);
       }

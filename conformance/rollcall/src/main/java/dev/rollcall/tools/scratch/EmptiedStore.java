@@ -6,13 +6,20 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import java.time.Duration;
-import java.util.Optional;
+import dev.rollcall.store.forwarding.ForwardingStore;
 
 /** A temporary store that deletes all its keys when it is closed. */
-public record EmptiedStore(Store store, String left) implements Store {
+public final class EmptiedStore extends ForwardingStore {
   /** Maximum attempts to delete the keys; each may conflict with another transaction. */
   private static final int ATTEMPTS = 5;
+
+  private final String leftoverHint;
+
+  /** Wraps a store. If its keys cannot be deleted, the error ends with the hint, which says where they remain. */
+  public EmptiedStore(Store delegate, String leftoverHint) {
+    super(delegate);
+    this.leftoverHint = leftoverHint;
+  }
 
   /**
    * Checks that the store is reachable, and closes it if it is not.
@@ -28,21 +35,6 @@ public record EmptiedStore(Store store, String left) implements Store {
     }
   }
 
-  @Override
-  public Transaction begin() {
-    return store.begin();
-  }
-
-  @Override
-  public Transaction begin(Duration timeout) {
-    return store.begin(timeout);
-  }
-
-  @Override
-  public Optional<Transaction> beginSpeculative(Duration timeout) {
-    return store.beginSpeculative(timeout);
-  }
-
   /**
    * Deletes all keys of the store.
    *
@@ -50,7 +42,7 @@ public record EmptiedStore(Store store, String left) implements Store {
    */
   public void clear() {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      try (Transaction transaction = store.begin()) {
+      try (Transaction transaction = begin()) {
         transaction.clearRange(KeyRange.ALL);
         if (transaction.tryCommit() instanceof CommitOutcome.Committed) {
           return;
@@ -58,7 +50,7 @@ public record EmptiedStore(Store store, String left) implements Store {
       }
     }
     throw new StoreUnavailableException(
-        "the keys of this run could not be removed after " + ATTEMPTS + " attempts; " + left);
+        "the keys of this run could not be removed after " + ATTEMPTS + " attempts; " + leftoverHint);
   }
 
   @Override
@@ -66,7 +58,7 @@ public record EmptiedStore(Store store, String left) implements Store {
     try {
       clear();
     } finally {
-      store.close();
+      super.close();
     }
   }
 }

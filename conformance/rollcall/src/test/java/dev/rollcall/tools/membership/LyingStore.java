@@ -4,22 +4,21 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.Versionstamp;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.util.Set;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A store that misreports the outcome of one writing commit. */
-final class LyingStore implements Store {
-  private static final Set<String> WRITES = Set.of("set", "clear", "clearRange", "add", "setVersionstampedKey");
-
-  private final Store store = new MemoryStore();
+final class LyingStore extends ForwardingStore {
   private final AtomicInteger honest;
   private final Function<Transaction, CommitOutcome> lie;
 
   private LyingStore(int honest, Function<Transaction, CommitOutcome> lie) {
+    super(new MemoryStore());
     this.honest = new AtomicInteger(honest);
     this.lie = lie;
   }
@@ -41,25 +40,24 @@ final class LyingStore implements Store {
   }
 
   @Override
-  public Transaction begin() {
-    Transaction transaction = store.begin();
-    boolean[] writes = new boolean[1];
-    return (Transaction) Proxy.newProxyInstance(
-        Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, (proxy, method, arguments) -> {
-          writes[0] |= WRITES.contains(method.getName());
-          if (method.getName().equals("tryCommit") && writes[0] && honest.getAndDecrement() == 0) {
-            return lie.apply(transaction);
-          }
-          try {
-            return method.invoke(transaction, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        });
+  protected Transaction wrap(Transaction transaction) {
+    return new ForwardingTransaction(transaction) {
+      @Override
+      public CommitOutcome tryCommit() {
+        return hasWrites() && honest.getAndDecrement() == 0 ? lie.apply(delegate) : super.tryCommit();
+      }
+    };
   }
 
+  /** Disables speculation, whose retries would change which transaction is affected. */
   @Override
-  public void close() {
-    store.close();
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.empty();
+  }
+
+  /** Ignores the timeout, so that a slow machine cannot fail the replay. */
+  @Override
+  public Transaction begin(Duration timeout) {
+    return begin();
   }
 }

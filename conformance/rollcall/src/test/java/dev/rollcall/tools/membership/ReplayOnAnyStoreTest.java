@@ -20,6 +20,7 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
@@ -27,9 +28,11 @@ import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.scratch.EmptiedStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -166,29 +169,31 @@ class ReplayOnAnyStoreTest {
   }
 
   /** Simulates another client that writes an unrelated key just before the nth transaction begins. */
-  private static final class DisturbedStore implements Store {
-    private final Store store;
+  private static final class DisturbedStore extends ForwardingStore {
     private int before;
 
     DisturbedStore(Store store, int before) {
-      this.store = store;
+      super(store);
       this.before = before;
     }
 
     @Override
-    public Transaction begin() {
+    protected void beforeBegin() {
       if (before-- == 0) {
-        try (Transaction other = store.begin()) {
-          other.set(Bytes.utf8("stray"), Bytes.utf8("1"));
-          other.tryCommit();
-        }
+        delegate.run(other -> other.set(Bytes.utf8("stray"), Bytes.utf8("1")));
       }
-      return store.begin();
     }
 
+    /** Disables speculation, whose retries would change which transaction is affected. */
     @Override
-    public void close() {
-      store.close();
+    public Optional<Transaction> beginSpeculative(Duration timeout) {
+      return Optional.empty();
+    }
+
+    /** Ignores the timeout, so that a slow machine cannot fail the replay. */
+    @Override
+    public Transaction begin(Duration timeout) {
+      return begin();
     }
   }
 }

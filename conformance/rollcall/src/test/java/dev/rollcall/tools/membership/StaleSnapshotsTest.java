@@ -14,6 +14,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,8 +101,13 @@ class StaleSnapshotsTest {
   @Test
   void omitting_read_conflicts_changes_the_state_graph() {
     ExplorableSystem.Factory flawed = new MembershipFactory().through(store -> new InterceptedStore(store,
-        begun -> InterceptedStore.proxy(Transaction.class, begun,
-            (method, any, call) -> method.equals("addReadConflict") ? null : call.get())));
+        begun -> new ForwardingTransaction(begun) {
+          @Override
+          public void addReadConflict(Bytes key) {}
+
+          @Override
+          public void addReadConflict(KeyRange range) {}
+        }));
     Manifest.Model model = Manifest.read(SPEC).model("QuickClones").orElseThrow();
     assertThat(explore(new MembershipFactory()).digest()).contains(model.digestOf(SPEC).orElseThrow());
     assertThat(explore(flawed).digest()).isNotEqualTo(model.digestOf(SPEC));
