@@ -32,7 +32,7 @@ import java.util.function.Function;
 public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable {
   private final List<JournalFile> files = new ArrayList<>();
   /** The files with unread events, ordered by the versionstamp of their next event. */
-  private final PriorityQueue<JournalFile> ahead = new PriorityQueue<>(Comparator.comparing(file -> file.at));
+  private final PriorityQueue<JournalFile> pending = new PriorityQueue<>(Comparator.comparing(file -> file.at));
   private final JournalSnapshot start;
   private Versionstamp after;
   private String latest = "";
@@ -66,16 +66,16 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
         .filter(snapshot -> !snapshot.equals(JournalSnapshot.EMPTY))
         .min(Comparator.comparing(JournalSnapshot::after)).orElse(JournalSnapshot.EMPTY);
     this.start = beginsWithCluster() ? JournalSnapshot.EMPTY : first;
-    while (!ahead.isEmpty() && ahead.element().at.compareTo(start.after()) <= 0) {
-      advance(ahead.remove());
+    while (!pending.isEmpty() && pending.element().at.compareTo(start.after()) <= 0) {
+      advance(pending.remove());
     }
     this.after = start.after();
   }
 
   /** Returns whether the files start with the cluster's very first join. */
   private boolean beginsWithCluster() {
-    return !ahead.isEmpty() && ahead.element().event.action().equals("NodeJoin")
-        && ahead.element().event.incarnation() == ActorHost.RELEASED + 1;
+    return !pending.isEmpty() && pending.element().event.action().equals("NodeJoin")
+        && pending.element().event.incarnation() == ActorHost.RELEASED + 1;
   }
 
   /** The nodes that act in a journal, and its number of events. */
@@ -108,46 +108,46 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
 
   @Override
   public boolean hasNext() {
-    return !ahead.isEmpty();
+    return !pending.isEmpty();
   }
 
   /** @throws BadLineException if the files belong to different journals, or there is a gap between them */
   @Override
   public JournalEvent next() {
-    if (ahead.isEmpty()) {
+    if (pending.isEmpty()) {
       throw new NoSuchElementException();
     }
-    JournalFile next = ahead.remove();
+    JournalFile next = pending.remove();
     if (next.start.after().compareTo(after) > 0) {
-      throw new BadLineException("events are missing before " + next.place + "\nThis file begins behind "
+      throw new BadLineException("events are missing before " + next.location + "\nThis file begins behind "
           + JournalLines.text(next.start.after()) + ", and the others end at " + JournalLines.text(after)
           + ". Export what is between: scripts/rollcall journal --after " + JournalLines.text(after), null);
     }
     List<JournalFile> read = new ArrayList<>(List.of(next));
-    while (!ahead.isEmpty() && ahead.element().at.equals(next.at)) {
-      JournalFile same = ahead.remove();
+    while (!pending.isEmpty() && pending.element().at.equals(next.at)) {
+      JournalFile same = pending.remove();
       if (!same.event.equals(next.event)) {
         throw new BadLineException("two events have one versionstamp, so these are not files of one cluster:\n"
-            + next.place + "\n" + same.place, null);
+            + next.location + "\n" + same.location, null);
       }
       read.add(same);
     }
-    for (JournalFile other : ahead) {
-      if (other.behind.compareTo(next.at) < 0) {
-        throw new BadLineException("an event is missing before " + other.place + "\nAnother file has it: "
-            + next.place + "\nGive files of one cluster, as scripts/rollcall journal printed them", null);
+    for (JournalFile other : pending) {
+      if (other.previous.compareTo(next.at) < 0) {
+        throw new BadLineException("an event is missing before " + other.location + "\nAnother file has it: "
+            + next.location + "\nGive files of one cluster, as scripts/rollcall journal printed them", null);
       }
     }
     JournalEvent event = next.event;
     after = next.at;
-    latest = next.place;
+    latest = next.location;
     read.forEach(this::advance);
     return event;
   }
 
   private void advance(JournalFile file) {
     if (file.advance()) {
-      ahead.add(file);
+      pending.add(file);
     }
   }
 
@@ -168,8 +168,8 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     private JournalEvent event;
     private Versionstamp at;
     /** The versionstamp of the file's previous event, or of its start. */
-    private Versionstamp behind;
-    private String place;
+    private Versionstamp previous;
+    private String location;
 
     JournalFile(Path path, long maxLine) throws IOException {
       this.path = path;
@@ -208,9 +208,9 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
             + "must be greater", null);
       }
       event = entry.event();
-      behind = at.equals(Versionstamp.NONE) ? entry.versionstamp() : at;
+      previous = at.equals(Versionstamp.NONE) ? entry.versionstamp() : at;
       at = entry.versionstamp();
-      place = path + ", line " + number + ": " + line;
+      location = path + ", line " + number + ": " + line;
       readLine();
       return true;
     }

@@ -85,7 +85,7 @@ final class JournalSteps {
 
   private List<TraceState> aboutActors(JournalEvent event, Value process) {
     List<TraceState> steps = new ArrayList<>();
-    ActorVariables actors = store.subjects(event);
+    ActorVariables actors = store.actorsOrElections(event);
     Value epochFloor = actors.epochFloor();
     for (Change change : event.changes().stream().map(ActorVariables::ofActor).toList()) {
       ActorId actor = ActorVariables.actor(change).orElseThrow();

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /** Converts a journal to a trace for display, with the store's state after each recent event that changed it. */
 public final class JournalTrace {
-  private static final int LATEST = 200;
+  private static final int MAX_EVENTS = 200;
 
   private JournalTrace() {}
 
@@ -37,7 +37,7 @@ public final class JournalTrace {
       if (i + 1 == end || !next.vars().equals(latest.getLast().vars())) {
         latest.add(next);
       }
-      if (latest.size() > LATEST) {
+      if (latest.size() > MAX_EVENTS) {
         latest.remove();
       }
     }

@@ -74,13 +74,13 @@ public final class JournalValidator {
       if (!journal.hasNext()) {
         return new Result(0, Map.of(), Optional.empty());
       }
-      journal.returned = Optional.of(journal.next());
-      known.addAll(nodes(journal.returned.get()));
+      journal.pushedBack = Optional.of(journal.next());
+      known.addAll(nodes(journal.pushedBack.get()));
     }
     JournalSteps steps = new JournalSteps(known, start);
     Result found = load(specDir, known, votes, () -> steps, validator -> validator.validate(journal));
-    while (journal.returned.isPresent()) {
-      known.addAll(nodes(journal.returned.get()));
+    while (journal.pushedBack.isPresent()) {
+      known.addAll(nodes(journal.pushedBack.get()));
       steps.add(known);
       found = found.then(load(specDir, known, votes, () -> steps, validator -> validator.validate(journal)));
     }
@@ -100,7 +100,7 @@ public final class JournalValidator {
   }
 
   private Result validate(Pushback journal) {
-    Steps steps = new Steps(journal);
+    EventStepIterator steps = new EventStepIterator(journal);
     Validation found = validator.validate(steps);
     return new Result(steps.read - (found.rejection().isPresent() ? 1 : 0), found.unlogged(),
         found.rejection().map(rejection -> rejection.text() + steps.actor()).or(() -> steps.contradiction));
@@ -128,7 +128,7 @@ public final class JournalValidator {
   /** An iterator that lets the caller push back the last event. */
   private static final class Pushback implements Iterator<JournalEvent> {
     private final Iterator<JournalEvent> events;
-    private Optional<JournalEvent> returned = Optional.empty();
+    private Optional<JournalEvent> pushedBack = Optional.empty();
 
     Pushback(Iterator<JournalEvent> events) {
       this.events = events;
@@ -136,19 +136,19 @@ public final class JournalValidator {
 
     @Override
     public boolean hasNext() {
-      return returned.isPresent() || events.hasNext();
+      return pushedBack.isPresent() || events.hasNext();
     }
 
     @Override
     public JournalEvent next() {
-      JournalEvent next = returned.isPresent() ? returned.get() : events.next();
-      returned = Optional.empty();
+      JournalEvent next = pushedBack.isPresent() ? pushedBack.get() : events.next();
+      pushedBack = Optional.empty();
       return next;
     }
   }
 
   /** Yields the steps of a journal's events, until an event is contradictory or mentions an unknown node. */
-  private final class Steps implements Iterator<TraceState> {
+  private final class EventStepIterator implements Iterator<TraceState> {
     private final Pushback journal;
     private final JournalSteps steps = begin.get();
     private final Queue<TraceState> next = new ArrayDeque<>();
@@ -157,7 +157,7 @@ public final class JournalValidator {
     private boolean ended;
     private long read;
 
-    Steps(Pushback journal) {
+    EventStepIterator(Pushback journal) {
       this.journal = journal;
     }
 
@@ -172,7 +172,7 @@ public final class JournalValidator {
       while (next.isEmpty() && !ended && journal.hasNext()) {
         JournalEvent event = journal.next();
         if (!nodes.containsAll(nodes(event))) {
-          journal.returned = Optional.of(event);
+          journal.pushedBack = Optional.of(event);
           ended = true;
           return false;
         }

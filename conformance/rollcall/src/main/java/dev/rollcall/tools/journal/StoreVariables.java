@@ -47,7 +47,7 @@ public final class StoreVariables {
 
   /** @param start the store's contents before the first event */
   public StoreVariables(Collection<NodeId> nodes, JournalSnapshot start) {
-    showPrimary();
+    updatePrimary();
     variables.put("viewNumber", Value.of(0));
     add(nodes);
     start.changes().forEach(this::apply);
@@ -58,8 +58,8 @@ public final class StoreVariables {
   /** Adds nodes that no earlier event has mentioned. */
   void add(Collection<NodeId> more) {
     nodes.addAll(more);
-    showRecords();
-    showSuspicions();
+    updateRegistry();
+    updateSuspicions();
   }
 
   public void apply(JournalEvent event) {
@@ -73,18 +73,18 @@ public final class StoreVariables {
         latestIncarnation = Math.max(latestIncarnation, record.incarnation());
         joined.put(record.incarnation(), of.node());
       }, () -> records.remove(of.node()));
-      showRecords();
-      showSuspicions();
+      updateRegistry();
+      updateSuspicions();
     } else if (change instanceof Change.OfHeartbeat of) {
       apply(of);
     } else if (change instanceof Change.OfSuspicion of) {
       suspicions.computeIfAbsent(of.target(), target -> new HashMap<>()).put(of.voter(), of.suspicion());
-      showSuspicions();
+      updateSuspicions();
     } else if (change instanceof Change.OfView of) {
       variables.put("viewNumber", Value.of(of.number()));
     } else if (change instanceof Change.OfPrimary of) {
       primary = of.primary();
-      showPrimary();
+      updatePrimary();
     } else if (change instanceof Change.OfElection of) {
       elections.apply(of.change());
     } else {
@@ -99,19 +99,19 @@ public final class StoreVariables {
       if (of.heartbeat().isEmpty()) {
         suspicions.remove(of.node());
       }
-      showSuspicions();
+      updateSuspicions();
     }
   }
 
-  private void showRecords() {
+  private void updateRegistry() {
     variables.put("registry", byNode(node -> Value.of(state(node).specName())));
   }
 
-  private void showSuspicions() {
+  private void updateSuspicions() {
     variables.put("suspicions", byNode(this::voters));
   }
 
-  private void showPrimary() {
+  private void updatePrimary() {
     variables.put("term", Value.of(primary.term()));
     variables.put("primary", primary.holder().map(holder -> Value.of(holder.node().value())).orElse(NONE));
   }
@@ -155,7 +155,7 @@ public final class StoreVariables {
   }
 
   /** Returns the election variables if the event changes an election, and the actor variables otherwise. */
-  ActorVariables subjects(JournalEvent event) {
+  ActorVariables actorsOrElections(JournalEvent event) {
     return event.changes().stream().anyMatch(Change.OfElection.class::isInstance) ? elections : actors;
   }
 

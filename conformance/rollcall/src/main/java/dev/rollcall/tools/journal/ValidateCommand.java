@@ -152,7 +152,7 @@ public final class ValidateCommand implements Callable<Integer> {
         found = JournalValidator.validate(specDir, contents.nodes(), votes.votes, journal.start(),
             Stream.generate(journal::next).limit(contents.events()).peek(event -> progress.done("")).iterator());
       }
-      return tell(found, journal.latest());
+      return printResult(found, journal.latest());
     } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
       throw new BadInputException(e.getMessage());
     }
@@ -171,10 +171,10 @@ public final class ValidateCommand implements Callable<Integer> {
         () -> Rollcall.environment(command).clock().nanos() < end && Rollcall.environment(command).clock().pause(POLL));
     System.err.println("Following " + cluster + " for " + time + "; Ctrl-C ends it.");
     Rollcall.environment(command).signals().interruptThisThread();
-    return tell(JournalValidator.validate(specDir, Set.of(), votes.votes, start, journal), journal.latest());
+    return printResult(JournalValidator.validate(specDir, Set.of(), votes.votes, start, journal), journal.latest());
   }
 
-  private int tell(Result found, String latest) {
+  private int printResult(Result found, String latest) {
     if (!found.isAccepted()) {
       System.out.print(found.rejection().orElseThrow());
       System.out.println("\n" + latest);

@@ -31,14 +31,14 @@ final class LockAdapter implements ClosedSystem {
   private static final VariableMap.Names NAMES = new VariableMap.Names(
       List.of("pc", "queue", "trying", "asked", "holder", "told", "candidate", "claim", "fences", "stopped"));
   private static final List<String> ENVIRONMENT = List.of("Elected", "Lose", "Vacate", "Stop", "Resume");
-  private static final Set<String> OF_A_THREAD = Set.of("Request", "Try", "Withdraw", "Close");
+  private static final Set<String> THREAD_ACTIONS = Set.of("Request", "Try", "Withdraw", "Close");
   private static final Value IDLE = Value.of("idle");
   private static final Value WAITING = Value.of("waiting");
   private static final Value HOLDING = Value.of("holding");
 
   private final Map<String, LockAction> actions = new LinkedHashMap<>();
   private final List<Value> threads;
-  private Run run;
+  private LockRun run;
 
   /** @param mutated actions that replace the standard actions of the same names */
   record LockFactory(List<LockAction> mutated) implements ExplorableSystem.Factory {
@@ -53,30 +53,30 @@ final class LockAdapter implements ClosedSystem {
     }
   }
 
-  private record Step(LockAction action, Value thread) {}
+  private record LockStep(LockAction action, Value thread) {}
 
-  private record Snapshot(List<Step> steps, VariableMap variables, Object hidden, List<InvariantViolation> wrong) {}
+  private record Snapshot(List<LockStep> steps, VariableMap variables, Object hidden, List<InvariantViolation> violations) {}
 
   LockAdapter(List<LockAction> mutated, List<String> threads) {
     ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));
     Stream.concat(LockAction.ALL.stream(), mutated.stream()).forEach(action -> actions.put(action.name(), action));
     this.threads = threads.stream().map(Value::of).toList();
-    this.run = new Run(this.threads);
+    this.run = new LockRun(this.threads);
   }
 
   /** The state of the lock machine and its environment, with the steps that led to it. */
-  private static final class Run {
-    final List<Step> steps = new ArrayList<>();
+  private static final class LockRun {
+    final List<LockStep> steps = new ArrayList<>();
     final List<Map.Entry<Value, Effect>> emitted = new ArrayList<>();
     final LockMachine<Value> machine = new LockMachine<>((thread, effect) -> emitted.add(Map.entry(thread, effect)));
-    final List<InvariantViolation> wrong = new ArrayList<>();
+    final List<InvariantViolation> violations = new ArrayList<>();
     final Map<Value, Value> pc = new HashMap<>();
     final Set<Value> fences = new HashSet<>();
     String claim = "free";
     boolean told;
     boolean stopped;
 
-    Run(List<Value> threads) {
+    LockRun(List<Value> threads) {
       threads.forEach(thread -> pc.put(thread, IDLE));
     }
 
@@ -94,7 +94,7 @@ final class LockAdapter implements ClosedSystem {
       };
     }
 
-    boolean take(Step step) {
+    boolean take(LockStep step) {
       LockAction action = step.action();
       boolean isTaken = action.call().test(machine, step.thread());
       emitted.forEach(each -> action.delivered().apply(each.getValue())
@@ -125,7 +125,7 @@ final class LockAdapter implements ClosedSystem {
     void deliver(LockAction action, Value thread, Effect effect) {
       Value expected = effect == Effect.LOST || effect == Effect.CLOSED ? HOLDING : WAITING;
       if (!action.effects().contains(effect) || !expected.equals(pc.get(thread)) || (effect == Effect.LOST && told)) {
-        wrong.add(new InvariantViolation("EffectsMatchTheAction", action.name() + " emitted " + effect + " for "
+        violations.add(new InvariantViolation("EffectsMatchTheAction", action.name() + " emitted " + effect + " for "
             + thread + ", which was " + pc.get(thread) + "; it may emit " + action.effects() + ", once per request"));
       }
       pc.put(thread, effect == Effect.GRANTED || effect == Effect.LOST ? HOLDING : IDLE);
@@ -149,12 +149,12 @@ final class LockAdapter implements ClosedSystem {
     Value thread = params.get("t");
     if (!actions.containsKey(action)) {
       throw new UnknownActionException(action, actions.keySet());
-    } else if (OF_A_THREAD.contains(action) && !run.pc.containsKey(thread)) {
+    } else if (THREAD_ACTIONS.contains(action) && !run.pc.containsKey(thread)) {
       throw new BadParameterException(action, "t", "one of " + threads, thread == null ? "nothing" : thread);
     } else if (!run.allows(action)) {
       return StepResult.refused("ENVIRONMENT");
     }
-    return run.take(new Step(actions.get(action), thread)) ? StepResult.performed() : StepResult.refused("MACHINE");
+    return run.take(new LockStep(actions.get(action), thread)) ? StepResult.performed() : StepResult.refused("MACHINE");
   }
 
   @Override
@@ -168,7 +168,7 @@ final class LockAdapter implements ClosedSystem {
 
   @Override
   public List<InvariantViolation> violatedInvariants() {
-    return List.copyOf(run.wrong);
+    return List.copyOf(run.violations);
   }
 
   @Override
@@ -182,7 +182,7 @@ final class LockAdapter implements ClosedSystem {
   }
 
   private Stream<ActionInstance> instancesOf(String action) {
-    return OF_A_THREAD.contains(action) ? threads.stream().map(t -> new ActionInstance(action, Map.of("t", t)))
+    return THREAD_ACTIONS.contains(action) ? threads.stream().map(t -> new ActionInstance(action, Map.of("t", t)))
         : Stream.of(new ActionInstance(action, Map.of()));
   }
 
@@ -213,7 +213,7 @@ final class LockAdapter implements ClosedSystem {
 
   @Override
   public void restore(Object snapshot) {
-    run = new Run(threads);
+    run = new LockRun(threads);
     ((Snapshot) snapshot).steps().forEach(run::take);
   }
 }

@@ -18,21 +18,21 @@ import java.util.stream.Stream;
  * ({@code Ask.does-nothing}), or drops, repeats or replaces an effect ({@code Lose.drops-lost}).
  */
 public final class LockImplementation {
-  private static final List<Guard> GUARDS = List.of(
-      new Guard("Request", "holding", (machine, t) -> machine.holder().equals(Optional.of(t))),
-      new Guard("Request", "waiting", (machine, t) -> machine.queue().contains(t)),
-      new Guard("Try", "holder", (machine, t) -> machine.holder().filter(other -> !other.equals(t)).isPresent()
+  private static final List<LockGuard> GUARDS = List.of(
+      new LockGuard("Request", "holding", (machine, t) -> machine.holder().equals(Optional.of(t))),
+      new LockGuard("Request", "waiting", (machine, t) -> machine.queue().contains(t)),
+      new LockGuard("Try", "holder", (machine, t) -> machine.holder().filter(other -> !other.equals(t)).isPresent()
           && !machine.queue().contains(t)),
-      new Guard("Try", "waiting", (machine, t) -> machine.holder().isEmpty() && machine.queue().contains(t)),
-      new Guard("Ask", "trying", (machine, none) -> machine.trying().isEmpty()),
-      new Guard("Busy", "unasked", (machine, none) -> machine.asked().isEmpty()),
-      new Guard("Unavailable", "trying", (machine, none) -> machine.trying().isEmpty()),
-      new Guard("Grant", "holder", (machine, none) -> machine.holder().isPresent() && !machine.queue().isEmpty()),
-      new Guard("Grant", "queue", (machine, none) -> machine.holder().isEmpty() && machine.queue().isEmpty()),
-      new Guard("Withdraw", "waiting", (machine, t) -> !machine.queue().contains(t)),
-      new Guard("Close", "holder", (machine, t) -> !machine.holder().equals(Optional.of(t))));
+      new LockGuard("Try", "waiting", (machine, t) -> machine.holder().isEmpty() && machine.queue().contains(t)),
+      new LockGuard("Ask", "trying", (machine, none) -> machine.trying().isEmpty()),
+      new LockGuard("Busy", "unasked", (machine, none) -> machine.asked().isEmpty()),
+      new LockGuard("Unavailable", "trying", (machine, none) -> machine.trying().isEmpty()),
+      new LockGuard("Grant", "holder", (machine, none) -> machine.holder().isPresent() && !machine.queue().isEmpty()),
+      new LockGuard("Grant", "queue", (machine, none) -> machine.holder().isEmpty() && machine.queue().isEmpty()),
+      new LockGuard("Withdraw", "waiting", (machine, t) -> !machine.queue().contains(t)),
+      new LockGuard("Close", "holder", (machine, t) -> !machine.holder().equals(Optional.of(t))));
 
-  private record Guard(String action, String name, Call failsAlone) {}
+  private record LockGuard(String action, String name, Call failsAlone) {}
 
   private LockImplementation() {}
 

@@ -25,20 +25,20 @@ final class ChangeLogMutants {
   private ChangeLogMutants() {}
 
   /** Replaces the implementation's write of a change log entry. */
-  interface Way {
+  interface LogWriter {
     void set(Store store, Transaction transaction, Bytes key, Bytes value);
   }
 
   /** Returns the faulty log writers, by mutant name. */
-  static Map<String, Way> ways() {
-    Map<String, Way> ways = new LinkedHashMap<>();
-    ways.put("ChangeLog.missing", (store, transaction, key, value) -> {});
-    ways.put("ChangeLog.node", (store, transaction, key, value) -> transaction.set(key, ofOtherNode(key, value)));
-    ways.put("ChangeLog.apart", (store, transaction, key, value) -> store.run(other -> other.set(key, value)));
-    return ways;
+  static Map<String, LogWriter> writers() {
+    Map<String, LogWriter> writers = new LinkedHashMap<>();
+    writers.put("ChangeLog.missing", (store, transaction, key, value) -> {});
+    writers.put("ChangeLog.node", (store, transaction, key, value) -> transaction.set(key, withWrongNode(key, value)));
+    writers.put("ChangeLog.apart", (store, transaction, key, value) -> store.run(other -> other.set(key, value)));
+    return writers;
   }
 
-  private static Bytes ofOtherNode(Bytes key, Bytes value) {
+  private static Bytes withWrongNode(Bytes key, Bytes value) {
     String[] path = Keys.describe(key).split("/");
     MembershipChange change =
         ChangeLog.decode(new Keys(path[1]), Long.parseLong(path[3]), new KeyValue(key, value));
@@ -46,16 +46,16 @@ final class ChangeLogMutants {
         change.incarnation(), change.address(), change.tags()));
   }
 
-  static ExplorableSystem.Factory factory(Way way) {
-    return new MembershipFactory().through(store -> altered(store, way));
+  static ExplorableSystem.Factory factory(LogWriter writer) {
+    return new MembershipFactory().withStoreWrapper(store -> altered(store, writer));
   }
 
-  private static Store altered(Store store, Way way) {
+  private static Store altered(Store store, LogWriter writer) {
     return new InterceptedStore(store, transaction -> new ForwardingTransaction(transaction) {
       @Override
       public void set(Bytes key, Bytes value) {
         if (Keys.describe(key).matches(ENTRY)) {
-          way.set(store, delegate, key, value);
+          writer.set(store, delegate, key, value);
         } else {
           super.set(key, value);
         }

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.explore.StoreEffects;
 import dev.rollcall.protocol.schema.StoredKey.Kind;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.tools.membership.StoreDiff.Change;
+import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import dev.rollcall.tools.membership.StoreDiff.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 @SuppressWarnings("EnumOrdinal") // Mutants are looked up for each entry after each step.
 final class EffectMutants {
   private static final int KINDS = Kind.values().length;
-  private static final int CHANGES = Change.values().length;
+  private static final int CHANGES = EntryChange.values().length;
 
   private final SharedStore shared;
   private final StoreDiff diff;
@@ -56,7 +56,7 @@ final class EffectMutants {
 
   /** Returns a mutant name such as {@code NodeJoin.drops-insert-of-receipt}. */
   private static String name(String action, Entry entry) {
-    String fault = entry.change() == Change.NONE ? "wipes-" : "drops-" + entry.change() + "-of-";
+    String fault = entry.change() == EntryChange.NONE ? "wipes-" : "drops-" + entry.change() + "-of-";
     String data = (entry.isOfElections() ? "election-" : "") + entry.kind();
     return action + "." + (fault + data).toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -83,7 +83,7 @@ final class EffectMutants {
     private void amend(Store store, MemorySnapshot before) {
       List<Entry> entries = diff.between(before, shared.contents());
       store.run(transaction -> entries.stream().filter(entry -> index(entry) == index).forEach(entry -> {
-        if (entry.change() == Change.NONE || entry.change() == Change.INSERT) {
+        if (entry.change() == EntryChange.NONE || entry.change() == EntryChange.INSERT) {
           transaction.clear(entry.key());
         } else {
           transaction.set(entry.key(), entry.before());

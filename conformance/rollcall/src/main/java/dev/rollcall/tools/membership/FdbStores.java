@@ -22,11 +22,11 @@ public final class FdbStores implements AutoCloseable {
   private final FdbOptions options;
 
   /** Stays open so that all replays share one connection. */
-  private final Store kept;
+  private final Store connection;
 
   private FdbStores(FdbOptions options) {
     this.options = options;
-    this.kept = FdbStore.open(options.withPrefix(Bytes.utf8(PREFIX)));
+    this.connection = FdbStore.open(options.withPrefix(Bytes.utf8(PREFIX)));
   }
 
   /**
@@ -39,7 +39,7 @@ public final class FdbStores implements AutoCloseable {
   public static FdbStores connect(Path clusterFile) {
     FdbStores stores = new FdbStores(
         FdbOptions.DEFAULT.withClusterFile(clusterFile).withTimeout(Duration.ofSeconds(10)));
-    EmptiedStore.requireAnswer(stores.kept);
+    EmptiedStore.requireAnswer(stores.connection);
     return stores;
   }
 
@@ -55,6 +55,6 @@ public final class FdbStores implements AutoCloseable {
 
   @Override
   public void close() {
-    kept.close();
+    connection.close();
   }
 }

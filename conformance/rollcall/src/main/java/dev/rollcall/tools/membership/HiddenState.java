@@ -87,7 +87,7 @@ public final class HiddenState {
    * <li>The primary's election time is wall-clock time, for display only.
    * <li>Receipt tokens are compared only to resolve an unknown outcome, which a process does before any other step.
    * <li>The change log yields the same view as the records, which {@link ProductionInvariants#CHANGES} checks.
-   * <li>{@link OtherData} is never read, and {@link StoreRules} checks that it is never written.
+   * <li>{@link UnmodelledData} is never read, and {@link StoreRules} checks that it is never written.
    * <li>Store versions are not persisted by the protocol, and transactions do not span steps.
    * </ul>
    */
@@ -106,7 +106,7 @@ public final class HiddenState {
 
     // Scratch state for one call of read().
     private final long[] incarnations;
-    private int met;
+    private int numbered;
     private long[] codes;
     private int length;
 
@@ -140,8 +140,8 @@ public final class HiddenState {
       registry.records();
       codes = new long[labels.size()];
       length = 0;
-      for (met = 0; met < processes; met++) {
-        incarnations[met] = cluster.isOutdated(met) ? -1 - met : cluster.process(met).incarnation();
+      for (numbered = 0; numbered < processes; numbered++) {
+        incarnations[numbered] = cluster.isOutdated(numbered) ? -1 - numbered : cluster.process(numbered).incarnation();
       }
       for (int i = 0; i < processes; i++) {
         add(cluster.process(i).lease().granted() ? 1 : 0);
@@ -149,12 +149,12 @@ public final class HiddenState {
       for (NodeId node : nodes) {
         NodeRecord record = registry.record(node);
         Heartbeat heartbeat = heartbeats.get(node);
-        add(record == null ? 0 : whose(record.incarnation()));
+        add(record == null ? 0 : codeOf(record.incarnation()));
         add(record == null || cluster.ownerOf(node, record) < 0 ? 0 : 1 + addresses.indexOf(record.address()));
-        add(heartbeat == null ? 0 : whose(heartbeat.incarnation()));
+        add(heartbeat == null ? 0 : codeOf(heartbeat.incarnation()));
       }
       PrimaryRecord primary = registry.primary();
-      add(primary.holder().isEmpty() ? 0 : whose(primary.holder().get().incarnation()));
+      add(primary.holder().isEmpty() ? 0 : codeOf(primary.holder().get().incarnation()));
       return new HiddenState(labels, codes, unknown());
     }
 
@@ -162,14 +162,14 @@ public final class HiddenState {
       codes[length++] = code;
     }
 
-    private long whose(long incarnation) {
-      for (int i = 0; i < met; i++) {
+    private long codeOf(long incarnation) {
+      for (int i = 0; i < numbered; i++) {
         if (incarnations[i] == incarnation) {
           return i + 1L;
         }
       }
-      incarnations[met++] = incarnation;
-      return met;
+      incarnations[numbered++] = incarnation;
+      return numbered;
     }
 
     /** Returns the entries with unrecognized keys verbatim, so that a new kind of stored data is still compared. */

@@ -42,8 +42,8 @@ record ModelConstants(
   }
 
   /** Returns the settings of one process, given the cluster's common settings: TLA+ {@code SettingsOf}. */
-  MembershipConfig settingsOf(String process, MembershipConfig most) {
-    return odd.contains(process) ? most.withMaxDrift(most.maxDrift() / 2) : most;
+  MembershipConfig settingsOf(String process, MembershipConfig common) {
+    return odd.contains(process) ? common.withMaxDrift(common.maxDrift() / 2) : common;
   }
 
   /**

@@ -170,7 +170,7 @@ public final class ProductionInvariants {
     Heartbeat current = process.hasValidLease() ? registry.heartbeat(process.node).orElse(null) : null;
     for (int i = 0; current != null && i < cluster.processNames().size(); i++) {
       ProcessState watcher = cluster.process(i);
-      if (watcher.silent(cluster.trusting(i)).contains(process.node)
+      if (watcher.silent(cluster.leaseCheckTime(i)).contains(process.node)
           && watcher.history().isSilent(process.node, current)) {
         return Optional.of(process.name + " has a live lease, but " + cluster.processNames().get(i)
             + " considers it silent");

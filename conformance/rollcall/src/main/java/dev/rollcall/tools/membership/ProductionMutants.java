@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  * survives reveals a bug that verification would miss.
  */
 public final class ProductionMutants {
-  private static final String OF_SETTLEMENT = "Settlement.";
+  private static final String SETTLEMENT_PREFIX = "Settlement.";
 
   private ProductionMutants() {}
 
@@ -66,9 +66,9 @@ public final class ProductionMutants {
         return true;
       }
     }));
-    mutants.put(OF_SETTLEMENT + "never", standard.with(new Settlement((attempt, receipt) -> false)));
-    mutants.put(OF_SETTLEMENT + "always", standard.with(new Settlement((attempt, receipt) -> true)));
-    mutants.put(OF_SETTLEMENT + "latest", standard.with(new Settlement(ProductionMutants::isLatest)));
+    mutants.put(SETTLEMENT_PREFIX + "never", standard.with(new Settlement((attempt, receipt) -> false)));
+    mutants.put(SETTLEMENT_PREFIX + "always", standard.with(new Settlement((attempt, receipt) -> true)));
+    mutants.put(SETTLEMENT_PREFIX + "latest", standard.with(new Settlement(ProductionMutants::isLatest)));
     return mutants;
   }
 
@@ -86,12 +86,12 @@ public final class ProductionMutants {
   /** Returns all mutants, each with the actions and checks that can kill it. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
-    protocols().forEach((name, protocol) -> mutants.add(name.startsWith(OF_SETTLEMENT)
+    protocols().forEach((name, protocol) -> mutants.add(name.startsWith(SETTLEMENT_PREFIX)
         ? new Implementation.Mutant(name, new MembershipFactory(protocol),
             protocol.actions().stream().map(ProtocolAction::name).collect(Collectors.toSet()),
             Check.UNKNOWN_OUTCOME, Check.LATE_SETTLEMENT)
         : inOneAction(name, new MembershipFactory(protocol), Protocol.standard().actions())));
-    ChangeLogMutants.ways().forEach((name, way) -> mutants.add(new Implementation.Mutant(
+    ChangeLogMutants.writers().forEach((name, way) -> mutants.add(new Implementation.Mutant(
         new Variant(name, ChangeLogMutants.factory(way), ChangeLogMutants.ACTIONS,
             Set.of(Check.TRANSITION, Check.TORN_STEP)),
         false)));
@@ -107,7 +107,7 @@ public final class ProductionMutants {
    * resolved commit outcome.
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
-    return new Implementation.Mutant(new Variant(name, production.through(StaleReadStore::new),
+    return new Implementation.Mutant(new Variant(name, production.withStoreWrapper(StaleReadStore::new),
         Set.of(name.replaceAll("\\..*", "")), Set.of(check)), false);
   }
 

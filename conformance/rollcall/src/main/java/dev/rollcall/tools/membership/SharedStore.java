@@ -24,10 +24,10 @@ public final class SharedStore {
   private boolean isCurrent;
   /** Lets a mutant wrap each process's store connection. Must be set before the processes start. */
   UnaryOperator<Store> wrapper = UnaryOperator.identity();
-  private UnaryOperator<Transaction> replacement = UnaryOperator.identity();
+  private UnaryOperator<Transaction> decorator = UnaryOperator.identity();
 
   private SharedStore(Store store, MemoryStore embedded) {
-    this.store = new InterceptedStore(store, transaction -> replacement.apply(transaction));
+    this.store = new InterceptedStore(store, transaction -> decorator.apply(transaction));
     this.embedded = embedded;
   }
 
@@ -56,7 +56,7 @@ public final class SharedStore {
     }
     MemorySnapshot current = contents();
     MemoryStore copy = new MemoryStore(stale, () -> 0);
-    return Optional.of(replacement.apply(
+    return Optional.of(decorator.apply(
         InterceptedStore.committingWith(copy.begin(), transaction -> commitOn(copy, current, transaction))));
   }
 
@@ -82,11 +82,11 @@ public final class SharedStore {
 
   /** Runs the steps with a decorator applied to each of their transactions. */
   <T> T intercepting(UnaryOperator<Transaction> replace, Supplier<T> steps) {
-    replacement = replace;
+    decorator = replace;
     try {
       return steps.get();
     } finally {
-      replacement = UnaryOperator.identity();
+      decorator = UnaryOperator.identity();
     }
   }
 
@@ -146,18 +146,18 @@ public final class SharedStore {
   }
 
   /** Invalidates the cached contents. Required after each call of the implementation that may have written. */
-  void stepped() {
+  void invalidate() {
     isCurrent = false;
   }
 
   /** Restores earlier contents, together with the {@link #stale} snapshot of that time. */
-  public void restore(MemorySnapshot earlier, MemorySnapshot itsStale) {
+  public void restore(MemorySnapshot earlier, MemorySnapshot earlierStale) {
     if (embedded == null) {
       throw new UnsupportedOperationException("only the embedded store goes back; explore on that");
     }
     embedded.restore(earlier);
     contents = earlier;
-    stale = itsStale;
+    stale = earlierStale;
   }
 
   void close() {

@@ -45,7 +45,7 @@ public final class SimulatedCluster {
   /** The latest snapshot, reused until the state changes. */
   private Snapshot snapshot;
 
-  private final Recent<MemorySnapshot, Registry> registries = new Recent<>(stored -> new Registry(stored, keys));
+  private final RecentCache<MemorySnapshot, Registry> registries = new RecentCache<>(stored -> new Registry(stored, keys));
 
   /**
    * An immutable copy of the cluster's state. Snapshots share unchanged parts, so most comparisons are by identity.
@@ -89,7 +89,7 @@ public final class SimulatedCluster {
   /** Simulates booting a snapshot of the original's machine: the clone inherits its memory and its clock. */
   void startClone(int original, int clone) {
     put(clone, process(original));
-    pass(clone, Duration.ofNanos(clocks.get(original) - clocks.get(clone)));
+    advanceClock(clone, Duration.ofNanos(clocks.get(original) - clocks.get(clone)));
   }
 
   void setCut(int process, boolean isCut) {
@@ -112,10 +112,10 @@ public final class SimulatedCluster {
 
   /** Advances the process's clock to the expiry of its lease. */
   void endLease(int process) {
-    pass(process, Duration.ofNanos(process(process).lease().leftNanos(reading(process))));
+    advanceClock(process, Duration.ofNanos(process(process).lease().leftNanos(reading(process))));
   }
 
-  void pass(int process, Duration time) {
+  void advanceClock(int process, Duration time) {
     Long[] changed = clocks.toArray(new Long[0]);
     changed[process] += time.toNanos();
     clocks = List.of(changed);
@@ -123,7 +123,7 @@ public final class SimulatedCluster {
 
   /** Records the state of a process after a step, and invalidates the cached store contents. */
   void put(int process, ProcessState state) {
-    shared.stepped();
+    shared.invalidate();
     if (processes.get(process) != state) {
       ProcessState[] changed = processes.toArray(new ProcessState[0]);
       changed[process] = state;
@@ -133,7 +133,7 @@ public final class SimulatedCluster {
 
   /** The guard of TLA+ {@code FindSilent}. */
   boolean mayFindSilent(int process, NodeId target) {
-    return isLeaseOver(target) && !cut.contains(process) && isWatched(process, target)
+    return isLeaseExpired(target) && !cut.contains(process) && isWatched(process, target)
         && registry().state(target).isAlive() && !silentTo(process).contains(target);
   }
 
@@ -144,7 +144,7 @@ public final class SimulatedCluster {
         ? !isOwn && registry().state(nodeOf(process)).isVoter() && isLeaseLive(process) : isOwn;
   }
 
-  private boolean isLeaseOver(NodeId node) {
+  private boolean isLeaseExpired(NodeId node) {
     for (int i = 0; i < names.size(); i++) {
       if (nodeOf(i).equals(node) && isLeaseLive(i)) {
         return false;
@@ -161,7 +161,7 @@ public final class SimulatedCluster {
   Set<NodeId> silentTo(int process) {
     ProcessState watcher = process(process);
     return watcher.history() == HeartbeatHistory.NONE
-        ? Set.of() : stillSilent(watcher.history(), watcher.silent(trusting(process)));
+        ? Set.of() : stillSilent(watcher.history(), watcher.silent(leaseCheckTime(process)));
   }
 
   /** Returns the nodes among these that have sent no heartbeat since they were found silent. */
@@ -258,7 +258,7 @@ public final class SimulatedCluster {
   }
 
   /** Returns the time at which the process checks its lease: the lease's start in a model with pauses, else now. */
-  ClockReading trusting(int process) {
+  ClockReading leaseCheckTime(int process) {
     Lease lease = process(process).lease();
     return constants.pauses() && lease.granted() ? lease.since() : reading(process);
   }

@@ -30,11 +30,11 @@ public abstract class SpecAdapter implements ClosedSystem {
   private static final Parameter<Void> NONE =
       new Parameter<>("", "", Collections.singletonMap(Value.of("nothing"), null));
 
-  private final Map<String, Action> actions = new HashMap<>();
+  private final Map<String, DeclaredAction> actions = new HashMap<>();
   private final List<ActionInstance> instances = new ArrayList<>();
   private final List<ActionInstance> environment = new ArrayList<>();
   /** Finds a step by the identity of its parameter map. Exploration looks up each step millions of times. */
-  private final IdentityHashMap<Map<String, Value>, Step> known = new IdentityHashMap<>();
+  private final IdentityHashMap<Map<String, Value>, BoundStep> known = new IdentityHashMap<>();
 
   /**
    * A parameter of a specification's actions.
@@ -65,9 +65,9 @@ public abstract class SpecAdapter implements ClosedSystem {
     }
   }
 
-  private record Action(boolean isOfEnvironment, List<Parameter<?>> parameters, Map<List<Value>, Step> steps) {}
+  private record DeclaredAction(boolean isOfEnvironment, List<Parameter<?>> parameters, Map<List<Value>, BoundStep> steps) {}
 
-  private record Step(String action, BooleanSupplier isPossible, Supplier<StepResult> take) {}
+  private record BoundStep(String action, BooleanSupplier isPossible, Supplier<StepResult> take) {}
 
   protected final <T> void action(String name, Parameter<T> parameter, Function<T, StepResult> take) {
     action(name, parameter, NONE, (value, none) -> true, (value, none) -> take.apply(value));
@@ -109,10 +109,10 @@ public abstract class SpecAdapter implements ClosedSystem {
   }
 
   private <T, U, V> void declare(String name, Parameter<T> first, Parameter<U> second, Parameter<V> third,
-      boolean isOfEnvironment, BiPredicate<T, U> condition, Function<V, BiFunction<T, U, StepResult>> take) {
+      boolean isEnvironmentAction, BiPredicate<T, U> condition, Function<V, BiFunction<T, U, StepResult>> take) {
     List<Parameter<?>> parameters =
         Stream.<Parameter<?>>of(first, second, third).filter(parameter -> parameter != NONE).toList();
-    Map<List<Value>, Step> steps = new HashMap<>();
+    Map<List<Value>, BoundStep> steps = new HashMap<>();
     first.values().forEach((firstValue, t) -> second.values().forEach((secondValue, u) -> third.values().forEach((
         thirdValue, v) -> {
       List<Value> values = List.of(firstValue, secondValue, thirdValue).subList(0, parameters.size());
@@ -121,36 +121,36 @@ public abstract class SpecAdapter implements ClosedSystem {
         params.put(parameters.get(i).name(), values.get(i));
       }
       ActionInstance instance = new ActionInstance(name, params);
-      Step step = new Step(name, () -> condition.test(t, u), () -> take.apply(v).apply(t, u));
+      BoundStep step = new BoundStep(name, () -> condition.test(t, u), () -> take.apply(v).apply(t, u));
       steps.put(values, step);
       known.put(instance.params(), step);
-      if (isOfEnvironment) {
+      if (isEnvironmentAction) {
         environment.add(instance);
       } else if (condition.test(t, u)) {
         instances.add(instance);
       }
     })));
-    actions.put(name, new Action(isOfEnvironment, parameters, steps));
+    actions.put(name, new DeclaredAction(isEnvironmentAction, parameters, steps));
   }
 
-  private Step step(String name, Map<String, Value> params) {
-    Step step = known.get(params);
+  private BoundStep step(String name, Map<String, Value> params) {
+    BoundStep step = known.get(params);
     if (step != null && step.action.equals(name)) {
       return step;
     }
-    Action action = action(name);
+    DeclaredAction action = action(name);
     return action.steps.get(action.parameters.stream().map(parameter -> parameter.in(name, params)).toList());
   }
 
-  private Action action(String name) {
-    Action action = actions.get(name);
+  private DeclaredAction action(String name) {
+    DeclaredAction action = actions.get(name);
     if (action == null) {
       throw new UnknownActionException(name, actions.keySet());
     }
     return action;
   }
 
-  protected final boolean isOfEnvironment(String action) {
+  protected final boolean isEnvironmentAction(String action) {
     return action(action).isOfEnvironment;
   }
 

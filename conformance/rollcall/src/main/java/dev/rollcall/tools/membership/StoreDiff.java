@@ -18,10 +18,10 @@ final class StoreDiff {
   /** Caches parsed keys. A model has few keys, and each is looked up millions of times. */
   private final Map<Bytes, Optional<StoredKey>> parsed = new HashMap<>();
 
-  enum Change { INSERT, UPDATE, DELETE, NONE }
+  enum EntryChange { INSERT, UPDATE, DELETE, NONE }
 
   /** @param before the entry's value before the step, or null if the step inserted it */
-  record Entry(Bytes key, StoredKey stored, Bytes before, Change change) {
+  record Entry(Bytes key, StoredKey stored, Bytes before, EntryChange change) {
     StoredKey.Kind kind() {
       return stored.kind();
     }
@@ -45,9 +45,9 @@ final class StoreDiff {
     while (old != null || now != null) {
       int order = old == now ? 0 : old == null ? 1 : now == null ? -1 : old.key().compareTo(now.key());
       if (order > 0) {
-        add(entries, now.key(), null, Change.INSERT);
+        add(entries, now.key(), null, EntryChange.INSERT);
       } else {
-        add(entries, old.key(), old.value(), order < 0 ? Change.DELETE : old.equals(now) ? Change.NONE : Change.UPDATE);
+        add(entries, old.key(), old.value(), order < 0 ? EntryChange.DELETE : old.equals(now) ? EntryChange.NONE : EntryChange.UPDATE);
       }
       old = order <= 0 ? next(olds) : old;
       now = order >= 0 ? next(news) : now;
@@ -55,7 +55,7 @@ final class StoreDiff {
     return entries;
   }
 
-  private void add(List<Entry> entries, Bytes key, Bytes before, Change change) {
+  private void add(List<Entry> entries, Bytes key, Bytes before, EntryChange change) {
     Optional<StoredKey> stored = parsed.get(key);
     if (stored == null) {
       stored = key.startsWith(keys.all().begin()) ? StoredKey.of(keys, key) : Optional.empty();

@@ -9,7 +9,7 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.protocol.schema.StoredKey.Kind;
-import dev.rollcall.tools.membership.StoreDiff.Change;
+import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import dev.rollcall.tools.membership.StoreDiff.Entry;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -28,7 +28,7 @@ final class StoreRules {
   /** The rule that each write comes with its accompanying writes, such as a receipt or a change log entry. */
   static final String COMPLETE = "WritesAreComplete";
 
-  private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
+  private static final Set<Kind> ACTOR_KINDS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
   private static final Set<Kind> NEED_RECEIPT = EnumSet.of(Kind.NODE, Kind.PRIMARY, Kind.SUSPICION);
 
   private final SimulatedCluster cluster;
@@ -53,14 +53,14 @@ final class StoreRules {
       SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
     StoreRules rules = new StoreRules(cluster, action, entries);
     for (Entry entry : entries) {
-      if (entry.change() == Change.NONE) {
+      if (entry.change() == EntryChange.NONE) {
         continue;
       }
       if (entry.kind() == Kind.FAILURES || entry.kind() == Kind.EVICTION
-          || OF_ACTORS.contains(entry.kind()) && !isInModel.test(entry.stored().keys())) {
-        rules.broken(KEPT, entry, "which no action may write");
-      } else if (entry.change() == Change.DELETE && !rules.mayDelete(entry)) {
-        rules.broken(KEPT, entry, "which must stay");
+          || ACTOR_KINDS.contains(entry.kind()) && !isInModel.test(entry.stored().keys())) {
+        rules.addViolation(KEPT, entry, "which no action may write");
+      } else if (entry.change() == EntryChange.DELETE && !rules.mayDelete(entry)) {
+        rules.addViolation(KEPT, entry, "which must stay");
       } else {
         rules.requireCompanions(entry);
       }
@@ -87,7 +87,7 @@ final class StoreRules {
         requireReceipt(entry);
         require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
             "only a living node has a heartbeat, and each has one");
-        require(entry.change() != Change.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
+        require(entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
             entry, "a node that joins states the format and takes a new incarnation");
       }
       case HEARTBEAT -> require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
@@ -98,7 +98,7 @@ final class StoreRules {
       case RECEIPT -> require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
           "only a step that changes a record, the primary or a suspicion needs a receipt");
       case ARRIVAL -> require(
-          entry.change() != Change.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
+          entry.change() != EntryChange.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
       case PLACEMENT -> requireCompanionsOfPlacement(entry);
       default -> {
@@ -135,7 +135,7 @@ final class StoreRules {
 
   private void requireCompanionsOfPlacement(Entry entry) {
     StoredKey key = entry.stored();
-    if (entry.change() == Change.UPDATE && placements(key).placement(key.actor()).isVacant()) {
+    if (entry.change() == EntryChange.UPDATE && placements(key).placement(key.actor()).isVacant()) {
       require(placements(key).vacatedBefore(Long.MAX_VALUE, Integer.MAX_VALUE).containsValue(key.actor()), entry,
           "a vacant actor must be listed as vacated, or it is never forgotten");
       require(!entry.isOfElections()
@@ -143,9 +143,9 @@ final class StoreRules {
           "the counters of vacancies must change, or the watches of observers do not fire");
     }
     for (Entry arrival : entries) {
-      if (arrival.kind() == Kind.ARRIVAL && arrival.change() == Change.NONE
+      if (arrival.kind() == Kind.ARRIVAL && arrival.change() == EntryChange.NONE
           && arrival.isOfElections() == entry.isOfElections() && arrival.stored().actor().equals(key.actor())) {
-        broken(COMPLETE, entry, "but its arrival at the former host must be deleted");
+        addViolation(COMPLETE, entry, "but its arrival at the former host must be deleted");
       }
     }
   }
@@ -156,16 +156,16 @@ final class StoreRules {
 
   private boolean isWritten(Kind kind, Predicate<StoredKey> which) {
     return entries.stream()
-        .anyMatch(entry -> entry.kind() == kind && entry.change() != Change.NONE && which.test(entry.stored()));
+        .anyMatch(entry -> entry.kind() == kind && entry.change() != EntryChange.NONE && which.test(entry.stored()));
   }
 
   private void require(boolean holds, Entry entry, String rule) {
     if (!holds) {
-      broken(COMPLETE, entry, "but " + rule);
+      addViolation(COMPLETE, entry, "but " + rule);
     }
   }
 
-  private void broken(String rule, Entry entry, String why) {
+  private void addViolation(String rule, Entry entry, String why) {
     String verb = entry.change().name().toLowerCase(Locale.ROOT) + "s";
     violations.add(new InvariantViolation(rule, action + " " + verb + " " + Keys.describe(entry.key()) + ", " + why));
   }

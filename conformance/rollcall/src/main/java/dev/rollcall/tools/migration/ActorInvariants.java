@@ -52,13 +52,13 @@ final class ActorInvariants {
   static List<InvariantViolation> violatedBy(
       SimulatedCluster cluster, Keys keys, ActorConstants constants, StoredActors stored, SimulatedHosts hosts) {
     ActorInvariants invariants = new ActorInvariants(cluster, keys, stored, hosts);
-    constants.actors().forEach(invariants::ofActor);
+    constants.actors().forEach(invariants::checkActor);
     String disagreement = stored.disagreement();
     invariants.check(INDEX, disagreement.isEmpty(), () -> disagreement);
     return invariants.violations;
   }
 
-  private void ofActor(ActorId actor) {
+  private void checkActor(ActorId actor) {
     List<String> names = cluster.processNames();
     PlacementRecord placement = stored.placement(actor);
     List<String> run = processes(i -> hosts.runs(i, actor));
@@ -80,11 +80,11 @@ final class ActorInvariants {
     check("FencePassesOne", pass.size() <= 1, () -> pass + " all pass the fence of " + actor);
     for (int i = 0; i < names.size(); i++) {
       if (hosts.epoch(i, actor) > 0) {
-        ofHost(actor, i, run.contains(names.get(i)), pass.contains(names.get(i)));
+        checkHost(actor, i, run.contains(names.get(i)), pass.contains(names.get(i)));
       }
     }
-    List<String> nobody = processes(i -> hosts.epoch(i, actor) > 0 && !cluster.process(i).isRunning());
-    check("ActorsNeedIncarnation", nobody.isEmpty(), () -> nobody + " run " + actor + " and have not joined");
+    List<String> notJoined = processes(i -> hosts.epoch(i, actor) > 0 && !cluster.process(i).isRunning());
+    check("ActorsNeedIncarnation", notJoined.isEmpty(), () -> notJoined + " run " + actor + " and have not joined");
     placement.host().ifPresent(host -> check("DueIsNotActive", stored.due().contains(actor) != isActive(host),
         () -> actor + " is placed at " + host + ", which is " + (isActive(host) ? "" : "not ") + "Active, and is "
             + (stored.due().contains(actor) ? "" : "not ") + "found among the due"));
@@ -92,7 +92,7 @@ final class ActorInvariants {
         () -> actor + " is placed nowhere and found among the due");
   }
 
-  private void ofHost(ActorId actor, int index, boolean runs, boolean passes) {
+  private void checkHost(ActorId actor, int index, boolean runs, boolean passes) {
     String name = cluster.processNames().get(index);
     boolean isEnded = keys.actors().areOfElections() && hosts.hasLapsed(index, actor);
     check(RUNS, runs == (!isEnded && cluster.process(index).lease().isLive(cluster.reading(index))),

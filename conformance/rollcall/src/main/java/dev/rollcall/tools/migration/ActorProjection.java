@@ -5,7 +5,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.tools.membership.HiddenState;
 import dev.rollcall.tools.membership.MembershipFactory;
-import dev.rollcall.tools.membership.Recent;
+import dev.rollcall.tools.membership.RecentCache;
 import dev.rollcall.tools.membership.SimulatedCluster;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +38,10 @@ final class ActorProjection {
   private final List<ActorId> actors;
   private final SimulatedHosts hosts;
   private final Map<List<?>, Value> known = new HashMap<>();
-  private final Recent<StoredActors, OfStore> ofStore = new Recent<>(this::ofStore);
+  private final RecentCache<StoredActors, PlacementVariables> ofStore = new RecentCache<>(this::ofStore);
   private final List<String> hiddenLabels;
 
-  private record OfStore(Value host, Value epoch, Value floor, Value due) {}
+  private record PlacementVariables(Value host, Value epoch, Value floor, Value due) {}
 
   ActorProjection(SimulatedCluster cluster, ActorConstants constants, SimulatedHosts hosts) {
     this.cluster = cluster;
@@ -58,7 +58,7 @@ final class ActorProjection {
 
   /** Returns the given membership variables together with the current actor variables. */
   VariableMap now(VariableMap membership, StoredActors stored) {
-    OfStore placed = ofStore.of(stored);
+    PlacementVariables placed = ofStore.of(stored);
     Value[] values = new Value[NAMES.list().size()];
     for (int i = 0; i < values.length; i++) {
       String name = NAMES.list().get(i);
@@ -74,22 +74,22 @@ final class ActorProjection {
     return new VariableMap(NAMES, values);
   }
 
-  private OfStore ofStore(StoredActors stored) {
-    return new OfStore(
+  private PlacementVariables ofStore(StoredActors stored) {
+    return new PlacementVariables(
         byActor(actor -> stored.placement(actor).host().map(host -> host.node().value()).map(Value::of).orElse(NONE)),
         byActor(actor -> Value.of(stored.placement(actor).epoch())),
         Value.of(stored.epochFloor()),
-        remembered(List.copyOf(stored.due()),
+        interned(List.copyOf(stored.due()),
             due -> Value.setOf(due.stream().map(actor -> Value.of(actor.value())).toList())));
   }
 
   private Value hosted() {
-    return remembered(hosts.snapshot(), claims -> function(cluster.processNames(),
+    return interned(hosts.snapshot(), claims -> function(cluster.processNames(),
         process -> byActor(actor -> Value.of(hosts.epoch(process, actor)))));
   }
 
   private Value byActor(Function<ActorId, Value> result) {
-    return remembered(actors.stream().map(result).toList(),
+    return interned(actors.stream().map(result).toList(),
         results -> function(actors.stream().map(ActorId::value).toList(), results::get));
   }
 
@@ -102,7 +102,7 @@ final class ActorProjection {
     return Value.funOf(entries);
   }
 
-  private <T> Value remembered(List<T> shown, Function<List<T>, Value> make) {
+  private <T> Value interned(List<T> shown, Function<List<T>, Value> make) {
     Value value = known.get(shown);
     if (value == null) {
       value = make.apply(shown);

@@ -28,7 +28,7 @@ final class DelayedTransactions {
   private final SimulatedHosts hosts;
 
   /** One attempt at an action. Actions without an epoch parameter ignore {@code epoch}. */
-  interface Try {
+  interface ActionCall {
     ActorOutcome with(NodeContext context, ProcessState process, long epoch);
   }
 
@@ -39,7 +39,7 @@ final class DelayedTransactions {
   }
 
   /** Returns whether the action writes with an epoch in which the process may once have held the actor. */
-  boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
+  boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, ActionCall step) {
     long incarnation = cluster.process(process).incarnation();
     long latest = latest(actor, stored);
     // While an actor awaits activation, no process has held its latest epoch.
@@ -56,7 +56,7 @@ final class DelayedTransactions {
    * Returns whether the action writes under an incarnation that is no longer in the node's record. A crashed process
    * that still has the record is not tried: its late commit is equivalent to a commit before the crash.
    */
-  boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
+  boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored, ActionCall step) {
     NodeRecord record = cluster.registry().record(cluster.nodeOf(process));
     long recorded = record == null ? 0 : record.incarnation();
     long stale = stored.placement(actor).host()
@@ -72,7 +72,7 @@ final class DelayedTransactions {
   }
 
   /** Runs the delayed transaction with a valid lease, as when it was requested, so only the store can refuse it. */
-  private boolean writes(ActorAction action, int process, long incarnation, long epoch, Try step) {
+  private boolean writes(ActorAction action, int process, long incarnation, long epoch, ActionCall step) {
     MemorySnapshot before = cluster.stored();
     ActorOutcome outcome = driver.act(action, process, (context, now) -> step.with(context,
         new ProcessState(incarnation, MembershipView.NONE, false, 0,

@@ -33,9 +33,9 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.membership.MembershipSystem;
 import dev.rollcall.tools.membership.ProcessDriver;
-import dev.rollcall.tools.membership.Recent;
+import dev.rollcall.tools.membership.RecentCache;
 import dev.rollcall.tools.membership.SimulatedCluster;
-import dev.rollcall.tools.migration.DelayedTransactions.Try;
+import dev.rollcall.tools.migration.DelayedTransactions.ActionCall;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,12 +51,12 @@ import java.util.stream.Collectors;
 final class MigrationSystem extends MembershipSystem {
   private final ProcessDriver driver;
   private final ActorConstants constants;
-  private final Set<String> ofActors;
+  private final Set<String> actorActions;
   private final boolean ofElections;
   private final Parameter<Map<ActorId, NodeId>> moves;
   private final SimulatedHosts hosts;
   private final DelayedTransactions delayed;
-  private final Recent<MemorySnapshot, StoredActors> stored;
+  private final RecentCache<MemorySnapshot, StoredActors> stored;
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
 
@@ -85,11 +85,11 @@ final class MigrationSystem extends MembershipSystem {
     super(driver, protocol);
     this.driver = driver;
     this.constants = constants;
-    this.ofActors = actions.all().stream().map(ActorAction::name).collect(Collectors.toSet());
-    this.ofElections = ofActors.contains("TakeDueActor");
+    this.actorActions = actions.all().stream().map(ActorAction::name).collect(Collectors.toSet());
+    this.ofElections = actorActions.contains("TakeDueActor");
     this.hosts = new SimulatedHosts(cluster(), ofElections);
     this.delayed = new DelayedTransactions(driver, hosts);
-    this.stored = new Recent<>(contents -> StoredActors.read(cluster(), keys(), constants));
+    this.stored = new RecentCache<>(contents -> StoredActors.read(cluster(), keys(), constants));
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
     actions.all().forEach(this::declare);
@@ -114,7 +114,7 @@ final class MigrationSystem extends MembershipSystem {
     } else if (declared instanceof PlaceActor place) {
       action(place.name(), processes(), actors(), Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
           (p, actor) -> constants.releasable().contains(actor), target -> (p, actor) -> {
-            Try step = (context, process, epoch) -> place.perform(context, process, actor, target);
+            ActionCall step = (context, process, epoch) -> place.perform(context, process, actor, target);
             return isDelayedWrite(place, p, actor, false, step)
                 ? StepResult.performed() : result(place, p, take(place, p, 0, step, step, this::isApplied));
           });
@@ -138,15 +138,15 @@ final class MigrationSystem extends MembershipSystem {
     return Parameter.of("a", "actors", constants.actors(), ActorId::value);
   }
 
-  /** @param again the retry after an unknown commit outcome */
-  private void declareAcquisition(ActorAction action, Acquisition first, Acquisition again) {
+  /** @param retry the retry after an unknown commit outcome */
+  private void declareAcquisition(ActorAction action, Acquisition first, Acquisition retry) {
     action(action.name(), processes(), actors(), (p, actor) -> true, (p, actor) -> {
-      Try step = (context, process, epoch) -> first.take(context, process, actor);
+      ActionCall step = (context, process, epoch) -> first.take(context, process, actor);
       if (isDelayedWrite(action, p, actor, false, step)) {
         return StepResult.performed();
       }
       ActorOutcome outcome =
-          take(action, p, 0, step, (context, process, epoch) -> again.take(context, process, actor), unknown -> false);
+          take(action, p, 0, step, (context, process, epoch) -> retry.take(context, process, actor), unknown -> false);
       if (outcome instanceof ActorOutcome.Performed performed) {
         hosts.acquired(p, actor, performed.epoch(actor));
       }
@@ -163,20 +163,20 @@ final class MigrationSystem extends MembershipSystem {
 
   private <A extends ActorAction, T> void declareBatch(A action, Parameter<T> batches, Batch<A, T> batchStep) {
     action(action.name(), processes(), batches, (p, batch) -> true, (p, batch) -> {
-      Try step = (context, process, epoch) -> batchStep.take(action, context, process, batch);
+      ActionCall step = (context, process, epoch) -> batchStep.take(action, context, process, batch);
       return result(action, p, take(action, p, 0, step, step, this::isApplied));
     });
   }
 
   /** Stops the actors and gives them up in the store. If that is refused, the local stop is discarded too. */
-  private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, Try step) {
+  private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, ActionCall step) {
     ActorId first = actors.iterator().next();
     if (isDelayedWrite(action, process, first, txn != Txn.MOVE, step)) {
       return StepResult.performed();
     }
     Map<ActorId, Entry> stopped = new HashMap<>();
     actors.forEach(actor -> stopped.put(actor, hosts.stopped(process, actor, txn)));
-    Try again = (context, state, epoch) -> {
+    ActionCall retry = (context, state, epoch) -> {
       ActorOutcome retried = step.with(context, state, epoch);
       // The first attempt was committed, and another process has placed the actor since.
       if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
@@ -184,7 +184,7 @@ final class MigrationSystem extends MembershipSystem {
       }
       return retried;
     };
-    ActorOutcome outcome = take(action, process, stopped.get(first).held(), step, again,
+    ActorOutcome outcome = take(action, process, stopped.get(first).held(), step, retry,
         unknown -> txn == Txn.MOVE && isApplied(unknown));
     if (outcome instanceof ActorOutcome.Performed) {
       stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.RELEASED));
@@ -193,37 +193,37 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /** Returns whether the action wrote with stale arguments. Callers report that as the step, so that it diverges. */
-  private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, Try step) {
+  private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, ActionCall step) {
     if (isUnderFault) {
       return false;
     }
     StoredActors now = stored();
-    Try inPlace = (context, state, epoch) -> step.with(inPlace(context), state, epoch);
-    return (namesEpoch && delayed.writesWithStaleEpoch(action, process, actor, now, inPlace))
-        || delayed.writesWithStaleIncarnation(action, process, actor, now, inPlace);
+    ActionCall scoped = (context, state, epoch) -> step.with(scoped(context), state, epoch);
+    return (namesEpoch && delayed.writesWithStaleEpoch(action, process, actor, now, scoped))
+        || delayed.writesWithStaleIncarnation(action, process, actor, now, scoped);
   }
 
-  private NodeContext inPlace(NodeContext context) {
+  private NodeContext scoped(NodeContext context) {
     return ofElections ? context.forElections() : context;
   }
 
   /**
    * Runs a step, and resolves its outcome if that is unknown.
    *
-   * @param again the retry after an unknown commit outcome
+   * @param retry the retry after an unknown commit outcome
    * @param isApplied tests whether the first attempt was committed, in which case there is no retry
    */
-  private ActorOutcome take(ActorAction action, int process, long epoch, Try step, Try again,
+  private ActorOutcome take(ActorAction action, int process, long epoch, ActionCall step, ActionCall retry,
       Predicate<ActorOutcome.OutcomeUnknown> isApplied) {
-    return driver.act(action, process, (surroundings, state) -> {
-      NodeContext context = inPlace(surroundings);
+    return driver.act(action, process, (nodeContext, state) -> {
+      NodeContext context = scoped(nodeContext);
       ActorOutcome first = step.with(context, state, epoch);
       if (first instanceof ActorOutcome.OutcomeUnknown) {
-        driver.letOthersAct(state.incarnation());
+        driver.runConcurrentSteps(state.incarnation());
       }
       return driver.settled(action, process, first, ActorOutcome.OutcomeUnknown.class,
           unknown -> isApplied.test(unknown)
-              ? new ActorOutcome.Performed(unknown.ifApplied()) : again.with(context, state, epoch));
+              ? new ActorOutcome.Performed(unknown.ifApplied()) : retry.with(context, state, epoch));
     });
   }
 
@@ -289,10 +289,10 @@ final class MigrationSystem extends MembershipSystem {
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {
-    boolean fails = step.action().equals("MarkNodeFailed") && isAbout(step, unsettled);
+    boolean fails = step.action().equals("MarkNodeFailed") && targetsNodeOf(step, unsettled);
     boolean takes = step.action().equals("TakeDueActor");
     return super.mayHappenMeanwhile(step, unsettled)
-        && !((fails || takes) && ofActors.contains(unsettled.action()));
+        && !((fails || takes) && actorActions.contains(unsettled.action()));
   }
 
   @Override
@@ -308,8 +308,8 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  protected Object memoryOf(int process) {
-    return List.of(super.memoryOf(process), hosts.snapshot().get(process));
+  protected Object localState(int process) {
+    return List.of(super.localState(process), hosts.snapshot().get(process));
   }
 
   @Override
@@ -319,7 +319,7 @@ final class MigrationSystem extends MembershipSystem {
 
   @Override
   public boolean isOwn(String action) {
-    return ofActors.contains(action);
+    return actorActions.contains(action);
   }
 
   /** Omits the effects of membership actions on membership variables, which the membership models cover. */
@@ -365,7 +365,7 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  protected boolean isShown(Bytes key) {
-    return isOfActors.computeIfAbsent(key, StoredActors::isOfActors);
+  protected boolean isProjected(Bytes key) {
+    return isOfActors.computeIfAbsent(key, StoredActors::isActorKey);
   }
 }

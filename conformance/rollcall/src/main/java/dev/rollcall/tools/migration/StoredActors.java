@@ -30,7 +30,7 @@ record StoredActors(
   }
 
   /** Returns whether a store key holds actor or election data. */
-  static boolean isOfActors(Bytes key) {
+  static boolean isActorKey(Bytes key) {
     // Match the human-readable form of the key, which names its part of the schema.
     return Keys.describe(key)
         .matches(
@@ -66,10 +66,10 @@ record StoredActors(
   }
 
   /** Returns the indexed actors of each non-empty host, and checks them against the host's counter. */
-  private static SortedMap<ActorHost, Set<ActorId>> indexed(Placements reads, int most) {
+  private static SortedMap<ActorHost, Set<ActorId>> indexed(Placements reads, int maxActors) {
     SortedMap<ActorHost, Set<ActorId>> indexed = new TreeMap<>();
     reads.loads().forEach((host, count) -> {
-      Set<ActorId> actors = new TreeSet<>(reads.placedAt(host, null, most + 1));
+      Set<ActorId> actors = new TreeSet<>(reads.placedAt(host, null, maxActors + 1));
       if (count != actors.size()) {
         throw new IllegalStateException(
             count + " actors are counted at " + host + ", and " + actors + " are placed there");

@@ -138,11 +138,11 @@ final class OwnershipAdapter implements ClosedSystem {
 
   @Override
   public List<InvariantViolation> violatedInvariants() {
-    if (!StepContract.isAtRest(now.state)) {
+    if (!StepContract.isQuiescent(now.state)) {
       return List.of();
     }
-    return ALL.stream().flatMap(event -> StepContract.breach(rules.step(), now.state, event, ANY_EPOCH).stream())
-        .map(breach -> new InvariantViolation(StepContract.NAME, breach)).toList();
+    return ALL.stream().flatMap(event -> StepContract.violation(rules.step(), now.state, event, ANY_EPOCH).stream())
+        .map(violation -> new InvariantViolation(StepContract.NAME, violation)).toList();
   }
 
   @Override

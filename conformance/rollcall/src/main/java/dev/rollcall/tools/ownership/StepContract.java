@@ -39,16 +39,16 @@ final class StepContract {
   static final List<OwnershipAction> AUTOMATIC =
       List.of(ANSWER, GRANT, REFUSE, CANCEL, SCHEDULE, MARK, STOP, RELEASE, ACQUIRE);
 
-  private static final Set<OwnershipAction> BEGIN_A_TRY = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
-  private static final Set<OwnershipAction> END_A_TRY = EnumSet.of(DENIED, FAILED, UNKNOWN);
+  private static final Set<OwnershipAction> BEGIN_ATTEMPT = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
+  private static final Set<OwnershipAction> END_ATTEMPT = EnumSet.of(DENIED, FAILED, UNKNOWN);
 
   /** Bounds the search in case automatic actions form a cycle. Real sequences are far shorter. */
-  private static final int MOST_AUTOMATIC = 16;
+  private static final int MAX_AUTOMATIC = 16;
 
   private StepContract() {}
 
   /** Returns whether no automatic action is enabled. A member delivers events only in such states. */
-  static boolean isAtRest(MachineState state) {
+  static boolean isQuiescent(MachineState state) {
     for (OwnershipAction automatic : AUTOMATIC) {
       if (state.take(automatic, 0).isPresent()) {
         return false;
@@ -58,11 +58,11 @@ final class StepContract {
   }
 
   /** Describes how the handling of an event violates the contract, or returns empty if it does not. */
-  static Optional<String> breach(MachineRules.Call step, MachineState state, OwnershipAction event, long epoch) {
+  static Optional<String> violation(MachineRules.Call step, MachineState state, OwnershipAction event, long epoch) {
     Optional<Machine.Step> found = step.on(state, event, epoch);
-    boolean isKept = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MOST_AUTOMATIC)
+    boolean holds = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MAX_AUTOMATIC)
         : state.take(event, epoch).isEmpty();
-    return isKept ? Optional.empty() : Optional.of("the step of " + event + " "
+    return holds ? Optional.empty() : Optional.of("the step of " + event + " "
         + found.map(result -> "returns " + result + ", to which no run of automatic actions after it leads")
             .orElse("is refused although its action is enabled"));
   }
@@ -82,7 +82,7 @@ final class StepContract {
         return true;
       }
     }
-    return after.equals(MachineState.after(result)) && effects.equals(result.effects()) && isAtRest(after);
+    return after.equals(MachineState.after(result)) && effects.equals(result.effects()) && isQuiescent(after);
   }
 
   /** Returns the expected effects, by transition where possible, to cross-check the machine's state-based rules. */
@@ -93,10 +93,10 @@ final class StepContract {
     if (works && before.mayWork() && !after.mayWork()) {
       effects.add(Effect.INTERRUPT);
     }
-    if (BEGIN_A_TRY.contains(transition) && after.claim() != Entry.Claim.FREE) {
+    if (BEGIN_ATTEMPT.contains(transition) && after.claim() != Entry.Claim.FREE) {
       effects.add(Effect.TRANSACT);
     }
-    if (END_A_TRY.contains(transition) && after.claim() != Entry.Claim.FREE) {
+    if (END_ATTEMPT.contains(transition) && after.claim() != Entry.Claim.FREE) {
       effects.add(Effect.PAUSE);
     }
     if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {

@@ -71,10 +71,10 @@ public final class WorkerCommand implements Callable<Integer> {
     int serverPort = address.group(2) == null ? DistributedRun.DEFAULT_PORT : Integer.parseInt(address.group(2));
     return BadInputException.parsed(reason -> reason,
         () -> new WorkerRun(address.group(1).replaceAll("[\\[\\]]", ""), serverPort,
-            threads.threads(), Optional.ofNullable(host), port, patience, () -> false, new Teller()));
+            threads.threads(), Optional.ofNullable(host), port, patience, () -> false, new JoinLog()));
   }
 
-  private static final class Teller implements ClusterListener {
+  private static final class JoinLog implements ClusterListener {
     @Override
     public void joined(String worker, int workers) {
       System.err.println("  joined as " + worker);

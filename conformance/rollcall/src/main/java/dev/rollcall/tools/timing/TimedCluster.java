@@ -23,7 +23,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.membership.ProcessDriver;
-import dev.rollcall.tools.membership.Recent;
+import dev.rollcall.tools.membership.RecentCache;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class TimedCluster {
   private List<TimedProcess> processes;
   private TimingHistory history;
 
-  private final Recent<MemorySnapshot, Registry> registries = new Recent<>(stored -> new Registry(stored, keys));
+  private final RecentCache<MemorySnapshot, Registry> registries = new RecentCache<>(stored -> new Registry(stored, keys));
 
   TimedCluster(TimingConstants constants, TimingRules rules) {
     this.constants = constants;
@@ -64,7 +64,7 @@ final class TimedCluster {
     this.nodes = constants.processes().stream().map(NodeId::of).toList();
     this.history = TimingHistory.start(constants);
     this.timeouts = new int[nodes.size()];
-    TimedProcess started = new TimedProcess(ProcessState.NEW, new ClockReading(0, 0), Step.NOTHING);
+    TimedProcess started = new TimedProcess(ProcessState.NEW, new ClockReading(0, 0), TimedStep.NOTHING);
     this.processes = Collections.nCopies(nodes.size(), started);
     for (int i = 0; i < nodes.size(); i++) {
       configs.add(constants.config(i));
@@ -84,13 +84,13 @@ final class TimedCluster {
   }
 
   private StepOutcome run(
-      ProtocolAction action, int process, NodeId target, Store reached, ClockReading... moments) {
-    return action.perform(context(process, reached, moments), state(process), target);
+      ProtocolAction action, int process, NodeId target, Store reached, ClockReading... readings) {
+    return action.perform(context(process, reached, readings), state(process), target);
   }
 
   /** Returns a process context whose clocks return the given readings in turn, and then repeat the last. */
-  private NodeContext context(int process, Store reached, ClockReading... moments) {
-    ScriptedClocks clocks = new ScriptedClocks(moments);
+  private NodeContext context(int process, Store reached, ClockReading... readings) {
+    ScriptedClocks clocks = new ScriptedClocks(readings);
     InstantSource wallClock = () -> Instant.ofEpochMilli(rules.readsWallClock() ? clocks.shown().wallMillis() : 0);
     return new NodeContext(nodes.get(process), constants.processes().get(process), keys, reached, clocks::nanos,
         wallClock, peer -> true, configs.get(process), () -> new UUID(0, 0), Journal.OFF);
@@ -102,11 +102,11 @@ final class TimedCluster {
   }
 
   StepResult beginHeartbeat(int process) {
-    return doing(process, new Step(Doing.HEARTBEAT, -1, now(process), false, null));
+    return doing(process, new TimedStep(StepKind.HEARTBEAT, -1, now(process), false, null));
   }
 
   StepResult commitHeartbeat(int process) {
-    Step step = step(process);
+    TimedStep step = step(process);
     MemorySnapshot before = store.snapshot();
     StepOutcome outcome = run(rules.heartbeat(), process, null, store, step.began, now(process));
     if (outcome instanceof StepOutcome.Refused refused) {
@@ -117,15 +117,15 @@ final class TimedCluster {
   }
 
   StepResult receiveReply(int process) {
-    Step step = step(process);
+    TimedStep step = step(process);
     put(process, run(rules.heartbeat(), process, null, copy(step.store), step.began, now(process)).process());
-    return doing(process, Step.NOTHING);
+    return doing(process, TimedStep.NOTHING);
   }
 
   /** Loses a heartbeat's reply. Until the process resolves the outcome, any stored heartbeat may be its own. */
   StepResult loseReply(int process) {
     put(process, state(process).withAnyHeartbeat());
-    return doing(process, Step.NOTHING);
+    return doing(process, TimedStep.NOTHING);
   }
 
   /** Begins a poll. A process that may not monitor others abandons it before reading a heartbeat. */
@@ -136,11 +136,11 @@ final class TimedCluster {
       return StepResult.performed();
     }
     boolean found = polled.history().silent().contains(nodes.get(target));
-    return doing(process, new Step(Doing.POLL, target, now(process), found, null));
+    return doing(process, new TimedStep(StepKind.POLL, target, now(process), found, null));
   }
 
   StepResult readHeartbeat(int process) {
-    Step step = step(process).reading(store.snapshot());
+    TimedStep step = step(process).reading(store.snapshot());
     if (polled(process, step).history().silent().contains(nodes.get(step.target))) {
       history = history.found(process, step.target);
     }
@@ -149,41 +149,41 @@ final class TimedCluster {
 
   StepResult endPoll(int process) {
     put(process, polled(process, step(process)));
-    return doing(process, Step.NOTHING);
+    return doing(process, TimedStep.NOTHING);
   }
 
   StepResult failPoll(int process) {
     put(process, poll(process, step(process).target, UNAVAILABLE, step(process).began));
-    return doing(process, Step.NOTHING);
+    return doing(process, TimedStep.NOTHING);
   }
 
-  private ProcessState polled(int process, Step step) {
+  private ProcessState polled(int process, TimedStep step) {
     return poll(process, step.target, copy(step.store), step.began, now(process));
   }
 
-  private ProcessState poll(int process, int target, Store reached, ClockReading... moments) {
+  private ProcessState poll(int process, int target, Store reached, ClockReading... readings) {
     Observer observer =
         rules.observer().apply((context, registry) -> ProcessDriver.heartbeats(registry, Set.of(nodes.get(target))));
-    return observer.poll(context(process, reached, moments), state(process));
+    return observer.poll(context(process, reached, readings), state(process));
   }
 
   StepResult checkLease(int process, int target) {
-    if (!isDoing(process, Doing.NOTHING)) {
+    if (!isDoing(process, StepKind.NOTHING)) {
       return StepResult.refused("BUSY");
     }
     StepOutcome outcome = run(rules.vote(), process, nodes.get(target), copy(store.snapshot()), now(process));
     if (outcome.isRefused(Refusal.NO_LIVE_LEASE)) {
       return StepResult.refused(Refusal.NO_LIVE_LEASE.name());
     }
-    return doing(process, new Step(Doing.VOTE, target, now(process), false, null));
+    return doing(process, new TimedStep(StepKind.VOTE, target, now(process), false, null));
   }
 
   /** Casts the pending failure vote. The step ends whether or not the vote is refused. */
   StepResult vote(int process) {
-    Step step = step(process);
+    TimedStep step = step(process);
     Store reached = history.isDown() ? UNAVAILABLE : store;
     put(process, run(rules.vote(), process, nodes.get(step.target), reached, step.began).process());
-    return doing(process, Step.NOTHING);
+    return doing(process, TimedStep.NOTHING);
   }
 
   /** Advances the process's wall clock by one tick, and its monotonic clock too unless the machine is suspended. */
@@ -200,7 +200,7 @@ final class TimedCluster {
 
   /** Returns whether the process holds a lease, or will once it learns that its heartbeat was committed. */
   private boolean isLeased(int process) {
-    boolean willBe = isDoing(process, Doing.HEARTBEAT) && step(process).store != null
+    boolean willBe = isDoing(process, StepKind.HEARTBEAT) && step(process).store != null
         && leaseOfStep(process).isLive(now(process));
     return isLive(process) || willBe;
   }
@@ -215,7 +215,7 @@ final class TimedCluster {
     return StepResult.performed();
   }
 
-  private StepResult doing(int process, Step step) {
+  private StepResult doing(int process, TimedStep step) {
     processes = with(processes, process, new TimedProcess(state(process), now(process), step));
     return StepResult.performed();
   }
@@ -224,9 +224,9 @@ final class TimedCluster {
     processes = with(processes, process, new TimedProcess(state, now(process), step(process)));
   }
 
-  static <T> List<T> with(List<T> all, int place, T one) {
+  static <T> List<T> with(List<T> all, int index, T one) {
     List<T> changed = new ArrayList<>(all);
-    changed.set(place, one);
+    changed.set(index, one);
     return List.copyOf(changed);
   }
 
@@ -242,11 +242,11 @@ final class TimedCluster {
     return processes.get(process).state;
   }
 
-  Step step(int process) {
+  TimedStep step(int process) {
     return processes.get(process).step;
   }
 
-  boolean isDoing(int process, Doing what) {
+  boolean isDoing(int process, StepKind what) {
     return step(process).doing == what;
   }
 
@@ -294,10 +294,10 @@ final class TimedCluster {
   }
 
   /** A process's local state, its current clock reading and its step in progress. Immutable. */
-  private record TimedProcess(ProcessState state, ClockReading reading, Step step) {}
+  private record TimedProcess(ProcessState state, ClockReading reading, TimedStep step) {}
 
   /** The kinds of step that take time. */
-  enum Doing {
+  enum StepKind {
     NOTHING, HEARTBEAT, POLL, VOTE
   }
 
@@ -309,11 +309,11 @@ final class TimedCluster {
    * @param found for a poll, whether the target was already silent at its start
    * @param store the store's contents just before a heartbeat's commit or at a poll's read; null until then
    */
-  record Step(Doing doing, int target, ClockReading began, boolean found, MemorySnapshot store) {
-    static final Step NOTHING = new Step(Doing.NOTHING, -1, new ClockReading(0, 0), false, null);
+  record TimedStep(StepKind doing, int target, ClockReading began, boolean found, MemorySnapshot store) {
+    static final TimedStep NOTHING = new TimedStep(StepKind.NOTHING, -1, new ClockReading(0, 0), false, null);
 
-    Step reading(MemorySnapshot reached) {
-      return new Step(doing, target, began, found, reached);
+    TimedStep reading(MemorySnapshot reached) {
+      return new TimedStep(doing, target, began, found, reached);
     }
   }
 

@@ -9,7 +9,7 @@ import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.tools.membership.Recent;
+import dev.rollcall.tools.membership.RecentCache;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -33,11 +33,11 @@ final class TimingProjection {
   private final List<Integer> all;
   /** Interns values: there are few distinct ones, and identical objects compare faster. */
   private final Map<Value, Value> shared = new HashMap<>();
-  private final Recent<Registry, Value> suspicions = new Recent<>(this::suspicions);
-  private final Recent<TimingHistory, OfHistory> ofHistory = new Recent<>(this::ofHistory);
+  private final RecentCache<Registry, Value> suspicions = new RecentCache<>(this::suspicions);
+  private final RecentCache<TimingHistory, HistoryVariables> ofHistory = new RecentCache<>(this::ofHistory);
 
   /** The variables that come from {@link TimingHistory} instead of the implementation's state. */
-  private record OfHistory(Value lead, Value store, Value calm, Value leased, Value silent) {}
+  private record HistoryVariables(Value lead, Value store, Value calm, Value leased, Value silent) {}
 
   TimingProjection(TimedCluster cluster) {
     this.cluster = cluster;
@@ -47,7 +47,7 @@ final class TimingProjection {
 
   VariableMap now() {
     Registry registry = cluster.registry();
-    OfHistory past = ofHistory.of(cluster.history());
+    HistoryVariables past = ofHistory.of(cluster.history());
     return new VariableMap(NAMES, new Value[] {
         function(all, p -> age(p, cluster.state(p).lease())),
         function(all, p -> step(p, registry)),
@@ -60,8 +60,8 @@ final class TimingProjection {
         registry.voters(cluster.node(t)).stream().map(voter -> Value.of(voter.value())).toList()));
   }
 
-  private OfHistory ofHistory(TimingHistory history) {
-    return new OfHistory(function(all, p -> function(all, q -> Value.of(history.lead().get(p).get(q)))),
+  private HistoryVariables ofHistory(TimingHistory history) {
+    return new HistoryVariables(function(all, p -> function(all, q -> Value.of(history.lead().get(p).get(q)))),
         Value.of(history.store()),
         function(constants.watchers(), d -> Value.of(history.calm().get(d))),
         function(all, p -> Value.of(history.leased().get(p))),
@@ -86,7 +86,7 @@ final class TimingProjection {
   }
 
   private Value step(int process, Registry registry) {
-    TimedCluster.Step step = cluster.step(process);
+    TimedCluster.TimedStep step = cluster.step(process);
     return switch (step.doing()) {
       case NOTHING -> IDLE;
       case HEARTBEAT -> Value.recOf(Map.of("doing", Value.of("heartbeat"),
@@ -101,7 +101,7 @@ final class TimingProjection {
     };
   }
 
-  private String sees(int process, TimedCluster.Step poll, Registry registry) {
+  private String sees(int process, TimedCluster.TimedStep poll, Registry registry) {
     if (poll.store() == null) {
       return "nothing";
     }

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.tools.membership.SpecAdapter;
-import dev.rollcall.tools.timing.TimedCluster.Doing;
+import dev.rollcall.tools.timing.TimedCluster.StepKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -27,33 +27,33 @@ final class TimingSystem extends SpecAdapter {
     Parameter<Integer> watcher = Parameter.of("d", "watchers", constants.watchers(), constants.processes()::get);
     Parameter<Integer> target = process.as("t");
 
-    environment("BeginHeartbeat", process, p -> cluster.isDoing(p, Doing.NOTHING), cluster::beginHeartbeat);
+    environment("BeginHeartbeat", process, p -> cluster.isDoing(p, StepKind.NOTHING), cluster::beginHeartbeat);
     environment("CommitHeartbeat", process,
-        p -> isAt(p, Doing.HEARTBEAT, false) && !cluster.history().isDown(), cluster::commitHeartbeat);
-    environment("ReceiveReply", process, p -> isAt(p, Doing.HEARTBEAT, true), cluster::receiveReply);
-    environment("LoseReply", process, p -> cluster.isDoing(p, Doing.HEARTBEAT), cluster::loseReply);
+        p -> isAt(p, StepKind.HEARTBEAT, false) && !cluster.history().isDown(), cluster::commitHeartbeat);
+    environment("ReceiveReply", process, p -> isAt(p, StepKind.HEARTBEAT, true), cluster::receiveReply);
+    environment("LoseReply", process, p -> cluster.isDoing(p, StepKind.HEARTBEAT), cluster::loseReply);
     environment("Tick", process, this::mayPass, p -> cluster.tick(p, false));
     environment("Suspend", process, p -> isFault("suspend") && mayPass(p), p -> cluster.tick(p, true));
-    environment("FailPoll", watcher, d -> cluster.isDoing(d, Doing.POLL), cluster::failPoll);
+    environment("FailPoll", watcher, d -> cluster.isDoing(d, StepKind.POLL), cluster::failPoll);
     BiPredicate<Integer, Integer> isOther = (d, t) -> !d.equals(t);
     environment("BeginPoll", watcher, target,
-        isOther.and((d, t) -> cluster.isDoing(d, Doing.NOTHING)), cluster::beginPoll);
+        isOther.and((d, t) -> cluster.isDoing(d, StepKind.NOTHING)), cluster::beginPoll);
     environment("ReadHeartbeat", watcher, target,
-        (d, t) -> isAt(d, Doing.POLL, false) && isAbout(d, t) && !cluster.history().isDown(),
+        (d, t) -> isAt(d, StepKind.POLL, false) && isAbout(d, t) && !cluster.history().isDown(),
         (d, t) -> cluster.readHeartbeat(d));
     environment("EndPoll", watcher, target,
-        (d, t) -> isAt(d, Doing.POLL, true) && isAbout(d, t), (d, t) -> cluster.endPoll(d));
+        (d, t) -> isAt(d, StepKind.POLL, true) && isAbout(d, t), (d, t) -> cluster.endPoll(d));
     // Only a vote has a guard that can refuse it. Heartbeats and polls always start, and differ in their results.
     action("CheckLease", watcher, target, isOther, cluster::checkLease);
     environment("Vote", watcher, target,
-        (d, t) -> cluster.isDoing(d, Doing.VOTE) && isAbout(d, t), (d, t) -> cluster.vote(d));
+        (d, t) -> cluster.isDoing(d, StepKind.VOTE) && isAbout(d, t), (d, t) -> cluster.vote(d));
     environment("StoreDown",
         () -> isFault("outage") && cluster.history().store().equals("up"), () -> cluster.setStore("down"));
     environment("StoreBack", () -> cluster.history().isDown()
         && IntStream.range(0, constants.processes().size()).noneMatch(cluster::isLive), () -> cluster.setStore("back"));
   }
 
-  private boolean isAt(int process, Doing what, boolean hasReachedStore) {
+  private boolean isAt(int process, StepKind what, boolean hasReachedStore) {
     return cluster.isDoing(process, what) && hasReachedStore == (cluster.step(process).store() != null);
   }
 
@@ -68,7 +68,7 @@ final class TimingSystem extends SpecAdapter {
   /** The guards of TLA+ {@code Advance} and {@code Pass}. */
   private boolean mayPass(int process) {
     return cluster.history().lead().get(process).stream().allMatch(lead -> lead < constants.fast())
-        && (!cluster.isDoing(process, Doing.VOTE) || constants.pauses());
+        && (!cluster.isDoing(process, StepKind.VOTE) || constants.pauses());
   }
 
   @Override
@@ -111,7 +111,7 @@ final class TimingSystem extends SpecAdapter {
   @Override
   public boolean satisfies(String constraint) {
     return IntStream.range(0, constants.processes().size())
-        .allMatch(p -> cluster.isDoing(p, Doing.NOTHING) || constants.watchers().contains(p));
+        .allMatch(p -> cluster.isDoing(p, StepKind.NOTHING) || constants.watchers().contains(p));
   }
 
   @Override

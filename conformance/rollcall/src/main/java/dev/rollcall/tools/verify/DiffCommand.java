@@ -74,7 +74,7 @@ final class DiffCommand implements Callable<Integer> {
 
   private SpecDiff compare(Manifest manifest) throws IOException, InterruptedException {
     List<Manifest.Model> models = Workspace.models(manifest, names, ModelSet.QUICK);
-    try (Version earlier = Version.of(base, workspace.specDir(), Manifest.FILE);
+    try (SpecVersion earlier = SpecVersion.of(base, workspace.specDir(), Manifest.FILE);
         Progress progress = Workspace.progress("diff", models.size())) {
       return new SpecComparison(earlier.directory(), workspace.specDir(), Production.systems(),
           workspace.outDir().resolve("diff"), Rollcall.COMMAND + " explore" + workspace.specOption(),
@@ -86,9 +86,9 @@ final class DiffCommand implements Callable<Integer> {
   private SpecDiff compare(TlcRun model) throws IOException, InterruptedException {
     String root = model.rootModule();
     boolean isFile = OwnSpec.isModule(Path.of(base)) || Files.isRegularFile(Path.of(base));
-    try (Version earlier = Version.of(isFile ? model.specDir().toString() : base, model.specDir(), root + ".tla");
-        Version before = Version.temporary();
-        Version after = Version.temporary();
+    try (SpecVersion earlier = SpecVersion.of(isFile ? model.specDir().toString() : base, model.specDir(), root + ".tla");
+        SpecVersion before = SpecVersion.temporary();
+        SpecVersion after = SpecVersion.temporary();
         Progress progress = Workspace.progress("diff", 1)) {
       Path module = isFile ? Path.of(base) : earlier.directory().resolve(root + ".tla");
       String text = TextFile.read(module).replaceFirst("(----\\s*MODULE\\s+)\\w+", "$1" + root);
@@ -120,14 +120,14 @@ final class DiffCommand implements Callable<Integer> {
   }
 
   /** A directory with one version of a specification. A temporary directory is deleted on close. */
-  private record Version(Path directory, boolean isTemporary) implements AutoCloseable {
+  private record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable {
 
     /** Resolves {@code base} as a directory that contains {@code file}, or else as a git revision of {@code now}. */
-    static Version of(String base, Path now, String file) throws IOException, InterruptedException {
+    static SpecVersion of(String base, Path now, String file) throws IOException, InterruptedException {
       if (Files.isRegularFile(Path.of(base, file))) {
-        return new Version(Path.of(base), false);
+        return new SpecVersion(Path.of(base), false);
       }
-      Version revision = temporary();
+      SpecVersion revision = temporary();
       try {
         revision.read(base, now, file);
         return revision;
@@ -137,8 +137,8 @@ final class DiffCommand implements Callable<Integer> {
       }
     }
 
-    static Version temporary() throws IOException {
-      return new Version(Files.createTempDirectory("rollcall-diff"), true);
+    static SpecVersion temporary() throws IOException {
+      return new SpecVersion(Files.createTempDirectory("rollcall-diff"), true);
     }
 
     /** Copies the modules and configurations of a directory, and then the configuration of the model. */
@@ -165,10 +165,10 @@ final class DiffCommand implements Callable<Integer> {
         // Drain the ZIP central directory, which follows the entries; git fails if it cannot write it.
         git.getInputStream().transferTo(OutputStream.nullOutputStream());
       }
-      String said = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      String errors = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       if (git.waitFor() != 0) {
         throw new BadInputException(
-            "'" + name + "' is not a directory with a " + wanted + ", nor a revision that has " + now + ": " + said);
+            "'" + name + "' is not a directory with a " + wanted + ", nor a revision that has " + now + ": " + errors);
       } else if (!wanted.equals(Manifest.FILE) && !Files.exists(directory.resolve(wanted))) {
         throw new BadInputException("the revision '" + name + "' has no " + wanted + "; name a later one, or a file");
       }

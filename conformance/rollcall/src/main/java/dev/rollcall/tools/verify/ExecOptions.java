@@ -46,7 +46,7 @@ final class ExecOptions {
   }
 
   /** Formats the given options for a command line that reproduces this run. */
-  String repeated() {
+  String asArguments() {
     return Shell.option("--exec", command) + (has(TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
   }
 

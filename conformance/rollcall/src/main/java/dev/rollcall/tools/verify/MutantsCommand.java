@@ -51,17 +51,17 @@ final class MutantsCommand implements Callable<Integer> {
   private List<String> names = List.of();
 
   /** Selects whether to mutate the specification, the implementation or both. */
-  enum World { SPEC, PRODUCTION, BOTH }
+  enum MutationTarget { SPEC, PRODUCTION, BOTH }
 
   @Option(names = "--in", paramLabel = "WORLD", defaultValue = "both",
       description = "Where to remove guards: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). 'production' is "
           + "the implementation.")
-  private World world;
+  private MutationTarget target;
 
   @Option(names = "--replay", paramLabel = "DIR",
       description = "Traces that may also kill mutants of the implementation, such as an exported covering suite. "
           + "Those of --traces are replayed too, if it is given.")
-  private List<Path> more = List.of();
+  private List<Path> extraTraces = List.of();
 
   @Option(names = "--prove",
       description = "Use the proofs instead of TLC. Each mutant of the specification must cause a counterexample to "
@@ -81,7 +81,7 @@ final class MutantsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (pins && (proves || world == World.PRODUCTION)) {
+    if (pins && (proves || target == MutationTarget.PRODUCTION)) {
       throw new BadInputException("--pin stores what TLC finds in the spec; leave out --prove and --in production");
     }
     Manifest manifest = Manifest.read(workspace.specDir());
@@ -90,10 +90,10 @@ final class MutantsCommand implements Callable<Integer> {
     if (list.isWanted()) {
       return ListOption.print(all);
     }
-    List<Manifest.Mutant> spec = world == World.PRODUCTION ? List.of()
+    List<Manifest.Mutant> spec = target == MutationTarget.PRODUCTION ? List.of()
         : manifest.mutants().stream().filter(m -> isWanted(m.name())).toList();
     Systems systems = Production.systems();
-    List<String> production = world == World.SPEC || proves || pins ? List.of()
+    List<String> production = target == MutationTarget.SPEC || proves || pins ? List.of()
         : systems.byName().keySet().stream().filter(system -> !withWanted(systems.of(system)).mutants().isEmpty()
             && (!names.isEmpty() || manifest.systems().contains(system))).toList();
     if (pins && spec.isEmpty() && all.stream().anyMatch(this::isWanted)) {
@@ -108,8 +108,8 @@ final class MutantsCommand implements Callable<Integer> {
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }
     boolean killed = spec(manifest, spec, new SpecMutants(workspace.specDir(), workDir));
-    List<Path> given = workspace.tracesOption().isEmpty() ? more
-        : Stream.concat(Stream.of(workspace.tracesDir()), more.stream()).toList();
+    List<Path> given = workspace.tracesOption().isEmpty() ? extraTraces
+        : Stream.concat(Stream.of(workspace.tracesDir()), extraTraces.stream()).toList();
     Map<String, List<TraceSource>> traces = production.isEmpty() || given.isEmpty() ? Map.of()
         : workspace.bySystem(systems, Workspace.traces(given).stream().map(TraceSource::file).toList());
     for (String system : production) {

@@ -120,7 +120,7 @@ final class VerifyCommand implements Callable<Integer> {
     } else if (set.deep) {
       return new DeepExploration(workspace, Production.systems()).run(Duration.ofMinutes(minutes));
     }
-    FileChannel lock = workspace.reserve();
+    FileChannel lock = workspace.lockOutput();
     try {
       return verify();
     } finally {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** Lists the names that a command takes, and suggests one where a name is misspelt. */
 public final class ListOption {
   /** A name is suggested only if it differs from the input by at most one edit per three characters. */
-  private static final int RIGHT_FOR_EACH_WRONG = 3;
+  private static final int CHARACTERS_PER_EDIT = 3;
 
   @Option(names = "--list", description = "List the valid names and exit.")
   private boolean wanted;
@@ -47,7 +47,7 @@ public final class ListOption {
 
   private static Optional<String> similar(String given, List<String> names) {
     return names.stream().min(Comparator.comparingInt(name -> distance(given, name)))
-        .filter(name -> distance(given, name) * RIGHT_FOR_EACH_WRONG <= name.length());
+        .filter(name -> distance(given, name) * CHARACTERS_PER_EDIT <= name.length());
   }
 
   /** Returns the case-insensitive edit distance, in which a transposition counts as one edit. */

@@ -52,9 +52,9 @@ final class Conjuncts {
   Conjuncts(Path directory, String module, String nextStateRelation) throws FrontEndException {
     this.directory = directory;
     SpecObj spec = new SpecObj(module, new SimpleFilenameToStream(directory.toString()));
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    SANY.frontEndMain(spec, module, new PrintStream(said, true, StandardCharsets.UTF_8));
-    assertThat(spec.getRootModule()).as(said.toString(StandardCharsets.UTF_8)).isNotNull();
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    SANY.frontEndMain(spec, module, new PrintStream(output, true, StandardCharsets.UTF_8));
+    assertThat(spec.getRootModule()).as(output.toString(StandardCharsets.UTF_8)).isNotNull();
     visit(spec.getRootModule().getOpDef(nextStateRelation).getBody(), "", "");
   }
 

@@ -17,7 +17,7 @@ class GuardMutantsTest {
   private static final Path SPEC = Path.of("../../tla");
 
   /** Patterns of the guards that need no mutant, each with the reason. */
-  private static final Map<String, String> SPARED = Map.of(
+  private static final Map<String, String> EXEMPT = Map.of(
       "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*", "it only says when a step is one",
       "FindSilent: t \\\\notin silent\\[d]", "it only spares a step that changes nothing",
       "DetectFailure: LeaseHolds\\(d\\)", "a process whose lease is over calls no node silent");
@@ -41,7 +41,7 @@ class GuardMutantsTest {
     List<Manifest.Mutant> mutants = Manifest.read(SPEC).mutants();
     List<Conjunct> guards = Stream.of(new Conjuncts(SPEC, "ActorMigration", "ActorNext"),
         new Conjuncts(SPEC, "Elections", "ElectionNext")).flatMap(conjuncts -> conjuncts.all().stream())
-        .filter(Conjunct::isGuard).filter(guard -> SPARED.keySet().stream().noneMatch(guard.name()::matches)).toList();
+        .filter(Conjunct::isGuard).filter(guard -> EXEMPT.keySet().stream().noneMatch(guard.name()::matches)).toList();
     assertThat(guards).hasSizeGreaterThan(50);
     assertThat(guards.stream().filter(guard -> mutants.stream().noneMatch(mutant -> isChangedBy(mutant, guard)))
         .map(Conjunct::name)).as("""

@@ -133,7 +133,7 @@ class ReplayOnAnyStoreTest {
   @Test
   void replay_detects_a_write_by_another_client_during_a_refused_step() {
     Store shared = new MemoryStore();
-    Store disturbed = new DisturbedStore(shared, 12);
+    Store disturbed = new ForeignWriteStore(shared, 12);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> disturbed), TwoNodes.join());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(diverged.details().note()).contains("fingerprint.store gained ");
@@ -169,10 +169,10 @@ class ReplayOnAnyStoreTest {
   }
 
   /** Simulates another client that writes an unrelated key just before the nth transaction begins. */
-  private static final class DisturbedStore extends ForwardingStore {
+  private static final class ForeignWriteStore extends ForwardingStore {
     private int before;
 
-    DisturbedStore(Store store, int before) {
+    ForeignWriteStore(Store store, int before) {
       super(store);
       this.before = before;
     }

@@ -100,7 +100,7 @@ class StaleSnapshotsTest {
   /** The heartbeat of a clone must notice that the original has become primary since. */
   @Test
   void omitting_read_conflicts_changes_the_state_graph() {
-    ExplorableSystem.Factory flawed = new MembershipFactory().through(store -> new InterceptedStore(store,
+    ExplorableSystem.Factory flawed = new MembershipFactory().withStoreWrapper(store -> new InterceptedStore(store,
         begun -> new ForwardingTransaction(begun) {
           @Override
           public void addReadConflict(Bytes key) {}

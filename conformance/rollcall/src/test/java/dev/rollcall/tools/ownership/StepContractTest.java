@@ -25,39 +25,39 @@ class StepContractTest {
     return state;
   }
 
-  private Optional<String> breachWith(Effect... effects) {
-    return StepContract.breach((state, event, epoch) -> STEP.on(state, event, epoch)
+  private Optional<String> violationWith(Effect... effects) {
+    return StepContract.violation((state, event, epoch) -> STEP.on(state, event, epoch)
         .map(step -> new Machine.Step(step.status(), step.entry(), List.of(effects))),
         acquiring, OwnershipAction.ACQUIRED, 1);
   }
 
   @Test
   void the_step_contract_allows_automatic_actions_in_either_order() {
-    assertThat(breachWith(Effect.GRANT, Effect.START)).isEmpty();
-    assertThat(breachWith(Effect.START, Effect.GRANT)).isEmpty();
+    assertThat(violationWith(Effect.GRANT, Effect.START)).isEmpty();
+    assertThat(violationWith(Effect.START, Effect.GRANT)).isEmpty();
   }
 
   @Test
   void an_extra_effect_violates_the_step_contract() {
-    assertThat(breachWith(Effect.GRANT, Effect.START, Effect.START)).isPresent();
+    assertThat(violationWith(Effect.GRANT, Effect.START, Effect.START)).isPresent();
   }
 
   @Test
   void refusing_an_enabled_event_violates_the_step_contract() {
-    assertThat(StepContract.breach((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
-        .hasValueSatisfying(breach -> assertThat(breach).contains("ACQUIRED", "refused"));
+    assertThat(StepContract.violation((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
+        .hasValueSatisfying(violation -> assertThat(violation).contains("ACQUIRED", "refused"));
   }
 
   @Test
   void accepting_a_disabled_event_violates_the_step_contract() {
-    assertThat(StepContract.breach((state, event, epoch) -> state.take(event, List.of(), epoch), acquiring,
+    assertThat(StepContract.violation((state, event, epoch) -> state.take(event, List.of(), epoch), acquiring,
         OwnershipAction.RETURN, 0)).isPresent();
   }
 
   @Test
   void recording_the_wrong_epoch_violates_the_step_contract() {
     assertThat(
-        StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED, 2))
+        StepContract.violation((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED, 2))
         .isPresent();
   }
 }

@@ -22,7 +22,7 @@ class OtherLanguagesTest {
   @TempDir
   Path temp;
 
-  private static void orNotRun(String tool) throws InterruptedException {
+  private static void assumeInstalled(String tool) throws InterruptedException {
     boolean isInstalled;
     try {
       isInstalled = new ProcessBuilder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
@@ -43,14 +43,14 @@ class OtherLanguagesTest {
   }
 
   private CommandRun python(String command, Path program, String... more) throws InterruptedException {
-    orNotRun("python3");
+    assumeInstalled("python3");
     Stream<String> common = Stream.of(command, "--spec", ROOT.resolve("tla").toString(), "--out", temp.toString(),
         "--exec", "python3 \"" + program + '"', "--exec-timeout", "5m");
     return CommandRun.of(Stream.concat(common, Stream.of(more)).toArray(String[]::new));
   }
 
   private CommandRun rust(Path source) throws IOException, InterruptedException {
-    orNotRun("rustc");
+    assumeInstalled("rustc");
     Path program = temp.resolve("fenced_lock");
     Path log = temp.resolve("rustc.log");
     int code = new ProcessBuilder("rustc", "--edition", "2021", "-D", "warnings", "-o", program.toString(),

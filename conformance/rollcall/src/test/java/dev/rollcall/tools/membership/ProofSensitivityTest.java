@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the proofs against a sample of the mutants; {@code scripts/rollcall mutants --prove} runs all of them. */
-class ProofTeethTest {
+class ProofSensitivityTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Set<String> SOME = Set.of("NodeJoin.settings", "SendHeartbeat.alive", "MarkNodeFailed.votes",
       "ElectPrimary.vacant", "ElectPrimary.quorum", "ActivateActor.placed", "MigrateActors.membership",

@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * Creates one entry of each kind that occurs in a real store but that no action of the model writes. Exploration starts
  * with these entries, so that an action that deletes them violates {@link StoreRules}.
  */
-final class OtherData {
+final class UnmodelledData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
 
-  private OtherData() {}
+  private UnmodelledData() {}
 
   /** @param isInModel whether the model itself writes to the given key space of actors or elections */
   static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
