@@ -119,15 +119,15 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     }
     JournalFile next = pending.remove();
     if (next.start.after().compareTo(after) > 0) {
-      throw new BadLineException("events are missing before " + next.location + "\nThis file begins behind "
+      throw new BadLineException("events are missing before " + next.location + "\nThis file begins after "
           + JournalLines.text(next.start.after()) + ", and the others end at " + JournalLines.text(after)
-          + ". Export what is between: scripts/rollcall journal --after " + JournalLines.text(after), null);
+          + ". Export the missing events: scripts/rollcall journal --after " + JournalLines.text(after), null);
     }
     List<JournalFile> read = new ArrayList<>(List.of(next));
     while (!pending.isEmpty() && pending.element().at.equals(next.at)) {
       JournalFile same = pending.remove();
       if (!same.event.equals(next.event)) {
-        throw new BadLineException("two events have one versionstamp, so these are not files of one cluster:\n"
+        throw new BadLineException("two events share a versionstamp, so the files are from different clusters:\n"
             + next.location + "\n" + same.location, null);
       }
       read.add(same);
@@ -191,7 +191,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
           number++;
         } while (line != null && line.isBlank());
       } catch (CharacterCodingException e) {
-        throw new BadLineException(path + " is no text in UTF-8. Give the output of scripts/rollcall journal", e);
+        throw new BadLineException(path + " is not UTF-8 text. Give the output of scripts/rollcall journal", e);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -204,8 +204,8 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
       }
       JournalEntry entry = parsed(JournalLines::entry);
       if (entry.versionstamp().compareTo(at) <= 0) {
-        throw new BadLineException(path + ", line " + number + " is not behind the event before it: its versionstamp "
-            + "must be greater", null);
+        throw new BadLineException(path + ", line " + number + " is out of order: its versionstamp "
+            + "must be greater than the previous one", null);
       }
       event = entry.event();
       previous = at.equals(Versionstamp.NONE) ? entry.versionstamp() : at;
@@ -219,7 +219,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
       try {
         return parser.apply(line);
       } catch (IllegalArgumentException | DateTimeException e) {
-        throw new BadLineException(path + ", line " + number + " is no event of a journal: " + e.getMessage()
+        throw new BadLineException(path + ", line " + number + " is not a journal event: " + e.getMessage()
             + ". Give the output of scripts/rollcall journal", e);
       }
     }

@@ -30,7 +30,7 @@ final class JournalSteps {
   JournalSteps(Collection<NodeId> nodes, JournalSnapshot start) {
     this.store = new StoreVariables(nodes, start);
     store.withWrongHeartbeat().ifPresent(node -> {
-      throw new IllegalArgumentException("in the snapshot, the heartbeat of " + node + " does not fit its record");
+      throw new IllegalArgumentException("in the snapshot, the heartbeat of " + node + " does not match its record");
     });
     nodes.forEach(node -> incarnations.put(node, new long[] {store.incarnation(node), 0}));
   }
@@ -73,7 +73,7 @@ final class JournalSteps {
     }
     store.apply(event);
     store.withWrongHeartbeat().ifPresent(node -> {
-      throw new EventNumbers.ContradictionException("the heartbeat of " + node + " does not fit its record");
+      throw new EventNumbers.ContradictionException("the heartbeat of " + node + " does not match its record");
     });
     Map<String, Value> params = new TreeMap<>();
     params.put(event.target().isPresent() ? "d" : "p", process(event.node(), process));

@@ -53,7 +53,7 @@ public final class JournalValidator {
       Function<JournalValidator, T> body) {
     if (nodes.contains(NodeId.of(StoreVariables.NONE.toString()))) {
       throw new IllegalArgumentException("a journal with a node named " + StoreVariables.NONE
-          + " cannot be validated: the specification has this name for no node");
+          + " cannot be validated: the specification reserves this name");
     }
     return JournalSpec.load(specDir, nodes, votes, begin.get().variables(),
         validator -> body.apply(new JournalValidator(validator, nodes, begin)));

@@ -18,7 +18,7 @@ public final class RecentCache<K, V> {
     this.compute = compute;
   }
 
-  @SuppressWarnings("unchecked") // Only what was made of a key stands in its place.
+  @SuppressWarnings("unchecked") // The array holds only results of the function.
   public V of(K key) {
     if (keys[0] != key) {
       int index = 1;

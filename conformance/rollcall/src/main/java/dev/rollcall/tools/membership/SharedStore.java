@@ -153,7 +153,7 @@ public final class SharedStore {
   /** Restores earlier contents, together with the {@link #stale} snapshot of that time. */
   public void restore(MemorySnapshot earlier, MemorySnapshot earlierStale) {
     if (embedded == null) {
-      throw new UnsupportedOperationException("only the embedded store goes back; explore on that");
+      throw new UnsupportedOperationException("only the embedded store can restore snapshots; explore on it");
     }
     embedded.restore(earlier);
     contents = earlier;

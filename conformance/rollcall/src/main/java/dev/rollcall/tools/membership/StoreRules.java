@@ -71,7 +71,7 @@ final class StoreRules {
   private boolean mayDelete(Entry entry) {
     StoredKey key = entry.stored();
     return switch (entry.kind()) {
-      case NODE, SUSPICION, PLACEMENT, PLACED -> true; // The specification's variables say when.
+      case NODE, SUSPICION, PLACEMENT, PLACED -> true; // Checked by the state comparison.
       case HEARTBEAT -> !registry.state(key.node()).isAlive();
       case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.MAX_ENTRIES;
       case ARRIVAL -> action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
@@ -86,14 +86,14 @@ final class StoreRules {
       case NODE -> {
         requireReceipt(entry);
         require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
-            "only a living node has a heartbeat, and each has one");
+            "a node must have a heartbeat exactly while it is alive");
         require(entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
-            entry, "a node that joins states the format and takes a new incarnation");
+            entry, "a joining node must write the format and take a new incarnation");
       }
       case HEARTBEAT -> require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
           "suspicions of the former heartbeat must be deleted");
       case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
-          "each view has an entry in the log of changes");
+          "each view must have an entry in the change log");
       case CHANGE -> requireKindOfChange(entry);
       case RECEIPT -> require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
           "only a step that changes a record, the primary or a suspicion needs a receipt");

@@ -87,9 +87,9 @@ final class ActorInvariants {
     check("ActorsNeedIncarnation", notJoined.isEmpty(), () -> notJoined + " run " + actor + " and have not joined");
     placement.host().ifPresent(host -> check("DueIsNotActive", stored.due().contains(actor) != isActive(host),
         () -> actor + " is placed at " + host + ", which is " + (isActive(host) ? "" : "not ") + "Active, and is "
-            + (stored.due().contains(actor) ? "" : "not ") + "found among the due"));
+            + (stored.due().contains(actor) ? "" : "not ") + "listed as due"));
     check("DueIsNotActive", placement.host().isPresent() || !stored.due().contains(actor),
-        () -> actor + " is placed nowhere and found among the due");
+        () -> actor + " is placed nowhere and listed as due");
   }
 
   private void checkHost(ActorId actor, int index, boolean runs, boolean passes) {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param due the actors that need a new host, found as the primary finds them: in the index of inactive hosts
  * @param arriving the actors that await activation at their hosts
  * @param disagreement describes how the index and counters differ from the placements; empty if they agree
- * @param epochFloor the highest epoch of any forgotten actor
+ * @param epochFloor an upper bound on the epochs of all forgotten actors
  */
 record StoredActors(
     Map<ActorId, PlacementRecord> placements, Set<ActorId> due, Set<ActorId> arriving, String disagreement,
@@ -61,7 +61,7 @@ record StoredActors(
       }
     });
     return new StoredActors(placements, due, arriving,
-        indexed.equals(expected) ? "" : "indexed and counted is " + indexed + ", placed is " + expected,
+        indexed.equals(expected) ? "" : "the index has " + indexed + ", but the placements are " + expected,
         reads.epochFloor());
   }
 

@@ -167,7 +167,7 @@ final class OwnershipAdapter implements ClosedSystem {
 
   @Override
   public boolean satisfies(String constraint) {
-    throw new IllegalArgumentException("the models of the member alone have no constraint, but got " + constraint);
+    throw new IllegalArgumentException("the single-member models have no constraint, but got " + constraint);
   }
 
   @Override

@@ -63,7 +63,7 @@ final class StepContract {
     boolean holds = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MAX_AUTOMATIC)
         : state.take(event, epoch).isEmpty();
     return holds ? Optional.empty() : Optional.of("the step of " + event + " "
-        + found.map(result -> "returns " + result + ", to which no run of automatic actions after it leads")
+        + found.map(result -> "returns " + result + ", which no sequence of automatic actions produces")
             .orElse("is refused although its action is enabled"));
   }
 

@@ -69,7 +69,7 @@ public final class PreflightCommand implements Callable<Integer> {
   private void write(String source) throws IOException {
     try {
       Files.writeString(adapter, source, StandardOpenOption.CREATE_NEW);
-      System.out.println("\n" + adapter + " names the actions and variables; complete it where it says so.");
+      System.out.println("\n" + adapter + " names the actions and variables; complete the marked places.");
     } catch (FileAlreadyExistsException e) {
       throw new BadInputException(adapter + " exists already; name another file");
     }

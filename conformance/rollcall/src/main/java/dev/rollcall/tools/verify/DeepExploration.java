@@ -90,9 +90,9 @@ final class DeepExploration {
         found.divergence().isEmpty() ? "ok  " : "FAIL", model.name(), model.about(), stats.distinct(),
         found.performed(),
         found.coverage().refusals().total(), stats.depth() - 1,
-        found.passed() ? "explored to its end" : "not explored to its end", stats.seconds());
+        found.passed() ? "explored exhaustively" : "not explored exhaustively", stats.seconds());
     System.out.printf(Locale.ROOT,
-        "     a state was missed with a chance of %.1e, since states are told apart by %d bits%n",
+        "     the probability that a state was missed is %.1e, since states are identified by %d-bit hashes%n",
         missed, BITS);
   }
 }

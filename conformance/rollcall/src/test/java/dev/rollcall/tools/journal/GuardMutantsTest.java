@@ -18,9 +18,9 @@ class GuardMutantsTest {
 
   /** Patterns of the guards that need no mutant, each with the reason. */
   private static final Map<String, String> EXEMPT = Map.of(
-      "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*", "it only says when a step is one",
-      "FindSilent: t \\\\notin silent\\[d]", "it only spares a step that changes nothing",
-      "DetectFailure: LeaseHolds\\(d\\)", "a process whose lease is over calls no node silent");
+      "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*", "it only defines when the environment acts",
+      "FindSilent: t \\\\notin silent\\[d]", "it only excludes a stuttering step",
+      "DetectFailure: LeaseHolds\\(d\\)", "a process whose lease has expired considers no node silent");
 
   private static boolean isChangedBy(Manifest.Mutant mutant, Conjunct guard) {
     String definition = guard.name().substring(0, guard.name().indexOf(": "));

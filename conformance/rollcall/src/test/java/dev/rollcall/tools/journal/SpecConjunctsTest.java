@@ -41,8 +41,8 @@ class SpecConjunctsTest {
   /** Patterns of the conjuncts that a journal cannot observe, each with the reason. */
   private static final Map<String, String> UNSEEN = Map.ofEntries(
       Map.entry(".*: UNCHANGED (?!store$).*", "it cannot be dropped: its variables would have no next value"),
-      Map.entry(".*: Connected\\(.\\)", "nothing tells when a process lost the store"),
-      Map.entry(".*: HasQuorum\\(.\\)", "nothing tells who reached whom"),
+      Map.entry(".*: Connected\\(.\\)", "no event records when a process lost the store"),
+      Map.entry(".*: HasQuorum\\(.\\)", "no event records who reached whom"),
       Map.entry(".*: LeaseHolds\\(.\\)",
           "a process may be paused between looking at its lease and acting"),
       Map.entry("(CutStore|HealStore|Isolate|HealNetwork|LeaseEnds): .*",
@@ -51,13 +51,13 @@ class SpecConjunctsTest {
       Map.entry("PrimaryStepDown: (~heartbeatReceived\\[p]|primary' = None)",
           "a process that lost the store may step down without writing, and its lease may have ended"),
       Map.entry("PrimaryResign: \"resign\" \\\\in Faults", "any primary may be asked"),
-      Map.entry("SendHeartbeat: primary' = .*", "nothing tells whether a primary stepped down by itself"),
+      Map.entry("SendHeartbeat: primary' = .*", "no event records whether a primary stepped down by itself"),
       Map.entry(".*: (membershipView|viewNum|believesPrimary|primaryTerm)' = .*",
-          "no event tells what a process believes"),
+          "no event records what a process believes"),
       Map.entry("FindSilent: (LeaseOver\\(t\\)|t \\\\notin silent\\[d]|silent' = .*)",
-          "the lease may end just before, and the rest only spares a step that changes nothing"),
+          "the lease may end just before, and the rest only excludes a stuttering step"),
       Map.entry("NodeJoin: SettingsAgree\\(p\\)", "all processes of a journal count as configured alike"),
-      Map.entry("HandOverActors: hosted' = .*", "no event tells what a process runs in an epoch that is over"),
+      Map.entry("HandOverActors: hosted' = .*", "no event records what a process runs in an epoch that is over"),
       Map.entry("ForgetActors: floor' .*in epochs", "the next conjunct still asks for a floor as high"),
       Map.entry("Renew: owner' = .*", "it changes the owner only where a machine was cloned"),
       Map.entry("(Renew|StopWatching): silent' = .*", "a node that is watched again may be found silent again"));

@@ -51,7 +51,7 @@ class TinyModelTest {
     CommandRun done = run("verify", "--deep", "--minutes", "1");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out())
-        .contains("29 states", "8 steps deep, explored to its end", "not checked on the implementation: TypeOK")
+        .contains("29 states", "8 steps deep, explored exhaustively", "not checked on the implementation: TypeOK")
         .doesNotContain("NoSplitBrain");
   }
 
