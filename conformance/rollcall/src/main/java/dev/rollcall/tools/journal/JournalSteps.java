@@ -106,11 +106,7 @@ final class JournalSteps {
     return steps;
   }
 
-  /**
-   * Returns the actor or election that a step of an event is about, if any.
-   *
-   * @param after how many steps of the event come after this one
-   */
+  /** Returns the actor or election, if any, of the event's step that has {@code after} more steps following it. */
   static Optional<ActorId> actor(JournalEvent event, int after) {
     List<Change> changes = event.changes();
     return changes.isEmpty() ? Optional.empty() : ActorVariables.actor(changes.get(changes.size() - 1 - after / 2));

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -184,8 +183,7 @@ public final class ValidateCommand implements Callable<Integer> {
     } else if (found.accepted() == 0) {
       throw new BadInputException("there are no events; check that the nodes have the journal enabled");
     }
-    String filled = found.unlogged().entrySet().stream().map(step -> step.getValue() + " " + step.getKey())
-        .collect(Collectors.joining(", "));
+    String filled = OwnLogs.formatCounts(found.unlogged());
     System.out.printf(Locale.ROOT, "VERIFIED  %,d events are a behaviour of the specification with --votes %d%s%n",
         found.accepted(),
         votes.votes,

@@ -98,11 +98,7 @@ public abstract class SpecAdapter implements ClosedSystem {
     environment(name, parameter, NONE, (value, none) -> isPossible.test(value), (value, none) -> take.apply(value));
   }
 
-  /**
-   * Declares an action of the environment.
-   *
-   * @param isPossible the action's guard in the specification
-   */
+  /** Declares an action of the environment; {@code isPossible} is its guard in the specification. */
   protected final <T, U> void environment(String name, Parameter<T> first, Parameter<U> second,
       BiPredicate<T, U> isPossible, BiFunction<T, U, StepResult> take) {
     declare(name, first, second, NONE, true, isPossible, none -> take);

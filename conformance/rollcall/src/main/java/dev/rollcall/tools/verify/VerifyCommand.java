@@ -3,6 +3,7 @@ package dev.rollcall.tools.verify;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.GitHubActions;
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.StageResult;
@@ -51,7 +52,8 @@ import picocli.CommandLine.Option;
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
   /** The properties that the console summary names. */
-  private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
+  private static final List<String> HEADLINE =
+      ReportCommand.GUARANTEES.stream().limit(2).map(Guarantee::property).toList();
 
   static final class SetOption {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")

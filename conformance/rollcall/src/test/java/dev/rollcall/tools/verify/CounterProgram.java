@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Implements {@link CounterFiles} as a child process without snapshots. Its arguments are a fault, and a file to which it
- * writes its process id at its first step.
+ * Implements {@link CounterFiles} as a child process without snapshots. Its arguments are a fault, and a file to which
+ * it writes its process id at its first step.
  */
 public final class CounterProgram {
   private CounterProgram() {}
