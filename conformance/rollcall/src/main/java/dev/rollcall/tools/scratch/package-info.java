@@ -1,2 +1,2 @@
-/** Temporary stores for jobs that run on a shared cluster and must leave no keys behind. See {@link EmptiedStore}. */
+/** Temporary stores for jobs that run on a shared cluster and must leave no keys behind. */
 package dev.rollcall.tools.scratch;
