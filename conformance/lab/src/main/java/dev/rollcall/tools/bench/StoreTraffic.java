@@ -9,12 +9,11 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.Versionstamp;
-import java.time.Duration;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -69,20 +68,10 @@ public final class StoreTraffic {
 
   /** Returns a way to the store that is counted here. To close it leaves the store open. */
   Store on(Store store) {
-    return new Store() {
+    return new ForwardingStore(store) {
       @Override
-      public Transaction begin() {
-        return new CountedTransaction(store.begin());
-      }
-
-      @Override
-      public Transaction begin(Duration timeout) {
-        return new CountedTransaction(store.begin(timeout));
-      }
-
-      @Override
-      public Optional<Transaction> beginSpeculative(Duration timeout) {
-        return store.beginSpeculative(timeout).map(CountedTransaction::new);
+      protected Transaction wrap(Transaction transaction) {
+        return new CountedTransaction(transaction);
       }
 
       @Override
@@ -90,16 +79,15 @@ public final class StoreTraffic {
     };
   }
 
-  /** Reads that are counted; a key that has no value was read, too. A prefetched key counts once, used or not. */
-  private class CountedReads implements ReadView, ReadSet {
-    private final ReadView reads;
-    final Transaction transaction;
-    final Set<Bytes> prefetched;
+  /** Counts reads, including those of absent keys, and committed writes. A prefetched key counts once, used or not. */
+  private final class CountedTransaction extends ForwardingTransaction implements ReadSet {
+    private final Set<Bytes> prefetched = new HashSet<>();
+    private long pendingKeys;
+    private long pendingBytes;
 
-    CountedReads(ReadView reads, Transaction transaction, Set<Bytes> prefetched) {
-      this.reads = reads;
-      this.transaction = transaction;
-      this.prefetched = prefetched;
+    CountedTransaction(Transaction transaction) {
+      super(transaction);
+      transactions.increment();
     }
 
     private void count(Bytes key, Bytes value, boolean isPrefetch) {
@@ -110,15 +98,15 @@ public final class StoreTraffic {
     }
 
     @Override
-    public final Bytes get(Bytes key) {
-      Bytes value = reads.get(key);
+    protected Bytes get(ReadView view, Bytes key) {
+      Bytes value = view.get(key);
       count(key, value, false);
       return value;
     }
 
     @Override
-    public final List<Bytes> getAll(List<Bytes> keys) {
-      List<Bytes> values = reads.getAll(keys);
+    protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
+      List<Bytes> values = view.getAll(keys);
       for (int i = 0; i < keys.size(); i++) {
         count(keys.get(i), values.get(i), false);
       }
@@ -126,126 +114,80 @@ public final class StoreTraffic {
     }
 
     @Override
-    public final List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
-      List<KeyValue> entries = reads.getRange(range, limit, reverse);
+    protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
+      List<KeyValue> entries = view.getRange(range, limit, reverse);
       entries.forEach(entry -> count(entry.key(), entry.value(), false));
       return entries;
     }
 
     /** If the store issues the reads, they are repeated on its client's cache to count them. */
     @Override
-    public final void prefetch(Consumer<ReadSet> wanted) {
+    protected void prefetch(ReadView view, Consumer<ReadSet> wanted) {
       AtomicBoolean issued = new AtomicBoolean();
-      reads.prefetch(wanted.andThen(set -> issued.set(true)));
+      view.prefetch(wanted.andThen(set -> issued.set(true)));
       if (issued.get()) {
         wanted.accept(this);
       }
     }
 
     @Override
-    public final void key(Bytes key) {
-      count(key, transaction.snapshot().get(key), true);
+    public void key(Bytes key) {
+      count(key, delegate.snapshot().get(key), true);
     }
 
     @Override
-    public final void range(KeyRange range, int limit) {
-      transaction.snapshot().getRange(range, limit, false).forEach(entry -> count(entry.key(), entry.value(), true));
-    }
-  }
-
-  /** Counts writes once they are committed. */
-  private final class CountedTransaction extends CountedReads implements Transaction {
-    private long keys;
-    private long bytes;
-
-    CountedTransaction(Transaction transaction) {
-      super(transaction, transaction, new HashSet<>());
-      transactions.increment();
+    public void range(KeyRange range, int limit) {
+      delegate.snapshot().getRange(range, limit, false).forEach(entry -> count(entry.key(), entry.value(), true));
     }
 
     private void wrote(long length) {
-      keys++;
-      bytes += length;
-    }
-
-    @Override
-    public ReadView snapshot() {
-      return new CountedReads(transaction.snapshot(), transaction, prefetched);
+      pendingKeys++;
+      pendingBytes += length;
     }
 
     @Override
     public void set(Bytes key, Bytes value) {
-      transaction.set(key, value);
+      super.set(key, value);
       wrote(key.length() + value.length());
     }
 
     @Override
     public void clear(Bytes key) {
-      transaction.clear(key);
+      super.clear(key);
       wrote(key.length());
     }
 
     @Override
     public void clearRange(KeyRange range) {
-      transaction.clearRange(range);
+      super.clearRange(range);
       wrote(range.begin().length() + range.end().length());
     }
 
     @Override
     public void add(Bytes key, long delta) {
-      transaction.add(key, delta);
+      super.add(key, delta);
       wrote(key.length() + Long.BYTES);
     }
 
     @Override
     public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
-      transaction.setVersionstampedKey(prefix, suffix, value);
+      super.setVersionstampedKey(prefix, suffix, value);
       wrote(prefix.length() + STAMP_BYTES + suffix.length() + value.length());
     }
 
     @Override
-    public void addReadConflict(KeyRange range) {
-      transaction.addReadConflict(range);
-    }
-
-    @Override
-    public void addReadConflict(Bytes key) {
-      transaction.addReadConflict(key);
-    }
-
-    @Override
-    public void addWriteConflict(KeyRange range) {
-      transaction.addWriteConflict(range);
-    }
-
-    @Override
-    public void addWriteConflict(Bytes key) {
-      transaction.addWriteConflict(key);
-    }
-
-    @Override
-    public CompletableFuture<Void> watch(Bytes key) {
-      return transaction.watch(key);
-    }
-
-    @Override
     public CommitOutcome tryCommit() {
-      CommitOutcome outcome = transaction.tryCommit();
+      CommitOutcome outcome = super.tryCommit();
       if (outcome instanceof CommitOutcome.Conflict) {
         conflicts.increment();
       } else if (outcome instanceof CommitOutcome.Unknown) {
         unknown.increment();
-      } else if (keys > 0) {
+      } else if (pendingKeys > 0) {
         commits.increment();
-        keysWritten.add(keys);
-        bytesWritten.add(bytes);
+        keysWritten.add(pendingKeys);
+        bytesWritten.add(pendingBytes);
       }
       return outcome;
-    }
-
-    @Override
-    public void close() {
-      transaction.close();
     }
   }
 }
