@@ -2,6 +2,7 @@ package dev.rollcall.tools.bench;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
@@ -11,9 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -27,6 +32,8 @@ final class ActorHosts implements AutoCloseable {
   private final StoreTraffic traffic = new StoreTraffic();
   private final Store store;
   private final MembershipConfig config;
+  private final int actors;
+  private final Consumer<String> progress;
   private final Map<NodeId, ClusterMember> members = new ConcurrentSkipListMap<>();
   private final Set<NodeId> broken = ConcurrentHashMap.newKeySet();
   private final Map<ActorId, Long> stopped = new ConcurrentHashMap<>();
@@ -40,9 +47,11 @@ final class ActorHosts implements AutoCloseable {
    */
   record Measured(double seconds, StoreTraffic.Counts counts, long failedStarts, Histogram idle) {}
 
-  ActorHosts(Store store, MembershipConfig config) {
+  ActorHosts(Store store, MembershipConfig config, int actors, Consumer<String> progress) {
     this.store = traffic.on(store);
     this.config = config;
+    this.actors = actors;
+    this.progress = progress;
   }
 
   StoreTraffic traffic() {
@@ -95,14 +104,22 @@ final class ActorHosts implements AutoCloseable {
     member.join().join();
   }
 
+  /** Makes one request per actor, round-robin over the members, and waits for all requests to complete. */
+  void requestAll(BiFunction<Actors, ActorId, CompletableFuture<?>> request) {
+    List<ClusterMember> hosts = members();
+    CompletableFuture.allOf(IntStream.range(0, actors)
+        .mapToObj(i -> request.apply(hosts.get(i % hosts.size()).actors(), ActorId.of("actor-" + i)))
+        .toArray(CompletableFuture<?>[]::new)).join();
+  }
+
   /** Restarts one member after the other, each when so many actors run again. */
-  void restart(List<NodeId> nodes, int actors) {
+  void restart(List<NodeId> nodes) {
     for (NodeId node : nodes) {
       ClusterMember member = Objects.requireNonNull(members.get(node));
       member.leave().join();
       member.close();
       start(node);
-      await("restart " + node, actors);
+      await("restart " + node);
     }
   }
 
@@ -116,13 +133,14 @@ final class ActorHosts implements AutoCloseable {
    *
    * @throws IllegalStateException if they do not
    */
-  Measured measure(String name, int actors, Runnable what) {
+  Measured measure(String name, Runnable what) {
+    progress.accept(name);
     idle = new ConcurrentHistogram(3);
     failedStarts.reset();
     long began = System.nanoTime();
     StoreTraffic.Counts counts = traffic.during(() -> {
       what.run();
-      await(name, actors);
+      await(name);
     });
     return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), idle);
   }
@@ -132,7 +150,7 @@ final class ActorHosts implements AutoCloseable {
         .mapToInt(member -> member.getValue().actors().count()).sum();
   }
 
-  private void await(String what, int actors) {
+  private void await(String what) {
     long end = System.nanoTime() + TOO_LONG.toNanos();
     while (running() < actors) {
       if (System.nanoTime() - end > 0) {

@@ -1,16 +1,15 @@
 package dev.rollcall.tools.bench;
 
-import dev.rollcall.ActorId;
-import dev.rollcall.ClusterMember;
+import dev.rollcall.Actors;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.operate.Seconds;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -63,7 +62,7 @@ public final class ActorLoad {
   }
 
   public ActorLoad(Store store, Options options, Consumer<String> progress) {
-    this.hosts = new ActorHosts(store, options.config);
+    this.hosts = new ActorHosts(store, options.config, options.actors, progress);
     this.options = options;
     this.progress = progress;
   }
@@ -74,40 +73,31 @@ public final class ActorLoad {
       IntStream.rangeClosed(1, options.members).forEach(number -> hosts.start(NodeId.of("n" + number)));
       long heap = heap();
       List<Phase> phases = new ArrayList<>();
-      phases.add(phase("start all", this::activate));
+      phases.add(phase("start all", () -> hosts.requestAll(Actors::activate)));
       Long bytes = options.actors < ENOUGH_FOR_HEAP ? null : (heap() - heap) / options.actors;
       progress.accept("nothing happens");
       double calm =
           hosts.traffic().during(() -> IdleMembers.sleep(options.rest)).transactions() / Seconds.of(options.rest);
       phases.add(phase("restart all members", this::restart));
       phases.add(phase("share them again", () -> IdleMembers.sleep(options.rest)));
-      int fewest = hosts.members().stream().mapToInt(member -> member.actors().count()).min().orElseThrow();
-      int most = hosts.members().stream().mapToInt(member -> member.actors().count()).max().orElseThrow();
+      List<Integer> shares = hosts.members().stream().map(member -> member.actors().count()).toList();
       phases.add(phase("lose a member", () -> hosts.lose(hosts.nodes().get(0))));
-      return new Result(options.members, options.actors, phases, bytes, calm, fewest, most);
+      return new Result(
+          options.members, options.actors, phases, bytes, calm, Collections.min(shares), Collections.max(shares));
     }
   }
 
   private Phase phase(String name, Runnable what) {
-    progress.accept(name);
-    ActorHosts.Measured measured = hosts.measure(name, options.actors, what);
+    ActorHosts.Measured measured = hosts.measure(name, what);
     Histogram idle = measured.idle();
     return new Phase(name, measured.seconds(), measured.counts().transactions(), idle.getTotalCount(),
         idle.getValueAtPercentile(50) / 1e6, idle.getValueAtPercentile(99) / 1e6, idle.getMaxValue() / 1e6);
   }
 
-  private void activate() {
-    List<ClusterMember> members = hosts.members();
-    CompletableFuture<?>[] started = IntStream.range(0, options.actors)
-        .mapToObj(i -> members.get(i % members.size()).actors().activate(ActorId.of("actor-" + i)))
-        .toArray(CompletableFuture[]::new);
-    CompletableFuture.allOf(started).join();
-  }
-
   private void restart() {
     List<NodeId> nodes = new ArrayList<>(hosts.nodes());
     nodes.sort(options.backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
-    hosts.restart(nodes, options.actors);
+    hosts.restart(nodes);
   }
 
   private static long heap() {

@@ -3,19 +3,13 @@ package dev.rollcall.tools.bench;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
-import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.tools.cli.BadInputException;
-import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.verify.StoreOptions;
-import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +28,7 @@ import picocli.CommandLine.Option;
             + "actor more than another.",
         "", "Example:",
         "  scripts/rollcall actors --members 10 --actors 100000"})
-public final class ActorsCommand implements Callable<Integer> {
+public final class ActorsCommand extends MeasuringCommand {
   @Option(names = "--members", paramLabel = "N", defaultValue = "5",
       description = "Number of members (default: ${DEFAULT-VALUE}).")
   @Range("2..100")
@@ -61,41 +55,31 @@ public final class ActorsCommand implements Callable<Integer> {
   @Mixin
   private StoreOptions store;
 
-  @Mixin
-  private Options.Results out;
-
   record Report(String store, int leaseMillis, int processors, boolean backwards, ActorLoad.Result result) {}
 
   @Override
   public Integer call() throws IOException {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofMillis(lease)).build();
-    try (Load.Place place = LoadCommand.open(store); Progress progress = Workspace.progress("actors", 1)) {
-      ActorLoad.Result result = new ActorLoad(place.store(),
-          new ActorLoad.Options(config, members, actors, Duration.ofSeconds(rest), backwards),
-          what -> progress.at("actors", what)).run();
-      progress.done("actors");
-      print(place, result);
-      out.write("actors.json",
-          new Report(place.name(), lease, Runtime.getRuntime().availableProcessors(), backwards, result));
-      return Rollcall.exitCode(result.isEven());
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store became unavailable: " + e.getMessage());
-    }
+    ActorLoad.Options options = new ActorLoad.Options(config, members, actors, Duration.ofSeconds(rest), backwards);
+    return ScratchStore.use(store, scratch -> {
+      ActorLoad.Result result =
+          runJob("actors", "actors", phase -> new ActorLoad(scratch.store(), options, phase).run());
+      print(scratch.name(), result);
+      return finish("actors.json", new Report(scratch.name(), lease, PROCESSORS, backwards, result), result.isEven());
+    });
   }
 
-  private void print(Load.Place place, ActorLoad.Result result) {
-    System.out.printf(Locale.ROOT, "%,d actors on %d members, on %s; %d processors, lease %d ms%n%n", result.actors(),
-        result.members(), place.name(), Runtime.getRuntime().availableProcessors(), lease);
-    TextTable table = new TextTable().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s");
-    result.phases().forEach(phase -> table.row(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
-        decimal((double) phase.moves() / result.actors(), 2), decimal(phase.idleMedianSeconds(), 3),
-        decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
-    table.lines().forEach(System.out::println);
-    System.out.printf(Locale.ROOT, "%nidle: %.1f transactions a second; heap: %s%n",
-        result.idleTransactions(), result.bytesPerActor() == null
-            ? String.format(Locale.ROOT, "measured with %,d actors or more", ActorLoad.ENOUGH_FOR_HEAP)
-            : String.format(Locale.ROOT, "%,d bytes an actor", result.bytesPerActor()));
-    System.out.printf(Locale.ROOT, "%s %d s after the restarts, each member has %,d to %,d actors%n",
-        result.isEven() ? "ok  " : "FAIL", rest, result.fewest(), result.most());
+  private void print(String storeName, ActorLoad.Result result) {
+    printf("%,d actors on %d members, on %s; %d processors, lease %d ms%n", actors, members, storeName, PROCESSORS,
+        lease);
+    printTable(new TextTable().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s"),
+        result.phases(), phase -> List.of(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
+            decimal((double) phase.moves() / actors, 2), decimal(phase.idleMedianSeconds(), 3),
+            decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
+    printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), result.bytesPerActor() == null
+        ? "measured with " + decimal(ActorLoad.ENOUGH_FOR_HEAP, 0) + " actors or more"
+        : decimal(result.bytesPerActor(), 0) + " bytes an actor");
+    printf("%s %d s after the restarts, each member has %,d to %,d actors%n",
+        verdict(result.isEven()), rest, result.fewest(), result.most());
   }
 }

@@ -10,7 +10,6 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
-import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,15 +86,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
       contenders.add(new Contender("implementation alone, " + workspace.threads() + " threads",
           () -> exploreAlone(model, workspace.threads())));
     }
-    System.out.printf(Locale.ROOT,
-        "%s: %,d states, %,d transitions, %d workers; %d processors, heap of %,d MiB, Java %s%n",
-        model.name(), model.distinct(), model.transitions(), workers, Runtime.getRuntime().availableProcessors(),
+    MeasuringCommand.printf("%s: %,d states, %,d transitions, %d workers; %d processors, heap of %,d MiB, Java %s%n",
+        model.name(), model.distinct(), model.transitions(), workers, MeasuringCommand.PROCESSORS,
         Runtime.getRuntime().maxMemory() >> 20, System.getProperty("java.version"));
-    List<Comparison.Row> rows;
-    try (Progress progress = Workspace.progress("benchmark", 1)) {
-      rows = new Comparison(contenders, what -> progress.at(name, what)).run(rounds);
-      progress.done(name);
-    }
+    List<Comparison.Row> rows =
+        MeasuringCommand.runJob("benchmark", name, phase -> new Comparison(contenders, phase).run(rounds));
     print(model, rows);
     workspace.write("benchmark.json", rows);
     return Rollcall.VERIFIED;

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Runs contenders in turn, round after round, after one round that is not counted. Each is compared with the
@@ -100,11 +101,8 @@ public final class Comparison {
   }
 
   private static List<Double> ratios(List<Run> runs, List<Run> base, ToDoubleFunction<Run> of) {
-    List<Double> ratios = new ArrayList<>();
-    for (int i = 0; i < runs.size(); i++) {
-      ratios.add(of.applyAsDouble(runs.get(i)) / of.applyAsDouble(base.get(i)));
-    }
-    return ratios;
+    return IntStream.range(0, runs.size())
+        .mapToObj(i -> of.applyAsDouble(runs.get(i)) / of.applyAsDouble(base.get(i))).toList();
   }
 
   private static double median(List<Double> values) {

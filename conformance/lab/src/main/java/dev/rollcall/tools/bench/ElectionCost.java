@@ -97,8 +97,7 @@ public final class ElectionCost {
     double seconds = Seconds.of(calm);
     return new Result(fleet.members().size(), elections.size(), without.transactions() / seconds,
         with.transactions() / seconds, without.keysRead() / seconds, with.keysRead() / seconds, deaths,
-        Seconds.of(longest),
-        Seconds.of(SETTINGS.failoverBound(CONFIG).plusSeconds(1)));
+        Seconds.of(longest), Seconds.of(SETTINGS.failoverBound(CONFIG).plusSeconds(1)));
   }
 
   private void stand(FleetMember member) {

@@ -2,7 +2,6 @@ package dev.rollcall.tools.bench;
 
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -10,13 +9,9 @@ import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
-import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.function.IntConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +32,7 @@ import picocli.CommandLine.Option;
         Rollcall.EXIT_CODES + " Here 1 means that the times exceeded this limit.",
         "", "Example:",
         "  scripts/rollcall failover --virtual --rounds 10000"})
-public final class FailoverCommand implements Callable<Integer> {
+public final class FailoverCommand extends MeasuringCommand {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
       description = "Number of members, including the primary (default: ${DEFAULT-VALUE}).")
   @Range("3..1000")
@@ -68,9 +63,6 @@ public final class FailoverCommand implements Callable<Integer> {
   @Mixin
   private Options.Seed random;
 
-  @Mixin
-  private Options.Results out;
-
   record Report(
       boolean virtual, int nodes, int rounds, long leaseMillis, long failureTimeoutMillis, int votes, int processors,
       long seed, double boundMillis, double p50Millis, double p99Millis, double maxMillis, List<Double> allMillis) {}
@@ -79,12 +71,16 @@ public final class FailoverCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Failover.Options options = options();
     MemberSettings settings = options.settings();
-    System.out.printf(Locale.ROOT, "%d nodes on the embedded store, %s time; lease %s ms, failure timeout %s ms, a "
+    printf("%d nodes on the embedded store, %s time; lease %s ms, failure timeout %s ms, a "
         + "heartbeat each %s ms, a poll each %s ms, slots of %s ms, votes %d, seed %d%n", nodes,
         virtual ? "virtual" : "real", millis(options.config().leaseDuration()),
         millis(options.config().failureTimeout()), millis(settings.heartbeatInterval()),
         millis(settings.pollInterval()), millis(settings.electionSlot()), votes.votes, random.seed);
-    return report(options, measure(options));
+    try (Store store = new MemoryStore()) {
+      Failover failover = virtual ? Failover.virtual(options) : Failover.real(store, options);
+      return report(options, runJob("failover", nodes + " nodes",
+          phase -> failover.run(round -> phase.accept("round " + (round + 1) + " of " + rounds))));
+    }
   }
 
   private Failover.Options options() {
@@ -95,35 +91,21 @@ public final class FailoverCommand implements Callable<Integer> {
     });
   }
 
-  private MeasuredTimes measure(Failover.Options options) {
-    try (Progress progress = Workspace.progress("failover", 1); Store store = new MemoryStore()) {
-      String job = nodes + " nodes";
-      IntConsumer round = i -> progress.at(job, "round " + (i + 1) + " of " + rounds);
-      MeasuredTimes result = (virtual ? Failover.virtual(options) : Failover.real(store, options)).run(round);
-      progress.done(job);
-      return result;
-    }
-  }
-
   private int report(Failover.Options options, MeasuredTimes result) throws IOException {
     Duration bound = options.bound();
     Duration limit = virtual ? bound.plus(Failover.TICK) : bound.plus(options.settings().heartbeatInterval());
     Duration judged = virtual ? result.max() : result.percentile(0.99);
     boolean within = judged.compareTo(limit) <= 0;
-    System.out.printf(Locale.ROOT, "%,d times from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
+    printf("%,d times from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
         result.sorted().size(), millis(result.percentile(0.5)), millis(result.percentile(0.99)), millis(result.max()));
-    System.out.printf(Locale.ROOT,
-        "bound %s ms: the end of the lease, a poll interval, four slots; %d of %d took longer%n",
+    printf("bound %s ms: the end of the lease, a poll interval, four slots; %d of %d took longer%n",
         millis(bound), result.beyond(virtual ? limit : bound), result.sorted().size());
-    System.out.printf(Locale.ROOT, "%s %s is %s %s ms, the bound and %s%n", within ? "ok  " : "FAIL",
+    printf("%s %s is %s %s ms, the bound and %s%n", verdict(within),
         virtual ? "max" : "p99", within ? "within" : "beyond", millis(limit),
         virtual ? "one tick of the clock" : "one heartbeat interval");
-    out.write("failover.json", new Report(
-        virtual, nodes, rounds, lease.toMillis(), failureTimeout.toMillis(), votes.votes,
-        Runtime.getRuntime().availableProcessors(),
-        random.seed, MeasuredTimes.millis(bound), result.millis(0.5), result.millis(0.99), result.millis(1),
-        result.sorted().stream().map(MeasuredTimes::millis).toList()));
-    return Rollcall.exitCode(within);
+    return finish("failover.json", new Report(virtual, nodes, rounds, lease.toMillis(), failureTimeout.toMillis(),
+        votes.votes, PROCESSORS, random.seed, MeasuredTimes.millis(bound), result.millis(0.5), result.millis(0.99),
+        result.millis(1), result.sorted().stream().map(MeasuredTimes::millis).toList()), within);
   }
 
   private static String millis(Duration time) {

@@ -1,8 +1,7 @@
 package dev.rollcall.tools.bench;
 
-import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
-import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
@@ -37,7 +36,6 @@ public final class Growth {
 
   private final Options options;
   private final int actors;
-  private final Consumer<String> progress;
   private final ActorHosts hosts;
   private final Random random;
   private final LongAdder acquired = new LongAdder();
@@ -88,8 +86,7 @@ public final class Growth {
   public Growth(Store store, Options options, int actors, Consumer<String> progress) {
     this.options = options;
     this.actors = actors;
-    this.progress = progress;
-    this.hosts = new ActorHosts(store, options.config);
+    this.hosts = new ActorHosts(store, options.config, actors, progress);
     this.random = new Random(options.seed);
   }
 
@@ -108,25 +105,17 @@ public final class Growth {
       }
       Duration stay = options.config.leaseDuration().multipliedBy(LEASES);
       return new Result(actors, List.of(
-          row("place with a broken node", this::place),
+          row("place with a broken node", () -> hosts.requestAll(Actors::place)),
           row("the broken node stays", () -> IdleMembers.sleep(stay)),
           row("contended locks", this::contend),
-          row("rolling restart", () -> hosts.restart(order, actors))));
+          row("rolling restart", () -> hosts.restart(order))));
     }
   }
 
   private Row row(String name, Runnable what) {
-    progress.accept(name);
-    ActorHosts.Measured measured = hosts.measure(name, actors, what);
+    ActorHosts.Measured measured = hosts.measure(name, what);
     return new Row(name, measured.seconds(), measured.counts(), measured.failedStarts(),
         measured.idle().getTotalCount(), acquired.sumThenReset());
-  }
-
-  private void place() {
-    List<ClusterMember> members = hosts.members();
-    CompletableFuture.allOf(IntStream.range(0, actors)
-        .mapToObj(i -> members.get(i % members.size()).actors().place(ActorId.of("actor-" + i)))
-        .toArray(CompletableFuture<?>[]::new)).join();
   }
 
   /** Has the locks acquired once for each actor in all, by one thread for each contender. */

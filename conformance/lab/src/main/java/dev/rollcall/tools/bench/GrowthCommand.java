@@ -5,7 +5,6 @@ import static dev.rollcall.conformance.report.TextTable.decimal;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
-import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
@@ -14,10 +13,9 @@ import dev.rollcall.tools.verify.StoreOptions;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +36,7 @@ import picocli.CommandLine.Option;
             + "as the number of actors.",
         "", "Example:",
         "  scripts/rollcall growth --members 10 --actors 1000,10000"})
-public final class GrowthCommand implements Callable<Integer> {
+public final class GrowthCommand extends MeasuringCommand {
   @Option(names = "--members", paramLabel = "N", defaultValue = "10",
       description = "Number of members (default: ${DEFAULT-VALUE}).")
   @Range("3..100")
@@ -65,9 +63,6 @@ public final class GrowthCommand implements Callable<Integer> {
   @Mixin
   private Options.Seed random;
 
-  @Mixin
-  private Options.Results out;
-
   record Report(
       String store, int members, int locks, int leaseMillis, int processors, long seed, List<Growth.Result> sizes,
       List<Growth.Ratio> ratios) {}
@@ -78,59 +73,39 @@ public final class GrowthCommand implements Callable<Integer> {
     if (sizes.size() < 2) {
       throw new BadInputException("--actors needs two different numbers to compare, such as 1000,10000");
     }
-    int processors = Runtime.getRuntime().availableProcessors();
-    try (Load.Place place = LoadCommand.open(store)) {
-      System.out.printf(Locale.ROOT, "%d members and %d locks, on %s; %d processors, lease %d ms, seed %d%n", members,
-          locks, place.name(), processors, lease, random.seed);
-      List<Growth.Result> results = measure(place, sizes);
+    return ScratchStore.use(store, scratch -> {
+      printf("%d members and %d locks, on %s; %d processors, lease %d ms, seed %d%n", members, locks, scratch.name(),
+          PROCESSORS, lease, random.seed);
+      List<Growth.Result> results = measure(scratch, sizes);
       List<Growth.Ratio> ratios = results.get(results.size() - 1).over(results.get(0));
-      results.forEach(GrowthCommand::print);
-      print(ratios);
-      out.write("growth.json",
-          new Report(place.name(), members, locks, lease, processors, random.seed, results, ratios));
-      return Rollcall.exitCode(ratios.stream().allMatch(Growth.Ratio::isFine));
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store became unavailable: " + e.getMessage());
-    }
+      print(results, ratios);
+      Report report = new Report(scratch.name(), members, locks, lease, PROCESSORS, random.seed, results, ratios);
+      return finish("growth.json", report, ratios.stream().allMatch(Growth.Ratio::isFine));
+    });
   }
 
-  private List<Growth.Result> measure(Load.Place place, List<Integer> sizes) {
-    try (Progress progress = Workspace.progress("growth", sizes.size() + 1)) {
-      // Otherwise the smallest size would pay for the compiler, and the ratios would look better than they are.
-      run(place, sizes.get(0), "warm-up", progress);
-      List<Growth.Result> results = new ArrayList<>();
-      for (int size : sizes) {
-        results.add(run(place, size, size + " actors", progress));
-      }
-      return results;
-    }
-  }
-
-  private Growth.Result run(Load.Place place, int size, String job, Progress progress) {
+  private List<Growth.Result> measure(ScratchStore scratch, List<Integer> sizes) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofMillis(lease)).build();
-    Growth.Result result = new Growth(place.store(), new Growth.Options(config, members, locks, random.seed), size,
-        what -> progress.at(job, what)).run();
-    progress.done(job);
-    place.store().clear();
-    return result;
+    Growth.Options options = new Growth.Options(config, members, locks, random.seed);
+    BiFunction<Integer, Consumer<String>, Growth.Result> work =
+        (size, phase) -> scratch.runAndClear(empty -> new Growth(empty, options, size, phase).run());
+    try (Progress progress = Workspace.progress("growth", sizes.size() + 1)) {
+      // Without a warm-up, the smallest size would include JIT compilation, and the ratios would be too low.
+      runJob(progress, "warm-up", phase -> work.apply(sizes.get(0), phase));
+      return runSizes(progress, sizes, "actors", work);
+    }
   }
 
-  private static void print(Growth.Result result) {
-    TextTable table = new TextTable().texts(String.format(Locale.ROOT, "%,d actors", result.actors()))
-        .numbers("s", "trans", "conflicts", "keys rd", "KiB rd", "keys w", "KiB w", "failed starts", "moves");
-    result.rows().forEach(row -> table.row(row.name(), decimal(row.seconds(), 2), row.counts().transactions(),
-        row.counts().conflicts(), row.counts().keysRead(), row.counts().bytesRead() / 1024, row.counts().keysWritten(),
-        row.counts().bytesWritten() / 1024, row.failedStarts(), row.moves()));
-    System.out.println();
-    table.lines().forEach(System.out::println);
-  }
-
-  private static void print(List<Growth.Ratio> ratios) {
-    TextTable table = new TextTable().texts("", "ratios").numbers("work", "s", "trans", "keys rd", "keys w");
-    ratios.forEach(ratio -> table.row(ratio.isFine() ? "ok" : "FAIL", ratio.name(), decimal(ratio.work(), 1),
-        decimal(ratio.seconds(), 1), decimal(ratio.transactions(), 1), decimal(ratio.keysRead(), 1),
-        decimal(ratio.keysWritten(), 1)));
-    System.out.println();
-    table.lines().forEach(System.out::println);
+  private static void print(List<Growth.Result> results, List<Growth.Ratio> ratios) {
+    for (Growth.Result result : results) {
+      TextTable table = new TextTable().texts(decimal(result.actors(), 0) + " actors")
+          .numbers("s", "trans", "conflicts", "keys rd", "KiB rd", "keys w", "KiB w", "failed starts", "moves");
+      printTable(table, result.rows(), r -> List.of(r.name(), decimal(r.seconds(), 2), r.counts().transactions(),
+          r.counts().conflicts(), r.counts().keysRead(), r.counts().bytesRead() / 1024, r.counts().keysWritten(),
+          r.counts().bytesWritten() / 1024, r.failedStarts(), r.moves()));
+    }
+    printTable(new TextTable().texts("", "ratios").numbers("work", "s", "trans", "keys rd", "keys w"), ratios,
+        r -> List.of(r.isFine() ? "ok" : "FAIL", r.name(), decimal(r.work(), 1), decimal(r.seconds(), 1),
+            decimal(r.transactions(), 1), decimal(r.keysRead(), 1), decimal(r.keysWritten(), 1)));
   }
 }

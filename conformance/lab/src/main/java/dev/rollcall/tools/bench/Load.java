@@ -9,16 +9,10 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.fdb.FdbOptions;
-import dev.rollcall.store.fdb.FdbStore;
-import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.tools.scratch.EmptiedStore;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -74,36 +68,6 @@ public final class Load {
     /** Returns the conflicts for each commit; 0 where nothing was written. */
     public double conflictsPerCommit() {
       return counts.commits() > 0 ? (double) counts.conflicts() / counts.commits() : 0;
-    }
-  }
-
-  /**
-   * A store where no one else has anything, emptied when it is closed.
-   *
-   * @param name for people
-   */
-  public record Place(String name, EmptiedStore store) implements AutoCloseable {
-    public static Place embedded() {
-      return new Place("the embedded store", new EmptiedStore(new MemoryStore(), "they are gone with it"));
-    }
-
-    /**
-     * Returns a new prefix in FoundationDB.
-     *
-     * @throws dev.rollcall.store.fdb.ClientMissingException if fdb-java or libfdb_c is not installed
-     * @throws IllegalArgumentException if the client cannot read the cluster file
-     * @throws StoreUnavailableException if the cluster does not answer
-     */
-    public static Place fdb(Path clusterFile) {
-      String prefix = "rollcall-load/" + UUID.randomUUID() + "/";
-      FdbStore store = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(clusterFile).withPrefix(Bytes.utf8(prefix)));
-      EmptiedStore.requireAnswer(store);
-      return new Place("FoundationDB, prefix " + prefix, new EmptiedStore(store, "they are left below " + prefix));
-    }
-
-    @Override
-    public void close() {
-      store.close();
     }
   }
 

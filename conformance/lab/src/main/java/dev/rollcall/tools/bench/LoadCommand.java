@@ -5,22 +5,16 @@ import static dev.rollcall.conformance.report.TextTable.decimal;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
-import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.fdb.ClientMissingException;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.operate.Seconds;
 import dev.rollcall.tools.verify.StoreOptions;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +35,7 @@ import picocli.CommandLine.Option;
         Rollcall.EXIT_CODES + " Here 1 means that a heartbeat conflicted.",
         "", "Example:",
         "  scripts/rollcall load --store fdb --nodes 10,100"})
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends MeasuringCommand {
   @Option(names = "--nodes", paramLabel = "N", split = ",", defaultValue = "10,100",
       description = "Cluster sizes, measured in turn (default: ${DEFAULT-VALUE}).")
   @Range("1..10000")
@@ -68,9 +62,6 @@ public final class LoadCommand implements Callable<Integer> {
   @Mixin
   private Options.Seed random;
 
-  @Mixin
-  private Options.Results out;
-
   record Report(
       String store, boolean paced, double intervalSeconds, int secondsEach, int threads, int processors, long seed,
       List<Load.Result> clusters) {}
@@ -84,79 +75,48 @@ public final class LoadCommand implements Callable<Integer> {
     }
     Load.Options options =
         new Load.Options(MembershipConfig.DEFAULT, threads, Duration.ofSeconds(seconds), !unpaced, random.seed);
-    try (Load.Place place = open(store)) {
-      System.out.printf(Locale.ROOT, "On %s; %d processors, %d threads, %d s each, %s, seed %d%n", place.name(),
-          Runtime.getRuntime().availableProcessors(), threads, seconds,
+    return ScratchStore.use(store, scratch -> {
+      printf("On %s; %d processors, %d threads, %d s each, %s, seed %d%n", scratch.name(), PROCESSORS, threads, seconds,
           unpaced ? "unpaced" : "a heartbeat each " + options.interval().toMillis() + " ms", random.seed);
-      return report(place, options);
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store became unavailable: " + e.getMessage());
-    }
-  }
-
-  /** Opens the store that these options name, for a run that keeps nothing there. */
-  static Load.Place open(StoreOptions store) {
-    Optional<Path> clusterFile = store.clusterFile();
-    if (clusterFile.isEmpty()) {
-      return Load.Place.embedded();
-    }
-    try {
-      return Load.Place.fdb(clusterFile.get());
-    } catch (ClientMissingException | IllegalArgumentException e) {
-      throw new BadInputException(e.getMessage());
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the cluster of " + clusterFile.get() + " does not answer: " + e.getMessage());
-    }
-  }
-
-  private int report(Load.Place place, Load.Options options) throws IOException {
-    List<Load.Result> results = new ArrayList<>();
-    try (Progress progress = Workspace.progress("load", nodes.size())) {
-      for (int size : nodes) {
-        String job = size + " nodes";
-        results.add(new Load(place.store(), options, what -> progress.at(job, what)).run(size));
-        progress.done(job);
-        place.store().clear();
+      List<Load.Result> results;
+      try (Progress progress = Workspace.progress("load", nodes.size())) {
+        results = runSizes(progress, nodes, "nodes",
+            (size, phase) -> scratch.runAndClear(empty -> new Load(empty, options, phase).run(size)));
       }
-    }
-    results.forEach(LoadCommand::print);
-    out.write("load.json", new Report(
-        place.name(), options.paced(), options.interval().toNanos() / 1e9, seconds, threads,
-        Runtime.getRuntime().availableProcessors(), random.seed, results));
-    return Rollcall.exitCode(results.stream().noneMatch(Load.Result::heartbeatsConflicted));
+      results.forEach(LoadCommand::print);
+      Report report = new Report(
+          scratch.name(), !unpaced, Seconds.of(options.interval()), seconds, threads, PROCESSORS, random.seed, results);
+      return finish("load.json", report, results.stream().noneMatch(Load.Result::heartbeatsConflicted));
+    });
   }
 
   private static void print(Load.Result result) {
-    TextTable table = new TextTable().texts(String.format(Locale.ROOT, "%,d nodes", result.nodes())).numbers("steps/s",
-        "trans/s", "commits/s", "conflicts", "keys rd/s", "KiB rd/s", "keys w/s", "KiB w/s", "p50 ms", "p99 ms");
-    result.rows().forEach(row -> add(table, row));
-    System.out.println();
-    table.lines().forEach(System.out::println);
+    TextTable table = new TextTable().texts(decimal(result.nodes(), 0) + " nodes").numbers("steps/s", "trans/s",
+        "commits/s", "conflicts", "keys rd/s", "KiB rd/s", "keys w/s", "KiB w/s", "p50 ms", "p99 ms");
+    printTable(table, result.rows(), LoadCommand::cells);
     Load.Row heartbeats = result.heartbeats();
     if (result.heartbeatsDuePerSecond() > 0) {
-      System.out.printf(Locale.ROOT,
-          "     %,.1f heartbeats due per second, %,.1f sent; %,d sent after the lease had expired%n",
+      printf("     %,.1f heartbeats due per second, %,.1f sent; %,d sent after the lease had expired%n",
           result.heartbeatsDuePerSecond(), heartbeats.perSecond(heartbeats.steps()), result.leasesLapsed());
     } else {
-      System.out.printf(Locale.ROOT, "     capacity: %,.0f idle members%n", result.membersServed());
+      printf("     capacity: %,.0f idle members%n", result.membersServed());
     }
-    result.rows().stream().filter(row -> row.failed() > 0).forEach(row -> System.out.printf(Locale.ROOT,
-        "     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));
-    System.out.printf(Locale.ROOT, "%s conflicts for each commit: heartbeats %.3f, one key for all %.3f%n",
-        result.heartbeatsConflicted() ? "FAIL" : "ok  ", heartbeats.conflictsPerCommit(),
+    result.rows().stream().filter(row -> row.failed() > 0)
+        .forEach(row -> printf("     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));
+    printf("%s conflicts for each commit: heartbeats %.3f, one key for all %.3f%n",
+        verdict(!result.heartbeatsConflicted()), heartbeats.conflictsPerCommit(),
         result.sharedKey().conflictsPerCommit());
     if (result.heartbeatsConflicted()) {
-      System.out.printf(Locale.ROOT, "     %,d heartbeats conflicted, though each node has a key of its own and nobody "
+      printf("     %,d heartbeats conflicted, though each node has a key of its own and nobody "
           + "joined or died%n", heartbeats.counts().conflicts());
     }
   }
 
-  private static void add(TextTable table, Load.Row row) {
-    StoreTraffic.Counts counts = row.counts();
-    table.row(row.name(), decimal(row.perSecond(row.steps()), 1), decimal(row.perSecond(counts.transactions()), 1),
-        decimal(row.perSecond(counts.commits()), 1), counts.conflicts(), decimal(row.perSecond(counts.keysRead()), 0),
-        decimal(row.perSecond(counts.bytesRead()) / 1024, 1), decimal(row.perSecond(counts.keysWritten()), 1),
-        decimal(row.perSecond(counts.bytesWritten()) / 1024, 2), decimal(row.medianMillis(), 2),
-        decimal(row.p99Millis(), 2));
+  private static List<?> cells(Load.Row r) {
+    StoreTraffic.Counts counts = r.counts();
+    return List.of(r.name(), decimal(r.perSecond(r.steps()), 1), decimal(r.perSecond(counts.transactions()), 1),
+        decimal(r.perSecond(counts.commits()), 1), counts.conflicts(), decimal(r.perSecond(counts.keysRead()), 0),
+        decimal(r.perSecond(counts.bytesRead()) / 1024, 1), decimal(r.perSecond(counts.keysWritten()), 1),
+        decimal(r.perSecond(counts.bytesWritten()) / 1024, 2), decimal(r.medianMillis(), 2), decimal(r.p99Millis(), 2));
   }
 }

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Option;
         Rollcall.EXIT_CODES + " Here 1 means that a history exceeded the bound or violated safety.",
         "", "Example:",
         "  scripts/rollcall recover --histories 10000 --nodes 3..40"})
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand extends MeasuringCommand {
   private static final int EXPLAINED = 3;
 
   /** Clusters whose members probe each other, those whose members do not, or both. */
@@ -93,9 +92,6 @@ public final class RecoverCommand implements Callable<Integer> {
   @Mixin
   private Options.Threads threads;
 
-  @Mixin
-  private Options.Results out;
-
   private final List<SimulationResult> failed = new ArrayList<>();
 
   /** A history that took too long, or was not safe; {@code tookMillis} is null if it was never whole. */
@@ -110,7 +106,7 @@ public final class RecoverCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     RecoveryOptions options = options();
-    System.out.printf(Locale.ROOT, "%,d histories on the embedded store, virtual time; nodes %s, probes %s, votes %s; "
+    printf("%,d histories on the embedded store, virtual time; nodes %s, probes %s, votes %s; "
         + "lease %,d ms, failure timeout %,d ms, a poll each %,d ms, slots of %,d ms, seed %d%n", histories,
         join(nodes), probes.name().toLowerCase(Locale.ROOT), join(votes), times.lease.toMillis(),
         times.failureTimeout.toMillis(), options.settings().pollInterval().toMillis(),
@@ -143,8 +139,8 @@ public final class RecoverCommand implements Callable<Integer> {
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     try (Progress progress = Workspace.progress("recover", histories)) {
       runs.run(threads.threads(), options.schedules().map(latency::apply).iterator(), result -> {
-        results.add(RecoveryRow.Result.of(result, limit(result)));
-        if (!isFine(result)) {
+        results.add(evaluate(result));
+        if (!evaluate(result).isFine()) {
           failed.add(result);
         }
         progress.at("histories", failed.size() + " failed");
@@ -155,12 +151,8 @@ public final class RecoverCommand implements Callable<Integer> {
     return results;
   }
 
-  private Duration limit(SimulationResult result) {
-    return limit == null ? result.recovery().bound() : limit;
-  }
-
-  private boolean isFine(SimulationResult result) {
-    return RecoveryRow.Result.of(result, limit(result)).isFine();
+  private RecoveryRow.Result evaluate(SimulationResult result) {
+    return RecoveryRow.Result.of(result, limit == null ? result.recovery().bound() : limit);
   }
 
   private int report(RecoveryOptions options, List<RecoveryRow.Result> results) throws IOException {
@@ -182,16 +174,15 @@ public final class RecoverCommand implements Callable<Integer> {
       System.out.println("FAIL " + describe(failure.schedule()) + ": " + failure.recovery());
       failures.add(failure(failure, schedules.save(failure.schedule())));
       if (failures.size() <= EXPLAINED) {
-        schedules.explain(failure, smaller -> !isFine(smaller));
+        schedules.explain(failure, smaller -> !evaluate(smaller).isFine());
       }
     }
     long above = rows.stream().mapToLong(RecoveryRow::above).sum();
     long unsafe = rows.stream().mapToLong(RecoveryRow::unsafe).sum();
-    System.out.printf(Locale.ROOT, "%s %,d of %,d took longer than the %s; %,d were not safe%n",
-        failed.isEmpty() ? "ok  " : "FAIL", above, results.size(), limit == null ? "bound" : "limit", unsafe);
-    out.write("recover.json", new Report(histories, random.seed, times.lease.toMillis(),
-        times.failureTimeout.toMillis(), above, unsafe, rows, failures));
-    return Rollcall.exitCode(failed.isEmpty());
+    printf("%s %,d of %,d took longer than the %s; %,d were not safe%n",
+        verdict(failed.isEmpty()), above, results.size(), limit == null ? "bound" : "limit", unsafe);
+    return finish("recover.json", new Report(histories, random.seed, times.lease.toMillis(),
+        times.failureTimeout.toMillis(), above, unsafe, rows, failures), failed.isEmpty());
   }
 
   private static void add(TextTable table, RecoveryRow row) {

@@ -155,7 +155,9 @@ public final class Scale {
    * @throws IllegalStateException if the cluster does not become whole, or a dead member is not failed
    */
   public Result run() {
-    double startCpuSeconds = cpuSeconds(this::start);
+    long cpuBefore = cpuNanos();
+    start();
+    double startCpuSeconds = (cpuNanos() - cpuBefore) / 1e9;
     Counts counts = traffic.during(this::beCalm);
     Crash crash = crash();
     Counts joining = traffic.during(this::joinTogether);
@@ -229,12 +231,6 @@ public final class Scale {
         failed = failed == null ? now() : failed;
       }
     }
-  }
-
-  private static double cpuSeconds(Runnable action) {
-    long began = cpuNanos();
-    action.run();
-    return (cpuNanos() - began) / 1e9;
   }
 
   /** Returns the time of this thread alone, so that other load on the machine does not count. */

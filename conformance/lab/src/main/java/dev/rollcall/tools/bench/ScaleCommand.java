@@ -13,11 +13,8 @@ import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +36,7 @@ import picocli.CommandLine.Option;
         "", "Examples:",
         "  scripts/rollcall scale --members 10,100,1000,10000",
         "  scripts/rollcall scale --elections 1000,10000"})
-public final class ScaleCommand implements Callable<Integer> {
+public final class ScaleCommand extends MeasuringCommand {
   private static final int IDLE_MEMBERS = 5;
   private static final int OBSERVERS = 1_000;
   private static final int CANDIDATES = 10;
@@ -72,9 +69,6 @@ public final class ScaleCommand implements Callable<Integer> {
   @Mixin
   private Options.Seed random;
 
-  @Mixin
-  private Options.Results out;
-
   record Report(
       int minutes, long seed, int processors, List<Scale.Result> clusters, Map<String, Double> ratios, double limit,
       List<IdleMembers.Result> idle, IdleObservers.Result observers) {}
@@ -89,116 +83,83 @@ public final class ScaleCommand implements Callable<Integer> {
           "--members must have two sizes of " + Scale.LEAST + " or more to compare, not " + members
               + ": in smaller clusters members watch all others");
     }
-    System.out.printf(Locale.ROOT, "The embedded store, virtual time; lease %d s, a heartbeat and a poll each %d ms, "
+    printf("The embedded store, virtual time; lease %d s, a heartbeat and a poll each %d ms, "
         + "%d successors, no probes, %d min, seed %d%n", Scale.CONFIG.leaseDuration().toSeconds(),
         Scale.SETTINGS.heartbeatInterval().toMillis(), Scale.CONFIG.successors(), minutes, random.seed);
-    List<Scale.Result> results = new ArrayList<>();
-    List<IdleMembers.Result> idle = new ArrayList<>();
+    List<Scale.Result> results;
+    List<IdleMembers.Result> idle;
     try (Progress progress = Workspace.progress("scale", members.size() + (idleSeconds > 0 ? 1 : 0))) {
-      for (int size : members) {
-        String job = size + " members";
-        results.add(new Scale(Duration.ofMinutes(minutes), random.seed, size, what -> progress.at(job, what)).run());
-        progress.done(job);
-      }
-      if (idleSeconds > 0) {
-        LEASES.forEach(lease -> {
-          progress.at("idle members", "lease " + lease.toSeconds() + " s");
-          idle.add(IdleMembers.measure(IDLE_MEMBERS, lease, Duration.ofSeconds(idleSeconds)));
-        });
-        progress.done("idle members");
-      }
+      results = runSizes(progress, members, "members",
+          (size, phase) -> new Scale(Duration.ofMinutes(minutes), random.seed, size, phase).run());
+      idle = idleSeconds == 0 ? List.of() : runJob(progress, "idle members", phase -> LEASES.stream().map(lease -> {
+        phase.accept("lease " + lease.toSeconds() + " s");
+        return IdleMembers.measure(IDLE_MEMBERS, lease, Duration.ofSeconds(idleSeconds));
+      }).toList());
     }
     return report(results, idle, IdleObservers.measure(OBSERVERS, Duration.ofMinutes(minutes), random.seed));
   }
 
   private int countElections() throws IOException {
-    List<ElectionCost.Result> results = new ArrayList<>();
+    List<ElectionCost.Result> results;
     try (Progress progress = Workspace.progress("scale", elections.size())) {
-      for (int count : elections) {
-        String job = count + " elections";
-        results.add(new ElectionCost(CANDIDATES, count, Duration.ofMinutes(minutes), random.seed,
-            what -> progress.at(job, what)).run(DEATHS));
-        progress.done(job);
-      }
+      results = runSizes(progress, elections, "elections", (count, phase) -> new ElectionCost(
+          CANDIDATES, count, Duration.ofMinutes(minutes), random.seed, phase).run(DEATHS));
     }
-    TextTable table = new TextTable().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "most s");
-    results.forEach(r -> table.row(decimal(r.elections(), 0), decimal(r.transactions(), 2),
-        decimal(r.transactionsWithout(), 2), decimal(r.keysRead(), 1), decimal(r.keysReadWithout(), 1),
-        decimal(r.longestSeconds(), 2)));
-    System.out.printf(Locale.ROOT,
-        "%d members campaign in all elections; virtual time, seed %d. The last column is the "
-            + "longest time%nuntil all elections had leaders after one of %d deaths of leaders.%n%n",
-        CANDIDATES,
-        random.seed, DEATHS);
-    table.lines().forEach(System.out::println);
-    boolean isFine = results.stream().allMatch(ElectionCost.Result::isFine);
-    System.out.printf(Locale.ROOT, "%n%s elections cost at most %.1f times what members cost without them, and have "
-        + "leaders again within %.1f s%n", isFine ? "ok  " : "FAIL", ElectionCost.LIMIT,
-        results.get(0).boundSeconds());
-    out.write("elections.json", results);
-    return Rollcall.exitCode(isFine);
+    printf("%d members campaign in all elections; virtual time, seed %d. The last column is the longest time%n"
+        + "until all elections had leaders after one of %d deaths of leaders.%n", CANDIDATES, random.seed, DEATHS);
+    printTable(new TextTable().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "most s"),
+        results, r -> List.of(r.elections(), decimal(r.transactions(), 2), decimal(r.transactionsWithout(), 2),
+            decimal(r.keysRead(), 1), decimal(r.keysReadWithout(), 1), decimal(r.longestSeconds(), 2)));
+    boolean passed = results.stream().allMatch(ElectionCost.Result::isFine);
+    printf("%n%s elections cost at most %.1f times what members cost without them, and have leaders again within "
+        + "%.1f s%n", verdict(passed), ElectionCost.LIMIT, results.get(0).boundSeconds());
+    return finish("elections.json", results, passed);
   }
 
   private int report(
       List<Scale.Result> results, List<IdleMembers.Result> idle, IdleObservers.Result observers) throws IOException {
-    printCalm(results);
-    printCrash(results);
-    printJoining(results);
-    System.out.printf(Locale.ROOT, "%ncalm: each of %,d observers: %.2f transactions and %.2f keys read a second%n",
+    printClusters(results);
+    printf("%ncalm: each of %,d observers: %.2f transactions and %.2f keys read a second%n",
         observers.observers(), observers.transactions(), observers.keysRead());
     printIdle(idle);
     Flatness flatness = Flatness.of(results);
-    System.out.printf(Locale.ROOT, "%n%s a member of %,d costs at most %.1f times what one of %,d does:%n",
-        flatness.isFlat() ? "ok  " : "FAIL", flatness.large().members(), Flatness.LIMIT, flatness.small().members());
+    printf("%n%s a member of %,d costs at most %.1f times what one of %,d does:%n",
+        verdict(flatness.isFlat()), flatness.large().members(), Flatness.LIMIT, flatness.small().members());
     TextTable ratios = new TextTable().texts("").numbers("");
     flatness.ratios().forEach((cost, ratio) -> ratios.row("     " + cost, decimal(ratio, 2)));
     ratios.lines().forEach(System.out::println);
-    out.write("scale.json", new Report(
-        minutes, random.seed, Runtime.getRuntime().availableProcessors(), results, flatness.ratios(), Flatness.LIMIT,
-        idle, observers));
-    return Rollcall.exitCode(flatness.isFlat());
+    return finish("scale.json", new Report(minutes, random.seed, PROCESSORS, results, flatness.ratios(), Flatness.LIMIT,
+        idle, observers), flatness.isFlat());
   }
 
-  private static void printCalm(List<Scale.Result> results) {
-    TextTable table = new TextTable().texts("calm: each member").numbers("trans/s", "commits/s", "keys rd/s", "B read/s",
+  private static void printClusters(List<Scale.Result> results) {
+    TextTable idle = new TextTable().texts("calm: each member").numbers("trans/s", "commits/s", "keys rd/s", "B read/s",
         "B wrtn/s", "heap, KiB").texts("all:").numbers("shared KiB", "start CPU s");
-    results.forEach(r -> table.row(members(r), decimal(r.perMember(Counts::transactions), 2),
-        decimal(r.perMember(Counts::commits), 2),
-        decimal(r.perMember(Counts::keysRead), 2), decimal(r.perMember(Counts::bytesRead), 0),
-        decimal(r.perMember(Counts::bytesWritten), 1),
-        decimal(r.bytesPerMember() / 1024.0, 1), "", decimal(r.bytesShared() / 1024.0, 0),
-        decimal(r.startCpuSeconds(), 1)));
-    print(table);
-  }
-
-  private static void printCrash(List<Scale.Result> results) {
-    TextTable table = new TextTable().texts("crash:")
+    printTable(idle, results, r -> List.of(members(r), decimal(r.perMember(Counts::transactions), 2),
+        decimal(r.perMember(Counts::commits), 2), decimal(r.perMember(Counts::keysRead), 2),
+        decimal(r.perMember(Counts::bytesRead), 0), decimal(r.perMember(Counts::bytesWritten), 1),
+        decimal(r.bytesPerMember() / 1024.0, 1), "", kib(r.bytesShared()), decimal(r.startCpuSeconds(), 1)));
+    TextTable crash = new TextTable().texts("crash:")
         .numbers("detected, s", "all know, s", "trans", "keys read", "KiB read", "CPU s", "all KiB read");
-    results.forEach(r -> table.row(members(r), decimal(r.crash().detectionSeconds(), 2),
+    printTable(crash, results, r -> List.of(members(r), decimal(r.crash().detectionSeconds(), 2),
         decimal(r.crash().detectionSeconds() + r.crash().spreadingSeconds(), 2), r.crash().spreading().transactions(),
-        r.crash().spreading().keysRead(), decimal(r.crash().spreading().bytesRead() / 1024.0, 0),
-        decimal(r.crash().cpuSeconds(), 2), decimal(r.crash().all().bytesRead() / 1024.0, 0)));
-    print(table);
-  }
-
-  private static void printJoining(List<Scale.Result> results) {
-    TextTable table = new TextTable().texts(Scale.JOINING + " join together:").numbers("trans", "keys read", "KiB read");
-    results.forEach(r -> table.row(members(r), r.joining().transactions(), r.joining().keysRead(),
-        decimal(r.joining().bytesRead() / 1024.0, 0)));
-    print(table);
+        r.crash().spreading().keysRead(), kib(r.crash().spreading().bytesRead()), decimal(r.crash().cpuSeconds(), 2),
+        kib(r.crash().all().bytesRead())));
+    TextTable join = new TextTable().texts(Scale.JOINING + " join together:").numbers("trans", "keys read", "KiB read");
+    printTable(join, results,
+        r -> List.of(members(r), r.joining().transactions(), r.joining().keysRead(), kib(r.joining().bytesRead())));
   }
 
   private static String members(Scale.Result result) {
     return decimal(result.members(), 0) + " members";
   }
 
-  private static void print(TextTable table) {
-    System.out.println();
-    table.lines().forEach(System.out::println);
+  private static String kib(long bytes) {
+    return decimal(bytes / 1024.0, 0);
   }
 
   private static void printIdle(List<IdleMembers.Result> idle) {
-    idle.forEach(r -> System.out.printf(Locale.ROOT, "%nidle: lease %.0f s, a heartbeat each %.2f s, a poll each %.2f "
+    idle.forEach(r -> printf("%nidle: lease %.0f s, a heartbeat each %.2f s, a poll each %.2f "
         + "s: %.0f us of CPU a second, %.3f %% of a processor", r.leaseSeconds(), r.heartbeatSeconds(),
         r.pollSeconds(), r.cpuMicrosPerSecond(), r.percentOfOneProcessor()));
     if (!idle.isEmpty()) {

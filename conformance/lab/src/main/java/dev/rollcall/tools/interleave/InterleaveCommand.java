@@ -56,7 +56,7 @@ public final class InterleaveCommand implements Callable<Integer> {
   public Integer call() {
     Interleavings interleavings = new Interleavings(Build.STANDARD);
     if (replay != null) {
-      Interleavings.Replay run = interleavings.replay(choices());
+      Interleavings.Replay run = interleavings.replay(BadInputException.parsed("--replay", () -> Choices.parse(replay)));
       print(run);
       System.out.println((run.violations().isEmpty() ? "ok   " : "FAIL ") + run.choices());
       return Rollcall.exitCode(run.violations().isEmpty());
@@ -72,17 +72,8 @@ public final class InterleaveCommand implements Callable<Integer> {
     System.out.printf(Locale.ROOT,
         "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
         interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), interleavings.runs(), exhausted, calls,
-        deviations,
-        stalls);
+        deviations, stalls);
     return Rollcall.exitCode(interleavings.failed() == 0);
-  }
-
-  private Choices choices() {
-    try {
-      return Choices.parse(replay);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException("--replay: " + e.getMessage());
-    }
   }
 
   private static void print(Interleavings.Replay run) {

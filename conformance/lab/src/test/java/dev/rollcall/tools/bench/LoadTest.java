@@ -117,10 +117,10 @@ class LoadTest {
 
   @Test
   void a_place_is_empty_after_it_was_cleared() {
-    try (Load.Place place = Load.Place.embedded()) {
-      new Load(place.store(), new Load.Options(CONFIG, 1, Duration.ofMillis(1), false, 7), what -> {}).run(2);
-      place.store().clear();
-      try (Transaction transaction = place.store().begin()) {
+    try (ScratchStore scratch = ScratchStore.embedded()) {
+      Load.Options options = new Load.Options(CONFIG, 1, Duration.ofMillis(1), false, 7);
+      scratch.runAndClear(store -> new Load(store, options, what -> {}).run(2));
+      try (Transaction transaction = scratch.store().begin()) {
         assertThat(transaction.getRange(KeyRange.ALL)).isEmpty();
       }
     }

@@ -1,0 +1,61 @@
+package dev.rollcall.tools.bench;
+
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.fdb.ClientMissingException;
+import dev.rollcall.store.fdb.FdbOptions;
+import dev.rollcall.store.fdb.FdbStore;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.scratch.EmptiedStore;
+import dev.rollcall.tools.verify.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** A private key space for one benchmark, which is cleared on close. */
+record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
+  /** The body of a command, which returns the exit code. */
+  interface CommandBody {
+    int run(ScratchStore scratch) throws IOException;
+  }
+
+  /** Runs a command on the store that the options select. An unavailable store is reported as bad input. */
+  static int use(StoreOptions options, CommandBody body) throws IOException {
+    try (ScratchStore scratch = options.clusterFile().map(ScratchStore::fdb).orElseGet(ScratchStore::embedded)) {
+      return body.run(scratch);
+    } catch (StoreUnavailableException e) {
+      throw new BadInputException("the store became unavailable: " + e.getMessage());
+    }
+  }
+
+  static ScratchStore embedded() {
+    return new ScratchStore("the embedded store", new EmptiedStore(new MemoryStore(), "they are gone with it"));
+  }
+
+  private static ScratchStore fdb(Path clusterFile) {
+    String prefix = "rollcall-load/" + UUID.randomUUID() + "/";
+    try {
+      FdbStore fdb = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(clusterFile).withPrefix(Bytes.utf8(prefix)));
+      EmptiedStore.requireAnswer(fdb);
+      return new ScratchStore("FoundationDB, prefix " + prefix, new EmptiedStore(fdb, "they are left below " + prefix));
+    } catch (ClientMissingException | IllegalArgumentException e) {
+      throw new BadInputException(e.getMessage());
+    } catch (StoreUnavailableException e) {
+      throw new BadInputException("the cluster of " + clusterFile + " does not answer: " + e.getMessage());
+    }
+  }
+
+  <R> R runAndClear(Function<Store, R> measurement) {
+    R result = measurement.apply(store);
+    store.clear();
+    return result;
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
