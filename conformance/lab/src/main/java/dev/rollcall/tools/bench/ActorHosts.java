@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** Members of one process that host actors, in real time, and what they do to their store. Driven by one thread. */
+/** In-process members that host actors in real time, with their store traffic counted. Not thread-safe. */
 final class ActorHosts implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(10);
 
-  /** Nothing here takes as long, unless an actor is lost. */
-  static final Duration TOO_LONG = Duration.ofMinutes(10);
+  /** The limit for every wait, long enough that only a lost actor reaches it. */
+  static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final StoreTraffic traffic = new StoreTraffic();
   private final Store store;
@@ -38,14 +38,14 @@ final class ActorHosts implements AutoCloseable {
   private final Set<NodeId> broken = ConcurrentHashMap.newKeySet();
   private final Map<ActorId, Long> stopped = new ConcurrentHashMap<>();
   private final LongAdder failedStarts = new LongAdder();
-  private volatile Histogram idle = new ConcurrentHistogram(3);
+  private volatile Histogram downtime = new ConcurrentHistogram(3);
 
   /**
-   * What happened until all actors ran again.
+   * The measurements of one phase, which ends when all actors are running.
    *
-   * @param idle for each actor that stopped and then started, how long it ran nowhere, in microseconds
+   * @param downtime microseconds between each stop of an actor and its next start
    */
-  record Measured(double seconds, StoreTraffic.Counts counts, long failedStarts, Histogram idle) {}
+  record Measured(double seconds, StoreTraffic.Counts counts, long failedStarts, Histogram downtime) {}
 
   ActorHosts(Store store, MembershipConfig config, int actors, Consumer<String> progress) {
     this.store = traffic.on(store);
@@ -58,17 +58,17 @@ final class ActorHosts implements AutoCloseable {
     return traffic;
   }
 
-  /** Returns the nodes in the order of their ids. */
+  /** Returns the node ids in ascending order. */
   List<NodeId> nodes() {
     return List.copyOf(members.keySet());
   }
 
-  /** Returns the members in the order of their ids. */
+  /** Returns the members, sorted by node id. */
   List<ClusterMember> members() {
     return List.copyOf(members.values());
   }
 
-  /** Starts a member on which each start of an actor throws, until the member is restarted. */
+  /** Starts a member on which every actor activation throws, until the member is restarted. */
   void startBroken(NodeId node) {
     broken.add(node);
     start(node, new ActorListener() {
@@ -87,7 +87,7 @@ final class ActorHosts implements AutoCloseable {
       public void activated(ActorId actor, long epoch) {
         Long since = stopped.remove(actor);
         if (since != null) {
-          idle.recordValue(Math.max(0, System.nanoTime() - since) / 1000);
+          downtime.recordValue(Math.max(0, System.nanoTime() - since) / 1000);
         }
       }
 
@@ -112,7 +112,7 @@ final class ActorHosts implements AutoCloseable {
         .toArray(CompletableFuture<?>[]::new)).join();
   }
 
-  /** Restarts one member after the other, each when so many actors run again. */
+  /** Performs a rolling restart. After each member, waits until all actors are running again. */
   void restart(List<NodeId> nodes) {
     for (NodeId node : nodes) {
       ClusterMember member = Objects.requireNonNull(members.get(node));
@@ -123,26 +123,26 @@ final class ActorHosts implements AutoCloseable {
     }
   }
 
-  /** Closes a member that has not left, which looks to the others like a crash. */
-  void lose(NodeId node) {
+  /** Closes a member without leaving, which the other members cannot distinguish from a crash. */
+  void crash(NodeId node) {
     Objects.requireNonNull(members.remove(node)).close();
   }
 
   /**
-   * Does something, and waits until so many actors run.
+   * Runs an action and measures until all actors are running.
    *
-   * @throws IllegalStateException if they do not
+   * @throws IllegalStateException if some actor is not running within {@link #TIMEOUT}
    */
-  Measured measure(String name, Runnable what) {
+  Measured measure(String name, Runnable action) {
     progress.accept(name);
-    idle = new ConcurrentHistogram(3);
+    downtime = new ConcurrentHistogram(3);
     failedStarts.reset();
     long began = System.nanoTime();
     StoreTraffic.Counts counts = traffic.during(() -> {
-      what.run();
+      action.run();
       await(name);
     });
-    return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), idle);
+    return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), downtime);
   }
 
   private int running() {
@@ -150,11 +150,11 @@ final class ActorHosts implements AutoCloseable {
         .mapToInt(member -> member.getValue().actors().count()).sum();
   }
 
-  private void await(String what) {
-    long end = System.nanoTime() + TOO_LONG.toNanos();
+  private void await(String phase) {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (running() < actors) {
       if (System.nanoTime() - end > 0) {
-        throw new IllegalStateException("not all actors run again after " + TOO_LONG + ": " + what);
+        throw new IllegalStateException("some actors are still not running after " + TIMEOUT + ": " + phase);
       }
       IdleMembers.sleep(TICK);
     }

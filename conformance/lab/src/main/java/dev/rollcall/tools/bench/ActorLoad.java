@@ -16,42 +16,42 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many actors on the members of one process, in real time: they start, nothing happens, all members restart one after
- * the other, they share the actors again, and one is lost.
+ * Measures actor downtime on in-process members, in real time. The phases are activation, an idle period, a rolling
+ * restart, rebalancing, and the crash of one member.
  */
 public final class ActorLoad {
-  /** With fewer actors, what else comes and goes on the heap outweighs them. */
-  public static final int ENOUGH_FOR_HEAP = 10_000;
+  /** With fewer actors, unrelated allocations dominate the heap measurement. */
+  public static final int MIN_ACTORS_FOR_HEAP = 10_000;
 
   private final Options options;
   private final Consumer<String> progress;
   private final ActorHosts hosts;
 
   /**
-   * How many there are of each, and how the cluster is set.
+   * The parameters of the actor benchmark.
    *
-   * @param rest how long the cluster is left alone, to count what it does then, and until it must be even again
+   * @param rest the length of the idle period, and also the time allowed for rebalancing
    * @param backwards whether the last node restarts first
    */
   public record Options(MembershipConfig config, int members, int actors, Duration rest, boolean backwards) {}
 
   /**
-   * What actors did while something happened.
+   * The duration, store traffic and actor downtime of one phase.
    *
-   * @param seconds until all ran again
-   * @param moves how often an actor stopped and then started
-   * @param idleMedianSeconds how long half of them ran nowhere, at most
+   * @param seconds time until all actors were running
+   * @param moves number of times that an actor stopped and started again
+   * @param idleMedianSeconds median downtime per move
    */
   public record Phase(
       String name, double seconds, long transactions, long moves, double idleMedianSeconds, double idleP99Seconds,
       double idleMostSeconds) {}
 
   /**
-   * The measured values.
+   * The results of the actor benchmark.
    *
-   * @param bytesPerActor of heap, at its member; the embedded store's own share is included. Null for few actors
-   * @param idleTransactions a second, by all members, while nothing happened
-   * @param fewest actors of one member, a rest after the restarts
+   * @param bytesPerActor heap per actor, including its data in the embedded store; null if there are too few actors
+   * @param idleTransactions transactions per second of the whole idle cluster
+   * @param fewest the lowest number of actors on any member after rebalancing
    */
   public record Result(
       int members, int actors, List<Phase> phases, @Nullable Long bytesPerActor, double idleTransactions, int fewest,
@@ -67,29 +67,29 @@ public final class ActorLoad {
     this.progress = progress;
   }
 
-  /** @throws IllegalStateException if an actor does not run again */
+  /** Runs all phases. Throws {@link IllegalStateException} if an actor is lost. */
   public Result run() {
     try (hosts) {
       IntStream.rangeClosed(1, options.members).forEach(number -> hosts.start(NodeId.of("n" + number)));
       long heap = heap();
       List<Phase> phases = new ArrayList<>();
       phases.add(phase("start all", () -> hosts.requestAll(Actors::activate)));
-      Long bytes = options.actors < ENOUGH_FOR_HEAP ? null : (heap() - heap) / options.actors;
-      progress.accept("nothing happens");
-      double calm =
+      Long bytes = options.actors < MIN_ACTORS_FOR_HEAP ? null : (heap() - heap) / options.actors;
+      progress.accept("idle");
+      double idleRate =
           hosts.traffic().during(() -> IdleMembers.sleep(options.rest)).transactions() / Seconds.of(options.rest);
       phases.add(phase("restart all members", this::restart));
       phases.add(phase("share them again", () -> IdleMembers.sleep(options.rest)));
       List<Integer> shares = hosts.members().stream().map(member -> member.actors().count()).toList();
-      phases.add(phase("lose a member", () -> hosts.lose(hosts.nodes().get(0))));
+      phases.add(phase("lose a member", () -> hosts.crash(hosts.nodes().get(0))));
       return new Result(
-          options.members, options.actors, phases, bytes, calm, Collections.min(shares), Collections.max(shares));
+          options.members, options.actors, phases, bytes, idleRate, Collections.min(shares), Collections.max(shares));
     }
   }
 
-  private Phase phase(String name, Runnable what) {
-    ActorHosts.Measured measured = hosts.measure(name, what);
-    Histogram idle = measured.idle();
+  private Phase phase(String name, Runnable action) {
+    ActorHosts.Measured measured = hosts.measure(name, action);
+    Histogram idle = measured.downtime();
     return new Phase(name, measured.seconds(), measured.counts().transactions(), idle.getTotalCount(),
         idle.getValueAtPercentile(50) / 1e6, idle.getValueAtPercentile(99) / 1e6, idle.getMaxValue() / 1e6);
   }

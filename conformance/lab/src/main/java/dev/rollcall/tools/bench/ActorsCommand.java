@@ -77,7 +77,7 @@ public final class ActorsCommand extends MeasuringCommand {
             decimal((double) phase.moves() / actors, 2), decimal(phase.idleMedianSeconds(), 3),
             decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
     printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), result.bytesPerActor() == null
-        ? "measured with " + decimal(ActorLoad.ENOUGH_FOR_HEAP, 0) + " actors or more"
+        ? "measured with " + decimal(ActorLoad.MIN_ACTORS_FOR_HEAP, 0) + " actors or more"
         : decimal(result.bytesPerActor(), 0) + " bytes an actor");
     printf("%s %d s after the restarts, each member has %,d to %,d actors%n",
         verdict(result.isEven()), rest, result.fewest(), result.most());

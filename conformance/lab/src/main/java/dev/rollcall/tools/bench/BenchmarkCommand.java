@@ -115,10 +115,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return require(model, explored.passed(), explored.exploration().performed());
   }
 
-  /** A run that was cut short would look fast. */
+  /** Returns the transition count, or rejects an incomplete run, whose time would be misleadingly short. */
   private static long require(Manifest.Model model, boolean complete, long transitions) {
     if (!complete) {
-      throw new BadInputException(model.name() + " was not explored to its end; see scripts/rollcall explore "
+      throw new BadInputException(model.name() + " was not explored completely; see scripts/rollcall explore "
           + model.name());
     }
     return transitions;

@@ -13,8 +13,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs contenders in turn, round after round, after one round that is not counted. Each is compared with the
- * first one of the same round, so that a machine that is slow for a while is slow for both.
+ * Times several workloads in alternation, after one warm-up round. Each is compared with the first workload of the same
+ * round, so that a temporary slowdown of the machine affects both.
  */
 public final class Comparison {
   private static final long SAMPLE_MILLIS = 20;
@@ -23,21 +23,19 @@ public final class Comparison {
   private final Consumer<String> progress;
 
   /**
-   * One of the things that are compared.
+   * A workload to be timed.
    *
-   * @param name for the report
-   * @param work does it once and returns how many transitions it went through
+   * @param work runs the workload once and returns the number of transitions explored
    */
   public record Contender(String name, LongSupplier work) {}
 
   /**
-   * The costs of one contender.
+   * The measurements of one contender. Each list has one entry per measured round.
    *
-   * @param seconds of each counted round
-   * @param cpuSeconds of each, of all threads of this process: the cost, whatever else the machine did
-   * @param ratios of seconds to the first contender's, round by round
-   * @param cpuRatios the same of the processor's seconds
-   * @param peakBytes most heap alive after a collection in any round; 0 if there was no collection
+   * @param cpuSeconds CPU time of the whole process, which excludes other load on the machine
+   * @param ratios elapsed time relative to the first contender
+   * @param cpuRatios CPU time relative to the first contender
+   * @param peakBytes peak live heap after a garbage collection in any round, or 0 if there was no collection
    */
   public record Row(
       String name, long transitions, List<Double> seconds, List<Double> cpuSeconds, List<Double> ratios,
@@ -62,9 +60,7 @@ public final class Comparison {
     this.progress = progress;
   }
 
-  /**
-   * @param rounds that are counted, at least 1
-   */
+  /** Runs one warm-up round and the given number of measured rounds, which must be at least 1. */
   public List<Row> run(int rounds) {
     Map<Contender, List<Run>> runs = new LinkedHashMap<>();
     contenders.forEach(contender -> runs.put(contender, new ArrayList<>()));
@@ -111,10 +107,7 @@ public final class Comparison {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
-  /**
-   * The most heap that was still in use after a garbage collection, over all collections since the watch began: what
-   * was alive at one time, not how much garbage there was. A run without any collection shows nothing.
-   */
+  /** Tracks peak live heap by sampling the usage after garbage collections. A run without one is not measured. */
   private static final class HeapWatch implements AutoCloseable {
     private final Thread sampler = new Thread(this::sample, "heap-watch");
     private volatile boolean closed;

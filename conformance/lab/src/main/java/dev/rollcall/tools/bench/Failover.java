@@ -26,16 +26,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Kills the primary of a cluster again and again, and measures the time until the store lets the next primary's first
- * write through. In each round all members are well before, and the dead one starts again after. Runs once.
+ * Repeatedly kills a cluster's primary, and measures the time until the store accepts the next primary's first write.
+ * Each round starts with all members healthy and ends by restarting the killed member. Single-use.
  */
 public final class Failover {
-  /** How exactly times are measured in virtual time. */
+  /** The resolution of measurements in virtual time. */
   public static final Duration TICK = Duration.ofMillis(1);
 
   private static final Duration REAL_TICK = Duration.ofNanos(100_000);
   private static final Bytes WRITTEN = Bytes.utf8("written-by-a-primary");
-  private static final int PATIENCE = 60;
+  private static final int MAX_TIMEOUTS = 60;
 
   private final Options options;
   private final SplittableRandom random;
@@ -56,26 +56,24 @@ public final class Failover {
   }
 
   /**
-   * Which cluster loses its primary, and how often.
+   * The parameters of the failover benchmark.
    *
-   * @param config its settings
-   * @param settings of each member; one that is killed again and again is not to wait before it joins again
-   * @param nodes members that run when the primary is killed, the primary included
-   * @param rounds how often it is killed
-   * @param seed says when in a lease
+   * @param settings the members' settings; the rejoin delay is set to zero, because members are killed repeatedly
+   * @param nodes the cluster size, including the primary
+   * @param seed determines at which point of its lease the primary is killed
    */
   public record Options(MembershipConfig config, MemberSettings settings, int nodes, int rounds, long seed) {
     public Options {
       settings = settings.withRejoinDelay(Duration.ZERO);
     }
 
-    /** Returns what a failover may take if no step takes long. */
+    /** Returns the maximum failover time, assuming that no step is slow. */
     public Duration bound() {
       return settings.failoverBound(config);
     }
   }
 
-  /** This machine did not get a cluster where it should be measured, however long it was waited for. */
+  /** Thrown when a real-time cluster does not reach an expected state in time, as on an overloaded machine. */
   public static final class NotInTimeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -84,14 +82,12 @@ public final class Failover {
     }
   }
 
-  /** One node, whose process is started and killed. It has a fence while it is primary. */
-  private record Member(Runnable start, Runnable kill, BooleanSupplier isWell, Supplier<Optional<Fence>> fence) {}
+  /** Controls one member in either real or virtual time. The fence is present while the member is primary. */
+  private record Member(Runnable start, Runnable kill, BooleanSupplier isHealthy, Supplier<Optional<Fence>> fence) {}
 
   /**
-   * Returns a cluster in real time: to the others, a member that is closed without leaving is a process that was
-   * killed.
-   *
-   * @param store with nothing under the name that is used here
+   * Creates a real-time benchmark, which simulates a crash by closing a member without leaving. The store must not
+   * contain a cluster named "failover".
    */
   public static Failover real(Store store, Options options) {
     Failover failover = new Failover(
@@ -110,7 +106,7 @@ public final class Failover {
     return failover;
   }
 
-  /** Returns a cluster in virtual time, where steps take none. The same seed gives the same times. */
+  /** Creates a virtual-time benchmark, in which steps are instantaneous and the seed determines all times. */
   public static Failover virtual(Options options) {
     SplittableRandom random = new SplittableRandom(options.seed());
     MemoryStore store = Fleet.newStore();
@@ -126,10 +122,10 @@ public final class Failover {
   }
 
   /**
-   * Measures.
+   * Runs all rounds and returns their failover times.
    *
-   * @param round gets the number of each round before it
-   * @throws NotInTimeException if the cluster does not become well, or has no primary again, in many failure timeouts
+   * @param round called with the index of each round before it starts
+   * @throws NotInTimeException if waiting for a healthy cluster or a new primary times out in real time
    */
   public MeasuredTimes run(IntConsumer round) {
     List<Duration> took = new ArrayList<>();
@@ -141,8 +137,8 @@ public final class Failover {
       }
       for (int i = 0; i < options.rounds(); i++) {
         round.accept(i);
-        awaitThat("all members are well",
-            () -> members.stream().allMatch(member -> member.isWell.getAsBoolean()) && primaries().count() == 1);
+        awaitThat("all members are healthy",
+            () -> members.stream().allMatch(member -> member.isHealthy.getAsBoolean()) && primaries().count() == 1);
         took.add(killPrimary());
       }
     } finally {
@@ -157,11 +153,11 @@ public final class Failover {
 
   private Duration killPrimary() {
     pass.accept(Duration.ofNanos(random.nextLong(options.config().leaseDuration().toNanos())));
-    awaitThat("one is primary", () -> primaries().findFirst().isPresent());
+    awaitThat("there is a primary", () -> primaries().findFirst().isPresent());
     Member primary = primaries().findFirst().orElseThrow();
     long killed = nanos.getAsLong();
     primary.kill.run();
-    awaitThat("a successor's write is let through",
+    awaitThat("a successor's write is accepted",
         () -> members.stream().anyMatch(member -> member.fence.get().filter(this::writes).isPresent()));
     Duration took = Duration.ofNanos(nanos.getAsLong() - killed);
     primary.start.run();
@@ -178,13 +174,13 @@ public final class Failover {
     }
   }
 
-  private void awaitThat(String what, BooleanSupplier holds) {
-    long end = nanos.getAsLong() + options.config().failureTimeout().multipliedBy(PATIENCE).toNanos();
-    while (!holds.getAsBoolean()) {
+  private void awaitThat(String what, BooleanSupplier condition) {
+    long end = nanos.getAsLong() + options.config().failureTimeout().multipliedBy(MAX_TIMEOUTS).toNanos();
+    while (!condition.getAsBoolean()) {
       if (nanos.getAsLong() - end > 0) {
-        String late = "after " + PATIENCE + " failure timeouts it did not come to be that " + what;
-        throw virtual ? new IllegalStateException(late) : new NotInTimeException(
-            late + "; this machine may be too slow for so many members, or for so short a lease");
+        String message = "not true after " + MAX_TIMEOUTS + " failure timeouts: " + what;
+        throw virtual ? new IllegalStateException(message) : new NotInTimeException(
+            message + "; this machine may be too slow for this cluster size or lease duration");
       }
       pass.accept(virtual ? TICK : REAL_TICK);
     }

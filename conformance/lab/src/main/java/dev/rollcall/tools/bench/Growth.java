@@ -20,19 +20,19 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures how time and store traffic grow with the number of actors, on the members of one process, in real time. The
- * actors are placed while one node fails each start; that node stays for a while; locks are contended; and all members
- * restart one after the other. Runs once.
+ * Measures how time and store traffic grow with the number of actors, on in-process members in real time. The scenarios
+ * are placement while every activation fails on one node, an idle period with that node, lock contention, and a rolling
+ * restart. Single-use.
  */
 public final class Growth {
-  /** A cost may grow so many times as fast as the work, because runs in real time differ. */
+  /** The factor by which a cost may outgrow the number of actors, to allow for measurement noise. */
   public static final double TOLERANCE = 1.5;
 
-  /** Each lock is wanted by so many members, or by all of a smaller cluster. */
+  /** The number of members that contend for each lock, unless the cluster is smaller. */
   public static final int CONTENDERS = 4;
 
-  /** The broken node stays for so many leases, which is longer than the pause before rebalancing. */
-  private static final int LEASES = 4;
+  /** How long the broken node stays in the cluster, in leases. This exceeds the delay before rebalancing. */
+  private static final int BROKEN_NODE_LEASES = 4;
 
   private final Options options;
   private final int actors;
@@ -40,19 +40,19 @@ public final class Growth {
   private final Random random;
   private final LongAdder acquired = new LongAdder();
 
-  /** @param seed of the broken node, the contenders of each lock and the order of the restarts */
+  /** The benchmark's parameters. The seed selects the broken node, each lock's contenders and the restart order. */
   public record Options(MembershipConfig config, int members, int locks, long seed) {}
 
   /**
-   * The cost of one scenario, with all that the members did meanwhile.
+   * The cost of one scenario, including the members' background traffic.
    *
-   * @param moves how often a running actor stopped and then started
-   * @param acquisitions of locks
+   * @param moves number of times that an actor stopped and started again
+   * @param acquisitions number of lock acquisitions
    */
   public record Row(
       String name, double seconds, StoreTraffic.Counts counts, long failedStarts, long moves, long acquisitions) {}
 
-  /** How many times as much a scenario cost with more actors. */
+  /** A scenario's costs in a larger run divided by those in a smaller run; {@code work} is the ratio of actors. */
   public record Ratio(
       String name, double work, double seconds, double transactions, double keysRead, double keysWritten) {
     public boolean isFine() {
@@ -60,7 +60,7 @@ public final class Growth {
     }
   }
 
-  /** The costs with so many actors. */
+  /** The costs of all scenarios for one number of actors. */
   public record Result(int actors, List<Row> rows) {
     /** Compares each scenario with the same one in another run. */
     public List<Ratio> over(Result smaller) {
@@ -79,10 +79,7 @@ public final class Growth {
     }
   }
 
-  /**
-   * @param store empty
-   * @param progress is told what is being done
-   */
+  /** Prepares a run on the given store, which must be empty. */
   public Growth(Store store, Options options, int actors, Consumer<String> progress) {
     this.options = options;
     this.actors = actors;
@@ -90,7 +87,7 @@ public final class Growth {
     this.random = new Random(options.seed);
   }
 
-  /** @throws IllegalStateException if an actor does not run again */
+  /** Runs all scenarios. Throws {@link IllegalStateException} if an actor is lost. */
   public Result run() {
     try (hosts) {
       List<NodeId> nodes = IntStream.rangeClosed(1, options.members).mapToObj(i -> NodeId.of("n" + i)).toList();
@@ -103,7 +100,7 @@ public final class Growth {
           hosts.start(node);
         }
       }
-      Duration stay = options.config.leaseDuration().multipliedBy(LEASES);
+      Duration stay = options.config.leaseDuration().multipliedBy(BROKEN_NODE_LEASES);
       return new Result(actors, List.of(
           row("place with a broken node", () -> hosts.requestAll(Actors::place)),
           row("the broken node stays", () -> IdleMembers.sleep(stay)),
@@ -112,13 +109,13 @@ public final class Growth {
     }
   }
 
-  private Row row(String name, Runnable what) {
-    ActorHosts.Measured measured = hosts.measure(name, what);
+  private Row row(String name, Runnable action) {
+    ActorHosts.Measured measured = hosts.measure(name, action);
     return new Row(name, measured.seconds(), measured.counts(), measured.failedStarts(),
-        measured.idle().getTotalCount(), acquired.sumThenReset());
+        measured.downtime().getTotalCount(), acquired.sumThenReset());
   }
 
-  /** Has the locks acquired once for each actor in all, by one thread for each contender. */
+  /** Performs as many lock acquisitions in total as there are actors, with one thread per contender. */
   private void contend() {
     List<ClusterLock> contenders = new ArrayList<>();
     for (int i = 0; i < options.locks; i++) {
@@ -140,13 +137,13 @@ public final class Growth {
   @SuppressWarnings("try") // Only the cost of the lock is measured, so its holder does nothing.
   private void take(ClusterLock lock, int turns) {
     for (int turn = 0; turn < turns; turn++) {
-      try (ClusterLock.Held held = lock.acquire(ActorHosts.TOO_LONG)) {
+      try (ClusterLock.Held held = lock.acquire(ActorHosts.TIMEOUT)) {
         acquired.increment();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CompletionException(e);
       } catch (TimeoutException e) {
-        throw new IllegalStateException("no turn at the lock " + lock.name() + " within " + ActorHosts.TOO_LONG, e);
+        throw new IllegalStateException("could not acquire lock " + lock.name() + " within " + ActorHosts.TIMEOUT, e);
       }
     }
   }

@@ -15,18 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Measures what members take of a processor while nothing happens, in real time. The embedded store's part is in it.
- */
+/** Measures the CPU use of idle members in real time, including their calls to the embedded store. */
 public final class IdleMembers {
-  private static final String NAMES = "idle-";
+  private static final String NODE_PREFIX = "idle-";
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  /**
-   * The costs of one member.
-   *
-   * @param cpuMicrosPerSecond of its threads; 10,000 are one percent of a processor
-   */
+  /** The CPU use of one member's threads. 10,000 microseconds per second are 1 % of a processor. */
   public record Result(double leaseSeconds, double heartbeatSeconds, double pollSeconds, double cpuMicrosPerSecond) {
     public double percentOfOneProcessor() {
       return cpuMicrosPerSecond / 1e4;
@@ -35,11 +29,7 @@ public final class IdleMembers {
 
   private IdleMembers() {}
 
-  /**
-   * Measures a cluster of so many, once as long to warm up and once to count.
-   *
-   * @param lease the failure timeout and the intervals follow from it, as by default
-   */
+  /** Warms a cluster up for {@code time}, then measures it for as long. All other settings derive from the lease. */
   public static Result measure(int members, Duration lease, Duration time) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(lease).build();
     MemberSettings settings = MemberSettings.of(config);
@@ -48,7 +38,8 @@ public final class IdleMembers {
       try {
         List<CompletableFuture<?>> joined = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-          ClusterMember member = ClusterMember.builder("idle", NodeId.of(NAMES + i), store).config(config).start();
+          ClusterMember member =
+              ClusterMember.builder("idle", NodeId.of(NODE_PREFIX + i), store).config(config).start();
           running.add(member);
           joined.add(member.join());
         }
@@ -70,14 +61,14 @@ public final class IdleMembers {
   private static long cpuNanos() {
     long sum = 0;
     for (ThreadInfo thread : THREADS.getThreadInfo(THREADS.getAllThreadIds())) {
-      if (thread != null && thread.getThreadName().startsWith("rollcall-" + NAMES)) {
+      if (thread != null && thread.getThreadName().startsWith("rollcall-" + NODE_PREFIX)) {
         sum += Math.max(0, THREADS.getThreadCpuTime(thread.getThreadId()));
       }
     }
     return sum;
   }
 
-  /** Waits as exactly as the machine can. */
+  /** Sleeps with sub-millisecond precision where the platform allows it. */
   static void sleep(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {

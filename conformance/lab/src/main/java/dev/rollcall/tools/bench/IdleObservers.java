@@ -15,30 +15,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Counts what observers of a cluster do to the embedded store while nothing happens, in virtual time. */
+/** Counts the store traffic that observers of an idle cluster cause, in virtual time. */
 public final class IdleObservers {
   private static final int MEMBERS = 10;
 
   private IdleObservers() {}
 
-  /**
-   * The costs of all observers together.
-   *
-   * @param seconds virtual time that they were counted for
-   */
+  /** The total traffic of all observers ({@code calm}) during the given virtual seconds. */
   public record Result(int observers, double seconds, Counts calm) {
-    /** Returns how many transactions an observer makes in a second. */
+    /** Returns the transactions per observer and second. */
     public double transactions() {
       return calm.transactions() / seconds / observers;
     }
 
-    /** Returns how many keys an observer reads in a second. */
+    /** Returns the keys read per observer and second. */
     public double keysRead() {
       return calm.keysRead() / seconds / observers;
     }
   }
 
-  /** Measures this many observers of a small cluster. */
   public static Result measure(int observers, Duration time, long seed) {
     MemoryStore store = Fleet.newStore();
     Fleet fleet = new Fleet(store, way -> way, Scale.CONFIG, Scale.SETTINGS, Fleet.Listener.SILENT, seed);
@@ -57,16 +52,16 @@ public final class IdleObservers {
     fleet.time().pass(Scale.CONFIG.leaseDuration());
     Counts calm = traffic.during(() -> fleet.time().pass(time));
     if (!all.stream().allMatch(observer -> observer.driver.isCurrent())) {
-      throw new IllegalStateException("an observer does not know the current state, though nothing happened");
+      throw new IllegalStateException("an observer is out of date although the cluster is idle");
     }
     return new Result(observers, time.toNanos() / 1e9, calm);
   }
 
-  /** An observer that runs when it wants to. */
+  /** Runs an observer's driver at the virtual times that the driver requests. */
   private static final class Observer {
     private final VirtualTime time;
     private final ObserverDriver driver;
-    private long appointment;
+    private long generation;
 
     Observer(VirtualTime time, Store store, SplittableRandom random) {
       this.time = time;
@@ -76,12 +71,12 @@ public final class IdleObservers {
     }
 
     private void runAt(long nanos) {
-      long mine = ++appointment;
+      long scheduled = ++generation;
       time.at(nanos, () -> {
-        if (mine == appointment) {
+        if (scheduled == generation) {
           long wait = driver.run();
-          // A watch may have made a later appointment meanwhile.
-          if (mine == appointment && wait != Long.MAX_VALUE) {
+          // A watch that fired during the run may already have rescheduled the driver.
+          if (scheduled == generation && wait != Long.MAX_VALUE) {
             runAt(time.nowNanos() + wait);
           }
         }

@@ -21,12 +21,12 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * An idle cluster on a store: its nodes join, one after the other, each reads the view, and then they do all that idle
- * members do. No node dies, so nothing is written but heartbeats. At last all nodes count in one key, to show what
- * heartbeats would be without keys of their own.
+ * Measures the load that an idle cluster puts on a store. The nodes join one by one, read the view, and then run as
+ * idle members, which write only heartbeats. Finally all nodes increment one shared key, to show the conflicts that
+ * per-node heartbeat keys avoid.
  */
 public final class Load {
-  private static final int TELL_EVERY = 100;
+  private static final int JOINS_PER_PROGRESS_UPDATE = 100;
   private static final Bytes SHARED = Bytes.utf8("shared-counter");
 
   private final Store store;
@@ -34,13 +34,12 @@ public final class Load {
   private final Consumer<String> progress;
 
   /**
-   * How a cluster is driven.
+   * The parameters of the load benchmark.
    *
-   * @param config its settings
-   * @param threads that take steps side by side, each for members of its own
-   * @param time how long each thing is measured
-   * @param paced whether each member waits for its next heartbeat, or sends the next at once
-   * @param seed of the members' random times, and of when in an interval each member's turn is
+   * @param threads the number of threads among which the members are divided
+   * @param time the duration of each measurement
+   * @param paced whether members wait for the heartbeat interval, instead of running at full speed
+   * @param seed determines the members' jitter and their offsets within the interval
    */
   public record Options(MembershipConfig config, int threads, Duration time, boolean paced, long seed) {
     public Duration interval() {
@@ -49,14 +48,10 @@ public final class Load {
   }
 
   /**
-   * The measured values of one kind of step.
+   * The throughput and latency of one kind of step, such as heartbeats.
    *
-   * @param name of the kind
-   * @param seconds that it was measured for
-   * @param steps taken; each is one try, with all transactions that were due together
-   * @param failed steps that came to nothing, because the store could not be reached in time
-   * @param medianMillis how long half of the steps took at most
-   * @param p99Millis how long 99 % of them took at most
+   * @param steps number of attempts, each including all transactions that were due together
+   * @param failed number of steps that failed because the store was not reached in time
    */
   public record Row(
       String name, double seconds, long steps, long failed, StoreTraffic.Counts counts, double medianMillis,
@@ -65,16 +60,16 @@ public final class Load {
       return seconds > 0 ? count / seconds : 0;
     }
 
-    /** Returns the conflicts for each commit; 0 where nothing was written. */
+    /** Returns the conflicts per commit, or 0 if there were no commits. */
     public double conflictsPerCommit() {
       return counts.commits() > 0 ? (double) counts.conflicts() / counts.commits() : 0;
     }
   }
 
-  /** Counts one kind of step. Thread-safe. */
+  /** Accumulates the traffic and latencies of one kind of step. Thread-safe. */
   static final class Meter {
     private final AtomicReference<StoreTraffic.Counts> counts = new AtomicReference<>(StoreTraffic.Counts.NONE);
-    /** Times are reported at most 1 % too long. */
+    /** With two significant digits, latencies are overstated by at most 1 %. */
     private final Histogram latencies = new ConcurrentHistogram(2);
     private final LongAdder failed = new LongAdder();
 
@@ -94,14 +89,13 @@ public final class Load {
   }
 
   /**
-   * The measured values of one cluster.
+   * The results of the load benchmark for one cluster size.
    *
-   * @param heartbeatsDuePerSecond as many as keep all leases; 0 if they were not paced
-   * @param leasesLapsed heartbeats that came when the lease was over, because the store or this machine was too slow
-   * @param joins one after the other
-   * @param viewReads every node at once, as after a change
-   * @param polls all that the members did besides heartbeats
-   * @param membersServed how many idle members in real time make as many transactions; if unpaced, the capacity
+   * @param heartbeatsDuePerSecond the scheduled heartbeat rate of the cluster, or 0 if unpaced
+   * @param leasesLapsed heartbeats sent after the lease had expired, because the store or the machine was too slow
+   * @param viewReads concurrent reads of the view by all nodes, as after a view change
+   * @param polls all idle traffic other than heartbeats
+   * @param membersServed the number of idle members that would cause this load; if unpaced, the store's capacity
    */
   public record Result(
       int nodes, double heartbeatsDuePerSecond, long leasesLapsed, Row joins, Row viewReads,
@@ -111,27 +105,20 @@ public final class Load {
       return List.of(joins, viewReads, heartbeats, polls, sharedKey);
     }
 
-    /** Heartbeats of different nodes have nothing in common, so in a calm cluster they never conflict. */
+    /** Returns whether a heartbeat conflicted, which must not happen in an idle cluster: each node has its own key. */
     public boolean heartbeatsConflicted() {
       return heartbeats.counts().conflicts() > 0;
     }
   }
 
-  /**
-   * @param store empty, or with nothing under the name that is used here
-   * @param progress is told what is being done
-   */
+  /** Prepares a run on the given store, which must not contain a cluster named "load". */
   public Load(Store store, Options options, Consumer<String> progress) {
     this.store = store;
     this.options = options;
     this.progress = progress;
   }
 
-  /**
-   * Drives a cluster of so many nodes.
-   *
-   * @throws dev.rollcall.store.StoreUnavailableException if the store is lost
-   */
+  /** Measures a cluster of the given size. Throws {@link StoreUnavailableException} during a store outage. */
   public Result run(int nodes) {
     Keys keys = new Keys("load");
     SplittableRandom seeds = new SplittableRandom(options.seed());
@@ -177,12 +164,12 @@ public final class Load {
         beats.perSecond(beats.counts().commits()) * intervalSeconds);
   }
 
-  /** Joins change the view, so those at the same time would only be in each other's way. */
+  /** Joins the members one by one, because concurrent joins would conflict on the view. */
   private Row join(List<LoadMember> members) {
     Meter meter = new Meter();
     long began = System.nanoTime();
     for (int joined = 0; joined < members.size(); joined++) {
-      if (joined % TELL_EVERY == 0) {
+      if (joined % JOINS_PER_PROGRESS_UPDATE == 0) {
         progress.accept("joining, " + joined + " of " + members.size());
       }
       members.get(joined).join(meter);
@@ -191,22 +178,20 @@ public final class Load {
   }
 
   /**
-   * Reads one key of all nodes and writes it back, as heartbeats would if they were in one record, or had to read what
-   * others' heartbeats write.
-   *
-   * @param patience how long a conflict is met with another try
+   * Increments a key that all nodes share, to model heartbeats that use a common record or read each other's writes.
+   * Retries conflicts until the timeout.
    */
-  static void incrementShared(Store store, Meter meter, Duration patience) {
+  static void incrementShared(Store store, Meter meter, Duration timeout) {
     StoreTraffic traffic = new StoreTraffic();
     long began = System.nanoTime();
     boolean done = false;
-    while (!done && System.nanoTime() - began < patience.toNanos()) {
+    while (!done && System.nanoTime() - began < timeout.toNanos()) {
       try (Transaction transaction = traffic.on(store).begin()) {
         Bytes before = transaction.get(SHARED);
         transaction.set(SHARED, Bytes.littleEndian(before == null ? 1 : before.littleEndianLong() + 1));
         done = !(transaction.tryCommit() instanceof CommitOutcome.Conflict);
       } catch (StoreUnavailableException e) {
-        // Tries again while there is time.
+        // Retry until the timeout.
       }
     }
     meter.took(System.nanoTime() - began, traffic.counts());

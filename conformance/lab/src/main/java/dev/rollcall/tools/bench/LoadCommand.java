@@ -69,9 +69,9 @@ public final class LoadCommand extends MeasuringCommand {
   @Override
   public Integer call() throws IOException {
     if (unpaced && store.isEmbedded()) {
-      // Then a thread that waits for a processor conflicts with no other, but is too old; see MemoryStore.
-      throw new BadInputException("--unpaced needs --store fdb: at full speed the embedded store forgets, while a "
-          + "thread waits for a processor, what it would check for conflicts");
+      // A descheduled thread's transaction would be rejected as too old, and counted as a conflict; see MemoryStore.
+      throw new BadInputException("--unpaced needs --store fdb: at full speed the embedded store discards the "
+          + "conflict history that a descheduled thread still needs");
     }
     Load.Options options =
         new Load.Options(MembershipConfig.DEFAULT, threads, Duration.ofSeconds(seconds), !unpaced, random.seed);

@@ -24,10 +24,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A production member on a virtual clock of its own, so that it makes an idle member's transactions at any pace. Not
- * thread-safe.
- */
+/** A real member with its own virtual clock, so that it can generate idle traffic at any rate. Not thread-safe. */
 final class LoadMember implements MemberMetrics {
   private final StoreTraffic traffic = new StoreTraffic();
   private final Load.Options options;
@@ -53,7 +50,7 @@ final class LoadMember implements MemberMetrics {
     CompletableFuture<?> joined = driver.join();
     while (!joined.isDone()) {
       if (nanos > options.config().leaseDuration().toNanos()) {
-        throw new StoreUnavailableException("the store could not be reached when " + context.self() + " was to join");
+        throw new StoreUnavailableException("the store was unavailable while " + context.self() + " was joining");
       }
       pass(options.interval().dividedBy(100), meter, meter);
     }
@@ -66,24 +63,24 @@ final class LoadMember implements MemberMetrics {
     record(meter);
   }
 
-  /** Returns whether it has not run for a lease of real time. */
+  /** Returns whether more than a lease duration of real time has passed since this member last ran. */
   boolean isLate() {
     return System.nanoTime() - recordedNanos > options.config().leaseDuration().toNanos();
   }
 
-  /** Advances its clock, and does all that becomes due without waiting. */
-  void pass(Duration time, Meter ofHeartbeats, Meter ofRest) {
-    heartbeats = ofHeartbeats;
+  /** Advances the member's virtual clock, and runs all tasks that become due, without sleeping. */
+  void pass(Duration time, Meter heartbeatMeter, Meter otherMeter) {
+    heartbeats = heartbeatMeter;
     for (long end = nanos + time.toNanos(); nanos < end;) {
       recordedNanos = System.nanoTime();
       woken = false;
       long wait = driver.run();
-      record(ofRest);
+      record(otherMeter);
       nanos += woken ? 1 : Math.max(1, Math.min(wait, end - nanos));
     }
   }
 
-  /** A due heartbeat is the first transaction of a run, so all traffic since the last record is its own. */
+  /** Attributes all unrecorded traffic to the heartbeat, which is always the first transaction of a driver run. */
   @Override
   public void step(String action, String result, Duration took) {
     if (action.equals("SendHeartbeat")) {

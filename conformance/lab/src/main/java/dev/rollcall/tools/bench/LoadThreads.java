@@ -11,44 +11,44 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** Threads that let members act. A member acts on one thread at a time. */
+/** Runs an action on all members, divided among several threads. Only one thread uses a member at a time. */
 final class LoadThreads {
-  private final List<List<Turn>> shifts = new ArrayList<>();
+  private final List<List<Turn>> batches = new ArrayList<>();
   private volatile boolean failed;
 
-  /** When in an interval a member's turn is, as a part of it. */
+  /** A member and the time at which it runs in each interval, as a fraction of the interval. */
   private record Turn(LoadMember member, double at) {}
 
   LoadThreads(List<LoadMember> members, int threads, long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < Math.min(threads, members.size()); i++) {
-      shifts.add(new ArrayList<>());
+      batches.add(new ArrayList<>());
     }
     for (int i = 0; i < members.size(); i++) {
-      shifts.get(i % shifts.size()).add(new Turn(members.get(i), random.nextDouble()));
+      batches.get(i % batches.size()).add(new Turn(members.get(i), random.nextDouble()));
     }
-    shifts.forEach(shift -> shift.sort(Comparator.comparingDouble(Turn::at)));
+    batches.forEach(batch -> batch.sort(Comparator.comparingDouble(Turn::at)));
   }
 
-  /** Lets each member act once; returns the seconds it took. */
-  double once(Consumer<LoadMember> act) {
-    return every(Duration.ZERO, Duration.ZERO, act);
+  /** Runs the action once on each member, and returns the elapsed seconds. */
+  double once(Consumer<LoadMember> action) {
+    return every(Duration.ZERO, Duration.ZERO, action);
   }
 
   /**
-   * Lets each member act once an interval until the time is over, and at least once; returns the seconds it took. A
-   * round begins when the last has ended, because a member whose clock is ahead would suspect the others.
+   * Runs the action on each member once per interval for the given time, and at least once. Returns the elapsed
+   * seconds. Rounds do not overlap, because a member whose clock is ahead would suspect the others.
    */
-  double every(Duration interval, Duration time, Consumer<LoadMember> act) {
+  double every(Duration interval, Duration time, Consumer<LoadMember> action) {
     long start = System.nanoTime();
     long end = time.toNanos();
     for (long next = 0; next == 0 || Math.max(next * interval.toNanos(), System.nanoTime() - start) < end; next++) {
       long round = next;
-      run(shift -> shift.forEach(turn -> {
+      run(batch -> batch.forEach(turn -> {
         long due = (long) ((round + turn.at) * interval.toNanos());
         if (!failed && (round == 0 || Math.max(due, System.nanoTime() - start) < end)) {
           IdleMembers.sleep(Duration.ofNanos(start + due - System.nanoTime()));
-          act.accept(turn.member);
+          action.accept(turn.member);
         }
       }));
     }
@@ -56,26 +56,26 @@ final class LoadThreads {
   }
 
   private void run(Consumer<List<Turn>> work) {
-    ExecutorService threads = Executors.newFixedThreadPool(shifts.size());
+    ExecutorService threads = Executors.newFixedThreadPool(batches.size());
     try {
-      // Waits for all, also after a failure: none may act on a store that is emptied and closed next.
-      for (Future<?> shift : threads.invokeAll(
-          shifts.stream().map(shift -> Executors.callable(() -> takeTurns(work, shift))).toList())) {
-        shift.get();
+      // Wait for all threads even after a failure, because the caller then clears and closes the store.
+      for (Future<?> batch : threads.invokeAll(
+          batches.stream().map(batch -> Executors.callable(() -> takeTurns(work, batch))).toList())) {
+        batch.get();
       }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a load was on", e);
+      throw new IllegalStateException("interrupted while generating load", e);
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private void takeTurns(Consumer<List<Turn>> work, List<Turn> shift) {
+  private void takeTurns(Consumer<List<Turn>> work, List<Turn> batch) {
     try {
-      work.accept(shift);
+      work.accept(batch);
     } catch (RuntimeException e) {
       failed = true;
       throw e;

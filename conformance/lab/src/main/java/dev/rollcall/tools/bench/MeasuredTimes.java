@@ -3,14 +3,9 @@ package dev.rollcall.tools.bench;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * How long each of several runs took.
- *
- * @param sorted the times, the shortest first; given in any order
- */
+/** A non-empty sample of durations, which the constructor sorts in ascending order. */
 public record MeasuredTimes(List<Duration> sorted) {
 
-  /** @throws IllegalArgumentException if there is none */
   public MeasuredTimes {
     if (sorted.isEmpty()) {
       throw new IllegalArgumentException("no time was measured");
@@ -18,18 +13,14 @@ public record MeasuredTimes(List<Duration> sorted) {
     sorted = sorted.stream().sorted().toList();
   }
 
-  /**
-   * Returns what this part of all took no longer than.
-   *
-   * @param part above 0 and at most 1
-   */
-  public Duration percentile(double part) {
-    return sorted.get((int) Math.ceil(part * sorted.size()) - 1);
+  /** Returns the nearest-rank percentile for a fraction above 0 and at most 1. */
+  public Duration percentile(double fraction) {
+    return sorted.get((int) Math.ceil(fraction * sorted.size()) - 1);
   }
 
-  /** Returns the same in milliseconds. */
-  public double millis(double part) {
-    return millis(percentile(part));
+  /** Returns the percentile in milliseconds. */
+  public double millis(double fraction) {
+    return millis(percentile(fraction));
   }
 
   public static double millis(Duration time) {
@@ -40,8 +31,8 @@ public record MeasuredTimes(List<Duration> sorted) {
     return percentile(1);
   }
 
-  /** Returns how many took longer. */
-  public long beyond(Duration limit) {
+  /** Returns the number of durations that exceed the limit. */
+  public long countAbove(Duration limit) {
     return sorted.stream().filter(took -> took.compareTo(limit) > 0).count();
   }
 }

@@ -46,9 +46,8 @@ import picocli.CommandLine.Option;
         "", "Example:",
         "  scripts/rollcall recover --histories 10000 --nodes 3..40"})
 public final class RecoverCommand extends MeasuringCommand {
-  private static final int EXPLAINED = 3;
+  private static final int MAX_EXPLAINED_FAILURES = 3;
 
-  /** Clusters whose members probe each other, those whose members do not, or both. */
   enum Probes { ON, OFF, BOTH }
 
   @Option(names = "--histories", paramLabel = "N", defaultValue = "1000",
@@ -94,7 +93,7 @@ public final class RecoverCommand extends MeasuringCommand {
 
   private final List<SimulationResult> failed = new ArrayList<>();
 
-  /** A history that took too long, or was not safe; {@code tookMillis} is null if it was never whole. */
+  /** A history that recovered too slowly or violated safety. {@code tookMillis} is null if it never recovered. */
   record Failure(
       long seed, int nodes, boolean probing, int votes, Double tookMillis, String lacked, List<String> violations,
       String repeat) {}
@@ -116,9 +115,9 @@ public final class RecoverCommand extends MeasuringCommand {
 
   private RecoveryOptions options() {
     List<Integer> sizes = nodes.stream().flatMapToInt(ClusterSizes::each).boxed().toList();
-    int least = Collections.max(votes);
-    if (sizes.stream().anyMatch(n -> n < least)) {
-      throw new BadInputException("--nodes must be at least " + least + ", not " + join(nodes)
+    int minNodes = Collections.max(votes);
+    if (sizes.stream().anyMatch(n -> n < minNodes)) {
+      throw new BadInputException("--nodes must be at least " + minNodes + ", not " + join(nodes)
           + ": at least as many processes survive as there are votes");
     }
     List<Boolean> probing = switch (probes) {
@@ -173,7 +172,7 @@ public final class RecoverCommand extends MeasuringCommand {
     for (SimulationResult failure : failed) {
       System.out.println("FAIL " + describe(failure.schedule()) + ": " + failure.recovery());
       failures.add(failure(failure, schedules.save(failure.schedule())));
-      if (failures.size() <= EXPLAINED) {
+      if (failures.size() <= MAX_EXPLAINED_FAILURES) {
         schedules.explain(failure, smaller -> !evaluate(smaller).isFine());
       }
     }

@@ -12,23 +12,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which clusters live through random histories.
+ * The parameters of the recovery benchmark. The histories are divided evenly among all combinations of cluster size,
+ * probing and votes.
  *
- * @param lease lease of all members
- * @param failureTimeout of all members
- * @param nodes sizes of clusters
- * @param probing whether members probe each other; both, if both are given
- * @param votes suspicions wanted before a node is failed, and the least number of survivors
- * @param histories how many; each combination of the above gets its share
- * @param seed of the first history; each other one has the next
+ * @param votes numbers of votes needed to mark a node as failed; at least that many processes survive
+ * @param seed the seed of the first history, incremented for each further one
  */
 public record RecoveryOptions(
     Duration lease, Duration failureTimeout, List<Integer> nodes, List<Boolean> probing, List<Integer> votes,
     int histories, long seed) {
-  private static final Duration LASTS = Duration.ofMinutes(1);
-  /**
-   * Faults after which a cluster may take long. None of them adds to the bound, as lost watches and other leases would.
-   */
+  private static final Duration FAULT_PERIOD = Duration.ofMinutes(1);
+  /** Rates of faults that slow recovery. Lost watches and unequal leases are omitted: they would raise the bound. */
   private static final Map<ScheduledAction, Double> RATES = Map.ofEntries(
       Map.entry(ScheduledAction.NODE_CRASH, 6.0), Map.entry(ScheduledAction.NODE_PAUSE, 1.0),
       Map.entry(ScheduledAction.NODE_SUSPEND, 1.0), Map.entry(ScheduledAction.CUT_STORE, 4.0),
@@ -43,11 +37,7 @@ public record RecoveryOptions(
     votes = List.copyOf(votes);
   }
 
-  /**
-   * Returns the settings of a cluster that wants so many votes.
-   *
-   * @throws IllegalArgumentException if they do not fit together, naming the setting
-   */
+  /** Returns the cluster configuration. Throws {@link IllegalArgumentException} if the settings are inconsistent. */
   public MembershipConfig config(int votes) {
     return MembershipConfig.builder().leaseDuration(lease).failureTimeout(failureTimeout).votes(votes).build();
   }
@@ -62,7 +52,7 @@ public record RecoveryOptions(
 
   private Schedule schedule(int index) {
     int rest = index / nodes.size();
-    return new ScheduleGenerator(nodes.get(index % nodes.size()), LASTS, RATES).generate(seed + index)
+    return new ScheduleGenerator(nodes.get(index % nodes.size()), FAULT_PERIOD, RATES).generate(seed + index)
         .with(config(votes.get(rest / probing.size() % votes.size())), probing.get(rest % probing.size()));
   }
 }

@@ -22,23 +22,24 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * One cluster of production's drivers on the embedded store in virtual time: all start at one instant, nothing happens
- * for a while, one member crashes, some join together. No node is probed. Counts and virtual times are the same for the same seed.
+ * Measures the costs of one cluster on the embedded store, in virtual time and without probes. The phases are a
+ * simultaneous start, an idle period, one crash, and several simultaneous joins. The seed determines all counts and
+ * virtual times.
  */
 public final class Scale {
-  /** The least size that costs are compared with: members that watch four others do not watch all in it. */
-  public static final int LEAST = 6;
+  /** The smallest cluster in which a member, which monitors four successors, does not monitor all other members. */
+  public static final int MIN_COMPARED_SIZE = 6;
   public static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   public static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
 
   private static final int COLLECTIONS = 3;
-  private static final int PATIENCE = 20;
-  private static final int STEPS = 10;
+  private static final int MAX_TIMEOUTS = 20;
+  private static final int IDLE_STEPS = 10;
 
-  /** How many members join together. */
+  /** The number of members that join simultaneously in the last phase. */
   public static final int JOINING = 10;
 
-  private final Duration calm;
+  private final Duration idleTime;
   private final int size;
   private final Consumer<String> progress;
   private final SplittableRandom random;
@@ -51,59 +52,53 @@ public final class Scale {
   /**
    * The costs of a cluster of one size.
    *
-   * @param startCpuSeconds of this machine, to have all join, in one thread
-   * @param calm what its members did to the store while nothing happened
-   * @param calmSeconds virtual time that this was counted for
-   * @param crash what one member's crash came to
-   * @param joining what all members did to the store while {@link #JOINING} more joined together, until all knew them
-   * @param bytesPerMember of heap, with its part of the simulation and of nothing that members of one process share
-   * @param bytesShared of heap, for the names and keys of all members: once in each process
+   * @param startCpuSeconds CPU time for all members to join, on one thread
+   * @param calm store traffic during the idle period of {@code calmSeconds} virtual seconds
+   * @param joining store traffic from the start of {@link #JOINING} more members until they were in every view
+   * @param bytesPerMember heap per member, including simulator overhead and excluding {@code bytesShared}
+   * @param bytesShared heap for the names and keys of all members, which is needed once per process
    */
   public record Result(
       int members, double startCpuSeconds, Counts calm, double calmSeconds, Crash crash, Counts joining,
       long bytesPerMember, long bytesShared) {
-    /** Returns a member's part of a count, for each second. */
+    /** Returns a count of the idle period per member and second. */
     public double perMember(ToLongFunction<Counts> count) {
       return count.applyAsLong(calm) / calmSeconds / members;
     }
   }
 
   /**
-   * From the crash of a member that is not primary until all others have adopted the view without it. Times are
-   * virtual, so steps took none.
+   * The costs from the crash of a non-primary member until all others have adopted the view without it.
    *
-   * @param detectionSeconds until the member is failed
-   * @param spreadingSeconds from then until the last has adopted the view
-   * @param cpuSeconds of this machine, to have all adopt the view, one after the other
-   * @param spreading what the store did for that
-   * @param all what the store did from the crash on, heartbeats and polls included
+   * @param detectionSeconds virtual time until the member was marked as failed
+   * @param spreadingSeconds virtual time from then until the last member adopted the view
+   * @param cpuSeconds CPU time for all members to adopt the view, on one thread
+   * @param spreading store traffic while they adopted the view
+   * @param all store traffic since the crash, including heartbeats and polls
    */
   public record Crash(
       double detectionSeconds, double spreadingSeconds, double cpuSeconds, Counts spreading, Counts all) {}
 
-  /**
-   * The costs of a member in the largest cluster, compared with the smallest in which members do not watch all
-   * others.
-   */
+  /** Compares the idle cost per member in a large cluster with that in a small one. */
   public record Flatness(Result small, Result large) {
-    /** So many times the cost in the smaller cluster is still flat: longer ids make longer keys. */
+    /** The maximum cost ratio that counts as constant. It exceeds 1 because larger clusters have longer node ids. */
     public static final double LIMIT = 1.5;
 
     /**
-     * Compares clusters.
+     * Compares the largest cluster with the smallest that has at least {@link Scale#MIN_COMPARED_SIZE} members.
      *
-     * @throws IllegalArgumentException if fewer than two sizes are large enough to be compared
+     * @throws IllegalArgumentException if fewer than two clusters are that large
      */
     public static Flatness of(List<Result> results) {
-      List<Result> compared = results.stream().filter(result -> result.members >= LEAST)
+      List<Result> compared = results.stream().filter(result -> result.members >= MIN_COMPARED_SIZE)
           .sorted(Comparator.comparing(Result::members)).toList();
       if (compared.size() < 2) {
-        throw new IllegalArgumentException("no two clusters of " + LEAST + " members or more");
+        throw new IllegalArgumentException("need two clusters of " + MIN_COMPARED_SIZE + " members or more");
       }
       return new Flatness(compared.get(0), compared.get(compared.size() - 1));
     }
 
-    /** Returns, by cost, what it is in the largest cluster, divided by what it is in the smallest. */
+    /** Returns each cost per member in the large cluster, divided by the same cost in the small one. */
     public Map<String, Double> ratios() {
       Map<String, Double> ratios = new LinkedHashMap<>();
       ratios.put("transactions", ratio(Counts::transactions));
@@ -126,51 +121,44 @@ public final class Scale {
   /**
    * Prepares a cluster with the default settings.
    *
-   * @param calm virtual time that it is counted for while nothing happens; at least a lease, in which each task has its
-   *     turn
-   * @param seed of all that is random
-   * @param size members; at least 3, so that there is a quorum without one
-   * @param progress is told what is being done
+   * @param idleTime the length of the idle period; at least one lease, so that every periodic task runs
+   * @param size the number of members; at least 3, so that a quorum survives one crash
    */
-  public Scale(Duration calm, long seed, int size, Consumer<String> progress) {
-    if (calm.compareTo(CONFIG.leaseDuration()) < 0) {
+  public Scale(Duration idleTime, long seed, int size, Consumer<String> progress) {
+    if (idleTime.compareTo(CONFIG.leaseDuration()) < 0) {
       throw new IllegalArgumentException(
-          "a calm cluster is to be counted for a lease of " + CONFIG.leaseDuration() + " at least, not " + calm);
+          "the idle period must be at least one lease of " + CONFIG.leaseDuration() + ", not " + idleTime);
     }
     if (size < 3) {
       throw new IllegalArgumentException("a cluster of " + size + " has no quorum when one member crashes");
     }
-    this.calm = calm;
+    this.idleTime = idleTime;
     this.size = size;
     this.progress = progress;
     this.random = new SplittableRandom(seed);
     this.fleet = new Fleet(store, traffic::on, CONFIG, SETTINGS, Fleet.Listener.SILENT, random.nextLong());
     fleet.probeNobody();
-    fleet.measure(new Notice());
+    fleet.measure(new ViewChangeRecorder());
   }
 
-  /**
-   * Measures, once.
-   *
-   * @throws IllegalStateException if the cluster does not become whole, or a dead member is not failed
-   */
+  /** Runs all phases, once. Throws {@link IllegalStateException} if the members' views do not converge. */
   public Result run() {
     long cpuBefore = cpuNanos();
     start();
     double startCpuSeconds = (cpuNanos() - cpuBefore) / 1e9;
-    Counts counts = traffic.during(this::beCalm);
+    Counts counts = traffic.during(this::runIdle);
     Crash crash = crash();
     Counts joining = traffic.during(this::joinTogether);
     progress.accept("memory");
     long all = heapUsed();
-    // The drivers go, and what they keep: all but the store, whose watches would keep them.
+    // Make the drivers collectable. They must crash first, because the store's watches refer to them.
     fleet.members().stream().filter(FleetMember::isRunning).forEach(FleetMember::crash);
     fleet = null;
     long ofStore = heapUsed();
     Registry registry = new Registry(store.begin(), new Keys(Fleet.CLUSTER));
     registry.view();
     long shared = heapUsed() - ofStore;
-    return new Result(size, startCpuSeconds, counts, calm.toNanos() / 1e9, crash, joining,
+    return new Result(size, startCpuSeconds, counts, idleTime.toNanos() / 1e9, crash, joining,
         Math.max(0, all - ofStore - shared) / (size - 1 + JOINING), shared);
   }
 
@@ -181,14 +169,14 @@ public final class Scale {
     }
     passUntil("all are members", () -> fleet.members().stream().allMatch(
         m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == size));
-    // A member that has just joined watches more nodes for a while.
+    // A member that has just joined monitors extra nodes for a while, so wait for the steady state.
     pass(CONFIG.failureTimeout().multipliedBy(2));
   }
 
-  private void beCalm() {
-    for (int i = 0; i < STEPS; i++) {
-      progress.accept("calm, " + 100 * i / STEPS + " % of " + calm.toSeconds() + " s");
-      pass(calm.dividedBy(STEPS));
+  private void runIdle() {
+    for (int i = 0; i < IDLE_STEPS; i++) {
+      progress.accept("idle, " + 100 * i / IDLE_STEPS + " % of " + idleTime.toSeconds() + " s");
+      pass(idleTime.dividedBy(IDLE_STEPS));
     }
   }
 
@@ -199,7 +187,7 @@ public final class Scale {
     others.get(random.nextInt(others.size())).crash();
     long crashed = fleet.time().nowNanos();
     Counts before = traffic.counts();
-    passUntil("the member is failed and all know it", () -> failed != null && fleet.members().stream()
+    passUntil("no view has the crashed member", () -> failed != null && fleet.members().stream()
         .filter(FleetMember::isRunning).allMatch(m -> m.process().view().size() < size));
     return new Crash((failed.virtualNanos - crashed) / 1e9,
         (adopted.virtualNanos - failed.virtualNanos) / 1e9, (adopted.cpuNanos - failed.cpuNanos) / 1e9,
@@ -207,11 +195,11 @@ public final class Scale {
   }
 
   private void joinTogether() {
-    progress.accept("some join together");
+    progress.accept("simultaneous joins");
     for (int i = 0; i < JOINING; i++) {
       fleet.add().start();
     }
-    passUntil("all know those that joined", () -> fleet.members().stream().filter(FleetMember::isRunning)
+    passUntil("every view has the new members", () -> fleet.members().stream().filter(FleetMember::isRunning)
         .allMatch(m -> m.process().view().size() == size - 1 + JOINING));
   }
 
@@ -221,8 +209,8 @@ public final class Scale {
     return new Moment(fleet.time().nowNanos(), cpuNanos(), traffic.counts());
   }
 
-  /** Notices when a node was failed, and when a view was last adopted. */
-  private final class Notice implements MemberMetrics {
+  /** Records when a node was first marked as failed, and when a member last adopted a view. */
+  private final class ViewChangeRecorder implements MemberMetrics {
     @Override
     public void step(String action, String result, Duration took) {
       if (action.equals("SyncViews")) {
@@ -233,7 +221,7 @@ public final class Scale {
     }
   }
 
-  /** Returns the time of this thread alone, so that other load on the machine does not count. */
+  /** Returns the current thread's CPU time, which excludes other load on the machine. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
@@ -242,19 +230,19 @@ public final class Scale {
     fleet.time().pass(time);
   }
 
-  private void passUntil(String what, BooleanSupplier holds) {
-    if (fleet.passUntil(holds, CONFIG.failureTimeout().multipliedBy(PATIENCE)).isEmpty()) {
-      throw new IllegalStateException("after " + PATIENCE + " failure timeouts it did not come to be that " + what);
+  private void passUntil(String what, BooleanSupplier condition) {
+    if (fleet.passUntil(condition, CONFIG.failureTimeout().multipliedBy(MAX_TIMEOUTS)).isEmpty()) {
+      throw new IllegalStateException("not true after " + MAX_TIMEOUTS + " failure timeouts: " + what);
     }
   }
 
-  /** Returns the bytes of heap in use after some collections. */
+  /** Returns the lowest heap usage in bytes over several garbage collections. */
   private static long heapUsed() {
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       System.gc();
-      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+      min = Math.min(min, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
     }
-    return least;
+    return min;
   }
 }

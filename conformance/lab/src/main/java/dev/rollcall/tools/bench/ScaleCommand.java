@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
             + "use of an idle member in real time.",
         "",
         "It compares the largest cluster with the smallest one in which members do not watch all others "
-            + "(" + Scale.LEAST + " members or more). No cost per member may grow by a factor of more than 1.5."},
+            + "(" + Scale.MIN_COMPARED_SIZE + " members or more). No cost per member may grow by a factor of "
+            + "more than 1.5."},
     footer = {
         "", "Machine-readable results: scale.json in the output directory.",
         Rollcall.EXIT_CODES + " Here 1 means that a cost exceeded this limit.",
@@ -78,9 +79,9 @@ public final class ScaleCommand extends MeasuringCommand {
     if (elections != null) {
       return countElections();
     }
-    if (members.stream().distinct().filter(n -> n >= Scale.LEAST).count() < 2) {
+    if (members.stream().distinct().filter(n -> n >= Scale.MIN_COMPARED_SIZE).count() < 2) {
       throw new BadInputException(
-          "--members must have two sizes of " + Scale.LEAST + " or more to compare, not " + members
+          "--members must have two sizes of " + Scale.MIN_COMPARED_SIZE + " or more to compare, not " + members
               + ": in smaller clusters members watch all others");
     }
     printf("The embedded store, virtual time; lease %d s, a heartbeat and a poll each %d ms, "

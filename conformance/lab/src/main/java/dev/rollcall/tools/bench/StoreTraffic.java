@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-/** Counts what goes through stores. Bytes are those of keys and values. Thread-safe. */
+/** Counts store transactions, and the keys and bytes (of keys and values) that they read and write. Thread-safe. */
 public final class StoreTraffic {
   private static final int STAMP_BYTES = Versionstamp.LENGTH + Short.BYTES;
 
@@ -32,11 +32,11 @@ public final class StoreTraffic {
   private final LongAdder bytesWritten = new LongAdder();
 
   /**
-   * The traffic so far. The prefix of a store that shares its key space is not in it.
+   * A snapshot of the traffic counters. Byte counts exclude the store's key prefix.
    *
-   * @param commits of transactions that wrote: a store has nothing to do for the others
-   * @param unknown commits that may have been applied
-   * @param keysWritten by these commits, removed keys and ranges included
+   * @param commits successful commits, excluding read-only ones, which cost the store nothing
+   * @param unknown commits with an unknown outcome
+   * @param keysWritten writes of successful commits, including cleared keys and ranges
    */
   public record Counts(
       long transactions, long commits, long conflicts, long unknown, long keysRead, long bytesRead, long keysWritten,
@@ -59,14 +59,14 @@ public final class StoreTraffic {
         bytesRead.sum(), keysWritten.sum(), bytesWritten.sum());
   }
 
-  /** Returns the traffic while this runs. */
+  /** Runs the action and returns the store traffic during it. */
   Counts during(Runnable action) {
     Counts before = counts();
     action.run();
     return counts().minus(before);
   }
 
-  /** Returns a way to the store that is counted here. To close it leaves the store open. */
+  /** Wraps a store so that its traffic is counted. Closing the wrapper leaves the store open. */
   Store on(Store store) {
     return new ForwardingStore(store) {
       @Override
@@ -120,7 +120,7 @@ public final class StoreTraffic {
       return entries;
     }
 
-    /** If the store issues the reads, they are repeated on its client's cache to count them. */
+    /** Counts prefetched reads by repeating them against the client's cache, unless the store ignores prefetches. */
     @Override
     protected void prefetch(ReadView view, Consumer<ReadSet> wanted) {
       AtomicBoolean issued = new AtomicBoolean();

@@ -20,13 +20,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * One showing: five members, a storm, and what the invariants say of it. Used once, by one thread.
- */
+/** Runs five members through faults, and prints a timeline and the invariants' results. Single-use, one thread. */
 public final class Demo {
   private static final int MEMBERS = 5;
   private static final int VOTES = 2;
-  private static final Map<ScheduledAction, Double> STORM = Map.of(
+  private static final Map<ScheduledAction, Double> FAULT_RATES = Map.of(
       ScheduledAction.NODE_CRASH, 2.0, ScheduledAction.NODE_PAUSE, 2.0, ScheduledAction.CUT_STORE, 2.0,
       ScheduledAction.CREATE_PARTITION, 2.0, ScheduledAction.NODE_LEAVE, 1.0, ScheduledAction.ACTIVATE_ACTOR, 4.0);
 
@@ -37,11 +35,7 @@ public final class Demo {
   private final PrintStream out;
   private final long seed;
 
-  /**
-   * @param actions what the members do
-   * @param seed of all that is random; the same seed writes the same
-   * @param width of what it is shown on, in characters
-   */
+  /** Creates a demo for a terminal of {@code width} columns. The same seed gives the same output. */
   public Demo(MemberActions actions, long seed, Theme theme, TimelineView.Speed speed, PrintStream out, int width) {
     MemoryStore store = Fleet.newStore();
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(VOTES);
@@ -57,24 +51,24 @@ public final class Demo {
     this.seed = seed;
   }
 
-  /** Shows the scripted storm; returns whether all held, and all came about that should have. */
-  public boolean story() {
+  /** Plays the scripted scenario. Returns whether all invariants held and all expected events occurred. */
+  public boolean playScript() {
     view.open();
-    List<String> missed = new Scenario(fleet, view).tell();
+    List<String> missed = new Scenario(fleet, view).play();
     boolean held = verdict();
     missed.forEach(what -> out.println(theme.paint(Style.BAD, "FAIL expected, but not observed: " + what)));
     return held && missed.isEmpty();
   }
 
-  /** Shows a random storm; returns whether all held. */
-  public boolean storm(Duration time) {
+  /** Plays a randomized fault schedule. Returns whether all invariants held. */
+  public boolean playRandom(Duration time) {
     view.open();
     view.say("Random faults for " + time.toMinutes() + " minutes: members are killed, paused, and cut off from the "
         + "store and from each other. They also leave, join, and start and stop actors.");
     ScheduleSteps steps = new ScheduleSteps(fleet);
     fleet.members().forEach(member -> member.start());
     fleet.time().allowSleep();
-    new ScheduleGenerator(MEMBERS, time, STORM).generate(seed).entries()
+    new ScheduleGenerator(MEMBERS, time, FAULT_RATES).generate(seed).entries()
         .forEach(entry -> fleet.time().at(entry.at().toNanos(), () -> steps.take(entry)));
     fleet.time().pass(time);
     view.say("The faults have ended. All links are restored, and stopped members are restarted.");
@@ -86,7 +80,7 @@ public final class Demo {
 
   private boolean verdict() {
     out.println();
-    out.println(theme.paint(Style.HEAD, String.format(Locale.ROOT,
+    out.println(theme.paint(Style.HEADER, String.format(Locale.ROOT,
         "Checked in %,d states, each time a member ran", invariants.checked())));
     TextTable table = new TextTable().texts("").numbers("").texts("");
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {

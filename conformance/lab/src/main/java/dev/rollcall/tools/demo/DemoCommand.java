@@ -43,10 +43,10 @@ public final class DemoCommand implements Callable<Integer> {
   @Mixin
   private Options.Seed random;
 
-  /** A storm, and how long it rages; no length without one. */
+  /** An option group, so that {@code --minutes} requires {@code --storm}. */
   static final class StormOptions {
     @Option(names = "--storm", required = true, description = "Run a randomized fault schedule instead of the script.")
-    @SuppressWarnings("UnusedVariable") // That the group is there says it.
+    @SuppressWarnings("UnusedVariable") // Only the presence of the option group is tested.
     private boolean storm;
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "10",
@@ -84,14 +84,14 @@ public final class DemoCommand implements Callable<Integer> {
     MemberActions actions = MemberActions.of(guard);
     String without = guard.without;
     boolean live = Rollcall.environment(command).operator().isThere();
-    Speed tempo = fast || !live ? Speed.FAST : new Speed(Rollcall.environment(command).clock(), speed);
+    Speed playback = fast || !live ? Speed.FAST : new Speed(Rollcall.environment(command).clock(), speed);
     System.out.println("Five members, virtual time, seed " + random.seed
         + (without == null ? "" : ", without the guard " + without));
-    Demo demo = new Demo(actions, random.seed, ink(live), tempo, System.out, Operator.columns());
-    boolean held = storm == null ? demo.story() : demo.storm(Duration.ofMinutes(storm.minutes));
+    Demo demo = new Demo(actions, random.seed, theme(live), playback, System.out, Operator.columns());
+    boolean held = storm == null ? demo.playScript() : demo.playRandom(Duration.ofMinutes(storm.minutes));
     System.out.println();
     if (!held) {
-      System.out.println("VIOLATED with seed " + random.seed + ". To see it again: " + again());
+      System.out.println("VIOLATED with seed " + random.seed + ". To see it again: " + reproduceCommand());
       return Rollcall.VIOLATION;
     }
     System.out.println("All held, with seed " + random.seed + ".");
@@ -109,17 +109,17 @@ public final class DemoCommand implements Callable<Integer> {
     return Rollcall.VERIFIED;
   }
 
-  private String again() {
+  private String reproduceCommand() {
     return "scripts/rollcall demo --seed " + random.seed
         + (storm == null ? "" : " --storm --minutes " + storm.minutes)
         + guard.repeated();
   }
 
-  private Theme ink(boolean live) {
+  private Theme theme(boolean live) {
     if (plain || !live || System.getenv("NO_COLOR") != null) {
       return Theme.PLAIN;
     }
-    boolean fine = Operator.terminal().filter(it -> it.charset().equals(StandardCharsets.UTF_8)).isPresent();
-    return fine ? Theme.FINE : Theme.COLOURED;
+    boolean isUtf8 = Operator.terminal().filter(it -> it.charset().equals(StandardCharsets.UTF_8)).isPresent();
+    return isUtf8 ? Theme.UNICODE : Theme.COLOURED;
   }
 }

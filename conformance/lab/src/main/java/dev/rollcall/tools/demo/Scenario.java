@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** The scripted storm: one trouble after the other, each with its explanation. Not thread-safe. */
+/** The demo's script: a sequence of faults, each with an explanatory caption. Not thread-safe. */
 final class Scenario {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration A_WHILE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration PAUSE = Duration.ofSeconds(4);
 
   private final Fleet fleet;
   private final TimelineView view;
@@ -24,25 +24,25 @@ final class Scenario {
     this.view = view;
   }
 
-  /** Tells the story; returns what should have come about and did not. */
-  List<String> tell() {
-    begins();
+  /** Plays the script, and returns the expected events that did not occur. */
+  List<String> play() {
+    membersJoin();
     primaryDies();
     primaryIsPaused();
-    storeIsAway();
+    storeIsUnavailable();
     networkSplits();
     primaryLeaves();
     return List.copyOf(missed);
   }
 
-  private void begins() {
+  private void membersJoin() {
     view.say("Five members start and join, with one transaction each. The first becomes primary.");
     fleet.members().forEach(FleetMember::start);
     expect("all are members", this::allAreMembers);
     view.say("Each member gets an actor: a task that must run on only one node at a time.");
     IntStream.rangeClosed(1, fleet.members().size()).forEach(i -> fleet.members().get(i - 1).driver().actors()
         .activate(ActorId.of("cart-" + i)));
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
   private void primaryDies() {
@@ -58,7 +58,7 @@ final class Scenario {
         + "old process.");
     first.start();
     expect("it is a member again", this::allAreMembers);
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
   private void primaryIsPaused() {
@@ -70,13 +70,13 @@ final class Scenario {
     expect("its actors run elsewhere", () -> runs(5));
     view.say("There is a new primary. " + second.node() + " still believes that it is primary, but its lease has "
         + "expired (o), so it holds no role. The store would fence its writes, because they carry the old term.");
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
     second.resume();
     expect("it is a member again", this::allAreMembers);
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
-  private void storeIsAway() {
+  private void storeIsUnavailable() {
     view.say("The store becomes unavailable to all members. No lease can be renewed, so soon there is no acting "
         + "primary and no running actor. The cluster is unavailable, but safe.");
     fleet.members().forEach(FleetMember::cut);
@@ -85,26 +85,26 @@ final class Scenario {
     view.say("The store is back after 20 s. No member is marked as failed, because the outage does not count towards "
         + "the failure timeout. The view is unchanged, and all members resume.");
     expect("all act again", () -> allAreMembers() && fleet.primary().isPresent() && runs(5));
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
   private void networkSplits() {
     FleetMember third = primary();
-    FleetMember friend = fleet.members().stream().filter(member -> member != third).findFirst().orElseThrow();
-    fleet.members().stream().filter(member -> member != third && member != friend).forEach(member -> {
+    FleetMember peer = fleet.members().stream().filter(member -> member != third).findFirst().orElseThrow();
+    fleet.members().stream().filter(member -> member != third && member != peer).forEach(member -> {
       fleet.partition(member, third);
-      fleet.partition(member, friend);
+      fleet.partition(member, peer);
     });
-    view.say("The network is partitioned: " + third.node() + ", the primary, and " + friend.node() + " are cut off "
+    view.say("The network is partitioned: " + third.node() + ", the primary, and " + peer.node() + " are cut off "
         + "from the other three. All reach the store, so none is suspected. But a primary must reach at least half "
         + "of the members.");
     expect("the larger side has the primary",
-        () -> isAnotherPrimary(third) && !primary().node().equals(friend.node()));
+        () -> isAnotherPrimary(third) && !primary().node().equals(peer.node()));
     view.say(third.node() + " stepped down, and the majority elected " + primary().node() + ". No member was "
         + "removed, and the view is unchanged.");
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
     fleet.members().forEach(one -> fleet.members().forEach(other -> fleet.heal(one, other)));
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
   private void primaryLeaves() {
@@ -114,11 +114,11 @@ final class Scenario {
     fourth.leave();
     expect("another primary is elected", () -> isAnotherPrimary(fourth));
     expect("its actors run elsewhere", () -> runs(5) && !isHost(fourth));
-    view.pass(A_WHILE);
+    view.pass(PAUSE);
   }
 
-  private void expect(String what, BooleanSupplier comes) {
-    if (!view.until(comes, PATIENCE)) {
+  private void expect(String what, BooleanSupplier condition) {
+    if (!view.until(condition, TIMEOUT)) {
       missed.add(what);
       view.say("Expected within a minute, but not observed: " + what + ".");
     }

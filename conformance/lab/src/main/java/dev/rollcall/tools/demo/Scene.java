@@ -21,35 +21,33 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A fleet at a moment. Immutable.
+ * An immutable snapshot of the simulated cluster.
  *
- * @param at virtual time
- * @param lanes the members, in their order
- * @param term of the latest election
- * @param primary the node that was elected then, if it is still in office
- * @param actors where actors run under a live lease
+ * @param at the virtual time
+ * @param term the term of the latest election
+ * @param primary the winner of that election, if it is still primary
+ * @param actors the host of each actor that runs under a valid lease
  */
 record Scene(Duration at, List<Lane> lanes, long term, Optional<NodeId> primary, SortedMap<ActorId, NodeId> actors) {
-  /** In how many parts a lease is shown. */
+  /** The number of segments in the bar that shows the remaining lease. */
   static final int LEASE_PARTS = 4;
 
   /**
-   * One member: what the store has of it, what its process knows, and what is done to it.
+   * One member's stored record, local state and injected faults.
    *
-   * @param record the state of its record in the store
-   * @param incarnation of that record; 0 without one
-   * @param suspectedBy the nodes whose votes against it count
-   * @param up whether a process of it runs
+   * @param incarnation the incarnation in the stored record, or 0 if there is no record
+   * @param suspectedBy the nodes with valid failure votes against this member
+   * @param up whether the member's process is running
    * @param joined whether the process has an incarnation
-   * @param view number of the view that the process sees; 0 for none
+   * @param view the process's view number, or 0 if it has no view
    * @param believesPrimary whether the process was elected and has not resigned
-   * @param leaseParts how much of its lease is left, from 0 for nothing to {@link #LEASE_PARTS}
-   * @param cut whether it cannot reach the store
-   * @param lost the nodes to which its links are cut
+   * @param leaseParts the remaining lease, from 0 (expired) to {@link #LEASE_PARTS}
+   * @param cut whether the member is disconnected from the store
+   * @param unreachable the nodes from which the member is partitioned
    */
   record Lane(
       NodeId node, NodeState record, long incarnation, SortedSet<NodeId> suspectedBy, boolean up, boolean joined,
-      long view, boolean believesPrimary, int leaseParts, boolean paused, boolean cut, SortedSet<NodeId> lost) {
+      long view, boolean believesPrimary, int leaseParts, boolean paused, boolean cut, SortedSet<NodeId> unreachable) {
     boolean hasLease() {
       return leaseParts > 0;
     }
@@ -59,7 +57,7 @@ record Scene(Duration at, List<Lane> lanes, long term, Optional<NodeId> primary,
     }
   }
 
-  /** Returns the fleet as it is now, without disturbing it. */
+  /** Takes a snapshot without affecting the simulation. */
   static Scene of(Fleet fleet, StatusReader reader) {
     Optional<ClusterStatus> status = reader.read();
     SortedMap<ActorId, NodeId> actors = new TreeMap<>();
@@ -79,14 +77,14 @@ record Scene(Duration at, List<Lane> lanes, long term, Optional<NodeId> primary,
             .map(FleetMember::node).collect(Collectors.toCollection(TreeSet::new));
     ProcessState process = member.process();
     long left = process.lease().leftNanos(member.reading());
-    // What is left of the last part still counts as one.
+    // Round up, so that a valid lease always shows at least one segment.
     long parts = left == 0 ? 0 : 1 + (left - 1) * LEASE_PARTS / process.lease().duration().toNanos();
     return new Lane(member.node(), record.map(NodeStatus::state).orElse(NodeState.LEFT),
         record.map(NodeStatus::incarnation).orElse(0L), suspectedBy, member.isRunning(), process.isRunning(),
         process.view().number(), process.believesPrimary(), (int) parts, member.isPaused(), member.isCut(), lost);
   }
 
-  /** Returns the members that act as primary, which are never two unless a rule is missing. */
+  /** Returns the members that act as primary: at most one, unless a protocol guard has been removed. */
   List<NodeId> acting() {
     return lanes.stream().filter(Lane::isPrimary).map(Lane::node).toList();
   }

@@ -1,17 +1,17 @@
 package dev.rollcall.tools.demo;
 
-/** The signs and colours of the demonstration. Stateless. */
+/** The characters and colours of the demo's output. */
 public enum Theme {
   /** ASCII without colours. */
   PLAIN(false, '#', '-'),
-  /** ASCII with colours, for terminals of other character sets than UTF-8. */
+  /** ASCII with colours, for terminals that do not use UTF-8. */
   COLOURED(true, '#', '-'),
-  /** Colours and blocks. */
-  FINE(true, '\u2588', '\u2591');
+  /** Unicode block characters with colours. */
+  UNICODE(true, '\u2588', '\u2591');
 
-  /** How something is meant, with the code of ANSI's "select graphic rendition" that shows it. */
+  /** A text style and its ANSI SGR (select graphic rendition) code. */
   enum Style {
-    GOOD("32"), PROUD("1;32"), DOUBTFUL("33"), BAD("1;31"), TROUBLE("35"), TALE("1;36"), QUIET("2"), HEAD("1");
+    GOOD("32"), PRIMARY("1;32"), WARNING("33"), BAD("1;31"), FAULT("35"), CAPTION("1;36"), DIM("2"), HEADER("1");
 
     private final String code;
 
@@ -34,7 +34,7 @@ public enum Theme {
     return coloured && !text.isBlank() ? "\u001b[" + style.code + "m" + text + "\u001b[0m" : text;
   }
 
-  /** Returns a bar of this many parts, some of them full. */
+  /** Returns a bar of {@code parts} segments, of which the first {@code filled} are solid. */
   String bar(int parts, int filled) {
     return String.valueOf(full).repeat(filled) + String.valueOf(empty).repeat(parts - filled);
   }

@@ -11,21 +11,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Shows a fleet while its time passes: a row when something has happened, or nothing for a while. Not thread-safe. */
+/** Prints a simulated cluster's timeline: a row after each change, and periodically in between. Not thread-safe. */
 public final class TimelineView {
   private static final Duration FRAME = Duration.ofMillis(500);
   private static final Duration ROW_EVERY = Duration.ofSeconds(5);
-  private static final int HEAD_EVERY = 30;
-  /** The width of the timeline where there is room. */
+  private static final int ROWS_PER_HEADER = 30;
+  /** The width of the timeline in columns, unless the terminal is narrower. */
   static final int WIDTH = 80;
   private static final String INDENT = "      ";
 
-  private static final Duration TO_NOTICE = Duration.ofMillis(700);
-  private static final Duration A_CHARACTER = Duration.ofMillis(9);
+  private static final Duration CAPTION_PAUSE = Duration.ofMillis(700);
+  private static final Duration PAUSE_PER_CHARACTER = Duration.ofMillis(9);
 
   private final Fleet fleet;
   private final StatusReader reader;
-  private final Row row;
+  private final TimelineRow row;
   private final Theme theme;
   private final PrintStream out;
   private final Speed speed;
@@ -35,11 +35,7 @@ public final class TimelineView {
   private int rows;
   private boolean afterBlank;
 
-  /**
-   * How fast the demonstration goes.
-   *
-   * @param rate seconds of virtual time that a second of real time shows; infinite to wait for nothing, nor for readers
-   */
+  /** The playback speed in virtual seconds per real second. An infinite rate also skips the pauses for captions. */
   public record Speed(CommandClock clock, double rate) {
     public static final Speed FAST = new Speed(CommandClock.REAL, Double.POSITIVE_INFINITY);
 
@@ -50,15 +46,11 @@ public final class TimelineView {
     }
   }
 
-  /**
-   * A view of a fleet whose members are all there, though none needs to run yet.
-   *
-   * @param width of what it is shown on, in characters
-   */
+  /** Creates a view for a terminal of {@code width} columns. All members must have been added to the fleet. */
   public TimelineView(Fleet fleet, Store store, Theme theme, PrintStream out, Speed speed, int width) {
     this.fleet = fleet;
     this.reader = new StatusReader(store, Fleet.CLUSTER);
-    this.row = new Row(theme, width);
+    this.row = new TimelineRow(theme, width);
     this.width = Math.min(width, WIDTH);
     this.theme = theme;
     this.out = out;
@@ -66,30 +58,30 @@ public final class TimelineView {
     this.last = Scene.of(fleet, reader);
   }
 
-  /** Explains the signs, and shows the fleet from now on. */
+  /** Prints the legend and starts the timeline. */
   void open() {
-    row.legend().forEach(line -> out.println(theme.paint(Style.QUIET, line)));
+    row.legend().forEach(line -> out.println(theme.paint(Style.DIM, line)));
     nextFrame();
   }
 
-  /** Tells what happens, and why, to people who need a moment to read it. */
+  /** Prints a caption, and pauses long enough for the user to read it. */
   void say(String text) {
     frame();
     out.println();
     afterBlank = true;
-    wrapped(text).forEach(line -> out.println(INDENT + theme.paint(Style.TALE, line)));
+    wrapped(text).forEach(line -> out.println(INDENT + theme.paint(Style.CAPTION, line)));
     out.println();
     out.flush();
-    speed.pause(TO_NOTICE.plus(A_CHARACTER.multipliedBy(text.length())));
+    speed.pause(CAPTION_PAUSE.plus(PAUSE_PER_CHARACTER.multipliedBy(text.length())));
   }
 
   void pass(Duration time) {
     fleet.time().pass(time);
   }
 
-  /** Lets time pass until something holds, and a bit longer, so that it shows; returns whether it came to hold. */
-  boolean until(BooleanSupplier holds, Duration atMost) {
-    boolean held = fleet.passUntil(holds, atMost).isPresent();
+  /** Advances time until the condition holds, plus one frame to display it. Returns false on timeout. */
+  boolean until(BooleanSupplier condition, Duration timeout) {
+    boolean held = fleet.passUntil(condition, timeout).isPresent();
     fleet.time().pass(FRAME);
     return held;
   }
@@ -112,9 +104,9 @@ public final class TimelineView {
   }
 
   private void show(Scene scene, List<String> changes) {
-    if (rows++ % HEAD_EVERY == 0) {
+    if (rows++ % ROWS_PER_HEADER == 0) {
       out.print(afterBlank ? "" : System.lineSeparator());
-      out.println(row.head(scene));
+      out.println(row.header(scene));
     }
     afterBlank = false;
     out.println(row.line(scene));
@@ -124,7 +116,7 @@ public final class TimelineView {
     shownAtNanos = scene.at().toNanos();
   }
 
-  /** Returns the lines of a text that is shown indented. */
+  /** Wraps text to the width that remains after the indent. */
   List<String> wrapped(String text) {
     return TextLayout.wrap(text, width - INDENT.length(), "");
   }

@@ -1,5 +1,5 @@
 /**
- * The demonstration: members of production in virtual time, through a storm, as a timeline with explanations, and what
- * the invariants say of it. The same seed gives the same bytes.
+ * The {@code demo} command: runs real members through faults in virtual time, prints a captioned timeline, and checks
+ * the invariants. The same seed gives the same output. Start with {@code Demo}; the script is in {@code Scenario}.
  */
 package dev.rollcall.tools.demo;

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The choices of one run, in order. All later ones are the default, as is one that its point does not have. Immutable.
- * As text, {@code 0:3,7:2} says that the first choice is option 3, the eighth is option 2, and all others are 0.
+ * The option chosen at each choice point of a run. Missing and out-of-range entries mean the default, option 0. The
+ * text {@code 0:3,7:2} selects option 3 at the first point, option 2 at the eighth, and 0 elsewhere. Immutable.
  */
 public record Choices(List<Integer> options) {
   private static final Pattern TEXT = Pattern.compile("\\d{1,5}:\\d{1,4}");
@@ -23,14 +23,14 @@ public record Choices(List<Integer> options) {
     options = List.copyOf(options.subList(0, end));
   }
 
-  /** @throws IllegalArgumentException if the text is not what {@link #toString} returns */
+  /** Parses the format of {@link #toString}. Throws {@link IllegalArgumentException} if the text is malformed. */
   public static Choices parse(String text) {
     List<Integer> options = new ArrayList<>();
     for (String choice : text.split(",", -1)) {
       int colon = choice.indexOf(':');
       int position = TEXT.matcher(choice).matches() ? Integer.parseInt(choice.substring(0, colon)) : -1;
       if (position < options.size()) {
-        throw new IllegalArgumentException(text + " is no list of choices; give rising positions, as in 0:3,7:2");
+        throw new IllegalArgumentException(text + " is not a list of choices; use ascending positions, as in 0:3,7:2");
       }
       options.addAll(Collections.nCopies(position - options.size(), 0));
       options.add(Integer.parseInt(choice.substring(colon + 1)));

@@ -1,24 +1,23 @@
 package dev.rollcall.tools.interleave;
 
-/** Makes the choices of one run. */
+/** Resolves the nondeterministic choices of one run: task order, application calls, delays and faults. */
 interface Chooser {
-  /** Returns one of the options, from 0. */
+  /** Returns the zero-based index of the chosen option. */
   int choose(Point point);
 
   /**
-   * A point at which a run can go on in several ways. Option 0 is the default: the oldest task, no fault, no more
-   * calls. The calls follow, then the delays, the shortest first, and then faults and other tasks.
+   * A point at which a run can continue in several ways. Option 0 is the default: run the oldest task, with no fault or
+   * call. It is followed by the application calls, the delays (shortest first), and then faults and other tasks.
    *
-   * @param calls how many options are calls of the application
-   * @param delays how many let time pass
-   * @param others how many options follow those
+   * @param calls the number of options that are application calls
+   * @param delays the number of options that advance time
+   * @param others the number of remaining options
    */
   record Point(Kind kind, int calls, int delays, int others) {
-    /** Where a point is. */
     enum Kind {
-      /** Before the run. No option counts as a deviation. */
+      /** The choice of the initial state, which never counts as a deviation from the default schedule. */
       SETUP,
-      /** Nothing is left to do. A call here is no deviation. */
+      /** No task is pending, so an application call does not count as a deviation from the default schedule. */
       IDLE,
       BUSY
     }

@@ -54,9 +54,10 @@ public final class InterleaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Interleavings interleavings = new Interleavings(Build.STANDARD);
+    Interleavings interleavings = new Interleavings(MemberFactory.STANDARD);
     if (replay != null) {
-      Interleavings.Replay run = interleavings.replay(BadInputException.parsed("--replay", () -> Choices.parse(replay)));
+      Interleavings.Replay run =
+          interleavings.replay(BadInputException.parsed("--replay", () -> Choices.parse(replay)));
       print(run);
       System.out.println((run.violations().isEmpty() ? "ok   " : "FAIL ") + run.choices());
       return Rollcall.exitCode(run.violations().isEmpty());

@@ -8,7 +8,10 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.List;
 
-/** A member's way to the store. Other things may happen before a transaction, and on both sides of a commit. */
+/**
+ * A member's store connection, with choice points before each transaction, and before and after each commit of writes.
+ * Deliberately not a {@code ForwardingStore}: it ignores timeouts and offers no speculative transactions.
+ */
 final class InterleavedStore implements Store {
   private static final List<String> COMMIT_FAULTS =
       List.of("conflicts", "has an unknown outcome, not applied", "has an unknown outcome, applied");

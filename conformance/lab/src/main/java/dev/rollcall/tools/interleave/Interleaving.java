@@ -42,29 +42,29 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One run: two real members, one actor, election or lock, and the calls and faults that can be chosen. Afterwards the
- * members come to rest, and the history must have all properties. Runs once; not thread-safe.
+ * One run of two real members that share an actor, election or lock, with calls and faults selected by a {@link
+ * Chooser}. The members then run until quiescent, and their history is checked. Single-use; not thread-safe.
  */
 final class Interleaving {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
-  /** Shorter than the lease, so that a drain can time out while the lease is valid. */
+  /** The drain timeout is shorter than the lease, so that a drain can time out while the lease is valid. */
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG).withDrainTimeout(Duration.ofSeconds(4));
   private static final Duration STEP = Duration.ofSeconds(2);
-  private static final Duration LONGEST_REST = Duration.ofMinutes(3);
-  private static final int MOST_TRIES = 2;
-  /** This setup has a free lock. In the next one n1 holds it and n2 waits, and in the last one n1 waits for n2. */
+  private static final Duration QUIESCENCE_TIMEOUT = Duration.ofMinutes(3);
+  private static final int MAX_TRIES = 2;
+  /** Index of the initial state with a free lock. In the next, n1 holds it and n2 waits; the last is the reverse. */
   private static final int FREE_LOCK = 6;
   private static final String LOOP = "member's thread";
   private static final String TIMER = "timer";
   private static final Keys KEYS = new Keys("interleave");
-  private static final List<String> CONDUCTS = List.of("throws", "waits for the latest future");
+  private static final List<String> CALLBACK_FAULTS = List.of("throws", "waits for the latest future");
 
   private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   private final SplittableRandom jitter = new SplittableRandom(1);
   private final List<String> lines = new ArrayList<>();
   private final Chooser chooser;
-  private final Build build;
-  private final boolean tells;
+  private final MemberFactory factory;
+  private final boolean isLogging;
   private final Scheduler scheduler;
   private final History history;
   private final LockHistory locks;
@@ -72,11 +72,11 @@ final class Interleaving {
   private MemorySnapshot contents;
   private boolean isOver;
 
-  /** @param tells whether the log is wanted, which takes time */
-  Interleaving(Chooser chooser, Build build, boolean tells) {
+  /** Prepares a run. Logging is optional, because it slows the search. */
+  Interleaving(Chooser chooser, MemberFactory factory, boolean isLogging) {
     this.chooser = chooser;
-    this.build = build;
-    this.tells = tells;
+    this.factory = factory;
+    this.isLogging = isLogging;
     this.history = new History(this::stored, event -> log(() -> "  " + event));
     this.locks = new LockHistory(history, store::snapshot, KEYS, line -> log(() -> "  " + line));
     this.scheduler = new Scheduler(chooser, this::log, history::look);
@@ -91,17 +91,17 @@ final class Interleaving {
   }
 
   private void log(Supplier<String> line) {
-    if (tells) {
+    if (isLogging) {
       lines.add(String.format(Locale.ROOT, "%7.2f  %s", scheduler.nanos() / 1e9, line.get()));
     }
   }
 
-  /** Returns the choices that were no default, marked with a star, and the events; empty unless it was wanted. */
+  /** Returns the log of events and non-default choices (marked with a star), or an empty list if logging is off. */
   List<String> lines() {
     return lines;
   }
 
-  /** Returns the violations. */
+  /** Executes the run, and returns a description of each violated property. */
   Map<Property, String> run() {
     int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, FREE_LOCK + 2));
     boolean isSerial = setup < 2;
@@ -135,7 +135,7 @@ final class Interleaving {
     log(() -> "* all faults end");
     isOver = true;
     locks.open().stream().filter(LockHistory.Request::isGranted).forEach(LockHistory.Request::end);
-    return rest();
+    return quiesce();
   }
 
   private void prepare(Name name, boolean isHeld, Member first, Member second) {
@@ -179,16 +179,16 @@ final class Interleaving {
     scheduler.offerDelay("n1 pauses until it is failed", CONFIG.failureTimeout().plus(lease), isOwn);
   }
 
-  /** The members are at rest when they owe nothing twice in a row, further apart than any backoff. */
-  private Map<Property, String> rest() {
-    boolean owedNothing = history.violationsAtRest().isEmpty();
-    for (long left = LONGEST_REST.dividedBy(STEP); left > 0 && history.violations().isEmpty(); left--) {
+  /** Runs until two consecutive checks, further apart than any backoff, find no pending work. Returns violations. */
+  private Map<Property, String> quiesce() {
+    boolean wasQuiescent = history.violationsAtRest().isEmpty();
+    for (long left = QUIESCENCE_TIMEOUT.dividedBy(STEP); left > 0 && history.violations().isEmpty(); left--) {
       scheduler.pass(STEP, task -> false);
-      boolean owesNothing = history.violationsAtRest().isEmpty();
-      if (owedNothing && owesNothing) {
+      boolean isQuiescent = history.violationsAtRest().isEmpty();
+      if (wasQuiescent && isQuiescent) {
         return Map.of();
       }
-      owedNothing = owesNothing;
+      wasQuiescent = isQuiescent;
     }
     return history.violations().isEmpty() ? history.violationsAtRest() : history.violations();
   }
@@ -198,22 +198,22 @@ final class Interleaving {
     private final Application application;
     private final MemberDriver driver;
     private final Scheduler.Loop loop;
-    /** What the application has asked of the member's thread while that was running. */
+    /** Application requests that are deferred because the member's thread was running when they were made. */
     private final Queue<Runnable> requests = new ArrayDeque<>();
     private boolean isClosed;
 
     Member(NodeId node, boolean isSerial) {
       this.node = node;
-      this.application = new Application(history, node, true, isSerial, this::during);
+      this.application = new Application(history, node, true, isSerial, this::inCallback);
       this.loop = scheduler.loop(node, LOOP, this::runDriver);
       Scheduler.Loop timer = scheduler.loop(node, TIMER, this::runTimers);
       NodeContext context = new NodeContext(node, "", KEYS, new InterleavedStore(store, scheduler, node),
           scheduler::nanos, () -> Instant.EPOCH.plusNanos(scheduler.nanos()), peer -> true, CONFIG,
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
-      this.driver = build.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
+      this.driver = factory.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
           executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
           executor("elections' executor"), executor("worker"), executor("thread for actors"),
-          executor("thread for elections"), executor("spare thread"), tries -> tries < MOST_TRIES, PeerProbes.NONE,
+          executor("thread for elections"), executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
           timer::wake));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos,
@@ -257,7 +257,7 @@ final class Interleaving {
       });
     }
 
-    /** Only one thread at a time may use the driver. */
+    /** Runs the request now, or queues it if the member's thread is busy, because the driver is not thread-safe. */
     void request(Runnable request) {
       Runnable unlessClosed = () -> {
         if (!isClosed) {
@@ -287,12 +287,12 @@ final class Interleaving {
       application.closed();
     }
 
-    private void during(Application self, Name name, boolean isStart) {
+    private void inCallback(Application self, Name name, boolean isStart) {
       String where = isStart ? "start callback" : "stop callback";
-      int conduct = scheduler.interleave(node, where, CONDUCTS);
-      if (conduct == 0) {
+      int fault = scheduler.interleave(node, where, CALLBACK_FAULTS);
+      if (fault == 0) {
         throw new Application.Failure();
-      } else if (conduct == 1) {
+      } else if (fault == 1) {
         self.latest().ifPresent(request -> {
           for (int round = 0; round < 3 && !request.future().isDone(); round++) {
             self.beginToAwait(request, true);

@@ -19,32 +19,28 @@ import java.util.stream.Stream;
  * Not thread-safe.
  */
 public final class Interleavings {
-  private static final int MOST_CALLS_OF_SEED = 8;
-  private static final int MOST_DEVIATIONS_OF_SEED = 12;
+  private static final int MAX_RANDOM_CALLS = 8;
+  private static final int MAX_RANDOM_DEVIATIONS = 12;
 
-  private final Build build;
+  private final MemberFactory factory;
   private final Map<Property, Choices> failures = new EnumMap<>(Property.class);
   private long runs;
   private long failed;
 
-  /**
-   * A run, for people.
-   *
-   * @param lines what was chosen, marked with a star, and what the applications saw
-   */
+  /** A run with its log, whose lines show the choices (marked with a star) and what the applications observed. */
   public record Replay(Choices choices, List<String> lines, Map<Property, String> violations) {}
 
-  public Interleavings(Build build) {
-    this.build = build;
+  public Interleavings(MemberFactory factory) {
+    this.factory = factory;
   }
 
-  /** Remembers the points of a run and what was chosen there. */
-  private static final class Recorded implements Chooser {
+  /** Records the choice points of a run and the option chosen at each. */
+  private static final class RecordingChooser implements Chooser {
     private final Chooser chooser;
     private final List<Point> points = new ArrayList<>();
     private final List<Integer> options = new ArrayList<>();
 
-    Recorded(Chooser chooser) {
+    RecordingChooser(Chooser chooser) {
       this.chooser = chooser;
     }
 
@@ -57,13 +53,13 @@ public final class Interleavings {
     }
   }
 
-  private Recorded run(Chooser chooser) {
-    Recorded recorded = new Recorded(chooser);
+  private RecordingChooser run(Chooser chooser) {
+    RecordingChooser recorded = new RecordingChooser(chooser);
     Set<Property> broken;
     try {
-      broken = new Interleaving(recorded, build, false).run().keySet();
+      broken = new Interleaving(recorded, factory, false).run().keySet();
     } catch (RuntimeException e) {
-      throw new IllegalStateException("the run of the choices " + new Choices(recorded.options) + " has thrown", e);
+      throw new IllegalStateException("the run with choices " + new Choices(recorded.options) + " threw", e);
     }
     runs++;
     failed += broken.isEmpty() ? 0 : 1;
@@ -81,7 +77,7 @@ public final class Interleavings {
   }
 
   private void exhaust(List<Integer> prefix, int calls, int deviations, int stalls) {
-    Recorded run = run(new Choices(prefix).replay());
+    RecordingChooser run = run(new Choices(prefix).replay());
     for (int at = prefix.size(); at < run.points.size(); at++) {
       Point point = run.points.get(at);
       for (int option = 1; option < point.options(); option++) {
@@ -97,15 +93,13 @@ public final class Interleavings {
     }
   }
 
-  /** Runs the interleaving of a seed, which has more calls and deviations than can be exhausted. */
+  /** Runs one random interleaving, which may have more calls and deviations than an exhaustive search can cover. */
   public void sample(long seed) {
-    run(new Sample(new SplittableRandom(seed)));
+    run(new RandomChooser(new SplittableRandom(seed)));
   }
 
-  /**
-   * Each run has only some kinds of calls and delays. Otherwise {@code close} and long pauses would hide most races.
-   */
-  private static final class Sample implements Chooser {
+  /** Chooses from a random subset of calls and delays, because {@code close} and long pauses would hide most races. */
+  private static final class RandomChooser implements Chooser {
     private final SplittableRandom random;
     private final int rarity;
     private final boolean hasLongDelays;
@@ -113,12 +107,12 @@ public final class Interleavings {
     private int calls;
     private int deviations;
 
-    Sample(SplittableRandom random) {
+    RandomChooser(SplittableRandom random) {
       this.random = random;
       this.rarity = 2 << random.nextInt(4);
       this.hasLongDelays = random.nextInt(3) == 0;
-      this.calls = 2 + random.nextInt(MOST_CALLS_OF_SEED - 1);
-      this.deviations = 1 + random.nextInt(MOST_DEVIATIONS_OF_SEED);
+      this.calls = 2 + random.nextInt(MAX_RANDOM_CALLS - 1);
+      this.deviations = 1 + random.nextInt(MAX_RANDOM_DEVIATIONS);
     }
 
     @Override
@@ -147,7 +141,7 @@ public final class Interleavings {
     return failed;
   }
 
-  /** Returns a short run for each property that was violated. */
+  /** Returns a minimized failing run for each violated property. */
   public Map<Property, Replay> failures() {
     Map<Property, Replay> shortest = new EnumMap<>(Property.class);
     failures.forEach((property, choices) -> shortest.put(property, replay(shrink(choices, property))));
@@ -155,20 +149,18 @@ public final class Interleavings {
   }
 
   public Replay replay(Choices choices) {
-    Interleaving interleaving = new Interleaving(choices.replay(), build, true);
+    Interleaving interleaving = new Interleaving(choices.replay(), factory, true);
     Map<Property, String> violations = interleaving.run();
     return new Replay(choices, interleaving.lines(), violations);
   }
 
-  /**
-   * Takes choices back for as long as the run still fails. The later ones may have to move, to meet the same points.
-   */
+  /** Minimizes a failing run by removing choices. Later choices may have to shift to reach the same choice points. */
   private Choices shrink(Choices failing, Property property) {
     Choices smallest = failing;
     for (int at = smallest.options().size() - 1; at > 0; at--) {
       if (at < smallest.options().size() && smallest.options().get(at) != 0) {
         Optional<Choices> smaller = without(smallest.options(), at)
-            .filter(other -> new Interleaving(other.replay(), build, false).run().containsKey(property)).findFirst();
+            .filter(other -> new Interleaving(other.replay(), factory, false).run().containsKey(property)).findFirst();
         if (smaller.isPresent()) {
           smallest = smaller.get();
           at = smallest.options().size();
@@ -178,7 +170,7 @@ public final class Interleavings {
     return smallest;
   }
 
-  /** Returns the choices without one, with ever more of the defaults around it left out. */
+  /** Returns candidates that omit the choice at the given index and increasingly many of the defaults around it. */
   private static Stream<Choices> without(List<Integer> options, int at) {
     int from = at;
     while (from > 1 && options.get(from - 1) == 0) {

@@ -13,21 +13,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The tasks of all members and their clock, on one thread. At each point it asks the {@link Chooser} what happens next.
- * A task that calls the store or the application is interrupted by running other things inside that call. So of two
- * tasks that overlap, the later one ends first. Not thread-safe.
+ * Runs the tasks of all members on one thread in virtual time, and asks the {@link Chooser} what happens next. It
+ * simulates preemption by running other tasks inside a task's call to the store or the application, so overlapping
+ * tasks always finish in reverse order of starting. Not thread-safe.
  */
 final class Scheduler {
-  /** For how long after a choice the timers still belong to the explored part of a run: the longest backoff. */
+  /** Timers that fire within this time after a choice are still explored. The value covers the longest backoff. */
   private static final Duration HORIZON = Duration.ofMillis(1100);
-  /** Each run of a loop takes this long, so that a loop that asks to run at once cannot stop the clock. */
+  /** The virtual duration of one loop iteration, so that time advances even if a loop never waits. */
   private static final long TICK_NANOS = 1_000;
-  /** Bounds the stack, and the length of a run whose choices keep it busy. */
-  private static final int MOST_POINTS = 2_000;
+  /** The maximum number of choice points in a run, which bounds its length and stack depth. */
+  private static final int MAX_POINTS = 2_000;
 
   private final Chooser chooser;
   private final Consumer<Supplier<String>> log;
-  private final Runnable look;
+  private final Runnable onChange;
   private final List<Task> queue = new ArrayList<>();
   private final List<Loop> loops = new ArrayList<>();
   private final List<Option> calls = new ArrayList<>();
@@ -37,13 +37,13 @@ final class Scheduler {
   private boolean isChoosing;
   private int points;
 
-  /** Something that can be chosen. */
+  /** An application call or delay that the chooser can select, with its text for the log. */
   record Option(String text, Runnable action) {}
 
-  /** @param thread the executor or loop that it belongs to */
+  /** A unit of work on the named executor or loop of a node. */
   record Task(NodeId node, String thread, Runnable action) {}
 
-  /** A thread that runs when it is woken, or at the time that it last named. */
+  /** A simulated event loop, which runs when it is woken or when the delay that it last returned has elapsed. */
   final class Loop {
     private final Task task;
     private long dueNanos = Long.MAX_VALUE;
@@ -69,11 +69,11 @@ final class Scheduler {
     }
   }
 
-  /** @param look is called whenever the store, a member or the clock may have changed */
-  Scheduler(Chooser chooser, Consumer<Supplier<String>> log, Runnable look) {
+  /** Creates a scheduler that calls {@code onChange} whenever the store, a member or the clock may have changed. */
+  Scheduler(Chooser chooser, Consumer<Supplier<String>> log, Runnable onChange) {
     this.chooser = chooser;
     this.log = log;
-    this.look = look;
+    this.onChange = onChange;
   }
 
   long nanos() {
@@ -90,17 +90,17 @@ final class Scheduler {
     return loop;
   }
 
-  /** Offers a call of the application at each point. */
+  /** Adds an application call to the options of every choice point. */
   void offerCall(String text, Runnable call) {
     calls.add(new Option(text, call));
   }
 
-  /** Offers at each point that time passes, while some tasks do not run. */
+  /** Adds a delay, during which the matching tasks are stalled, to the options of every choice point. */
   void offerDelay(String text, Duration time, Predicate<Task> isStalled) {
     delays.add(new Option(text, () -> pass(time, isStalled)));
   }
 
-  /** Follows the chooser until nothing is left to do and it makes no more calls. */
+  /** Executes the chooser's choices until no task is pending and the chooser makes no further call. */
   void explore() {
     isChoosing = true;
     horizonNanos = nanos;
@@ -124,14 +124,14 @@ final class Scheduler {
   }
 
   /**
-   * Lets other things happen in the middle of a task.
+   * Inserts a choice point into the running task, at which other tasks may run or a fault may be injected.
    *
-   * @param faults what may happen to the task here, for the log
-   * @return the index of the fault; -1 if the task goes on without one
+   * @param faults descriptions of the faults that are possible here
+   * @return the index of the chosen fault, or -1 for no fault
    */
   int interleave(NodeId node, String where, List<String> faults) {
     while (isChoosing) {
-      look.run();
+      onChange.run();
       List<Task> ready = ready(task -> false);
       int option = choose(Kind.BUSY, faults, ready);
       int fault = option - 1 - calls.size() - delays.size();
@@ -148,7 +148,7 @@ final class Scheduler {
   }
 
   private int choose(Kind kind, List<String> faults, List<Task> tasks) {
-    return ++points > MOST_POINTS ? 0
+    return ++points > MAX_POINTS ? 0
         : chooser.choose(new Point(kind, calls.size(), delays.size(), faults.size() + tasks.size()));
   }
 
@@ -158,7 +158,7 @@ final class Scheduler {
       Option chosen = delay < 0 ? calls.get(option - 1) : delays.get(delay);
       log.accept(() -> "* " + when + chosen.text);
       chosen.action.run();
-      look.run();
+      onChange.run();
     } else {
       Task task = tasks.get(delay - delays.size());
       log.accept(() -> "* " + when + "the " + task.thread + " of " + task.node + " runs first");
@@ -167,7 +167,7 @@ final class Scheduler {
     horizonNanos = nanos + HORIZON.toNanos();
   }
 
-  /** Returns the oldest task of each executor, and the loops that are due. A member's executor drains its own queue. */
+  /** Returns the tasks that can run next: the oldest of each executor, and the loops that are due. */
   private List<Task> ready(Predicate<Task> isStalled) {
     List<Task> ready = new ArrayList<>();
     for (Task task : queue) {
@@ -192,15 +192,15 @@ final class Scheduler {
   private void run(Task task) {
     queue.remove(task);
     task.action.run();
-    look.run();
+    onChange.run();
   }
 
   private void advanceTo(long next) {
     nanos = Math.max(nanos, next);
-    look.run();
+    onChange.run();
   }
 
-  /** Lets time pass without choices. All tasks run in the default order, except those that are stalled. */
+  /** Advances time without choice points. All tasks run in the default order, except those that are stalled. */
   void pass(Duration time, Predicate<Task> isStalled) {
     boolean wasChoosing = isChoosing;
     isChoosing = false;

@@ -1,5 +1,5 @@
 /**
- * Explores the threads of two real members without any thread. A {@link dev.rollcall.tools.interleave.Chooser} decides
- * which task runs next, when the application calls, and which faults strike. A list of choices is a whole run.
+ * Explores the thread interleavings of two real members on a single thread. A list of choices (task order, application
+ * calls, faults) determines a run. Start with {@code Interleavings}, the search, and {@code Interleaving}, one run.
  */
 package dev.rollcall.tools.interleave;

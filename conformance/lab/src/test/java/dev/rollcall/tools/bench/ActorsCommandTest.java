@@ -16,7 +16,7 @@ class ActorsCommandTest {
   private Path temp;
 
   @Test
-  void when_all_members_restart_then_no_actor_is_lost_and_each_member_has_its_share_again() throws IOException {
+  void a_rolling_restart_loses_no_actor_and_ends_balanced() throws IOException {
     CommandRun done = CommandRun.into(temp, "actors --members 3 --actors 30 --lease 500 --rest 6 --backwards");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("30 actors on 3 members, on the embedded store", "restart all members",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BenchmarkCommandTest {
   @Test
-  void benchmark_compares_tlc_alone_with_exploring(@TempDir Path temp) throws IOException {
+  void the_benchmark_compares_plain_tlc_with_conformance_checking(@TempDir Path temp) throws IOException {
     CommandRun done = CommandRun.of("benchmark", "Tiny", "--rounds", "1",
         "--spec", TinyModel.write(temp.resolve("tla")).toString(), "--out", temp.resolve("out").toString());
 

@@ -17,12 +17,12 @@ class ComparisonTest {
   }
 
   @Test
-  void contenders_take_turns_and_the_first_round_does_not_count() {
-    List<String> told = new ArrayList<>();
+  void contenders_alternate_and_the_warm_up_round_is_not_measured() {
+    List<String> progress = new ArrayList<>();
     List<Comparison.Row> rows =
-        new Comparison(List.of(contender("a", 10), contender("b", 20)), told::add).run(3);
+        new Comparison(List.of(contender("a", 10), contender("b", 20)), progress::add).run(3);
     assertThat(order).containsExactly("a", "b", "a", "b", "a", "b", "a", "b");
-    assertThat(told).startsWith("a, warming up", "b, warming up", "a, round 1").hasSize(8);
+    assertThat(progress).startsWith("a, warming up", "b, warming up", "a, round 1").hasSize(8);
     assertThat(rows).extracting(Comparison.Row::name).containsExactly("a", "b");
     assertThat(rows).extracting(Comparison.Row::transitions).containsExactly(10L, 20L);
     assertThat(rows).allSatisfy(row -> assertThat(row.seconds()).hasSize(3));
@@ -33,7 +33,7 @@ class ComparisonTest {
   }
 
   @Test
-  void the_median_is_between_the_two_in_the_middle() {
+  void the_median_of_an_even_sample_is_the_mean_of_the_middle_values() {
     Comparison.Row row =
         new Comparison.Row("x", 1, List.of(9.0, 1.0, 2.0, 4.0), List.of(1.0), List.of(5.0), List.of(6.0), 0);
     assertThat(row.medianSeconds()).isEqualTo(3.0);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ElectionCostTest {
   @Test
-  void when_ten_members_stand_for_ten_thousand_elections_then_idle_cost_and_failover_stay_within_their_limits() {
+  void idle_traffic_and_failover_time_stay_within_limits_with_ten_thousand_elections() {
     ElectionCost.Result result = new ElectionCost(10, 10_000, Duration.ofMinutes(1), 1, what -> {}).run(3);
     assertThat(result.transactions()).isPositive()
         .isLessThanOrEqualTo(ElectionCost.LIMIT * result.transactionsWithout());

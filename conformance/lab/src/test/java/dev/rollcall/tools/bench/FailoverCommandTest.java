@@ -11,13 +11,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the user is told of failovers. */
 class FailoverCommandTest {
   @TempDir
   private Path temp;
 
   @Test
-  void times_in_virtual_time_are_told_with_their_bound_and_seed() throws IOException {
+  void virtual_failover_times_are_reported_with_their_bound_and_seed() throws IOException {
     CommandRun done = CommandRun.into(temp, "failover --virtual --rounds 50 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("5 nodes on the embedded store, virtual time", "lease 1,000 ms", "seed 5",
@@ -30,7 +29,7 @@ class FailoverCommandTest {
   }
 
   @Test
-  void times_in_real_time_are_judged_with_a_heartbeat_interval_to_spare() {
+  void the_real_time_limit_is_the_failover_bound_plus_one_heartbeat_interval() {
     CommandRun done = CommandRun.into(temp, "failover --rounds 1 --nodes 3");
     assertThat(done.exit()).as(done.err()).isIn(Rollcall.VERIFIED, Rollcall.VIOLATION);
     assertThat(done.out()).contains("3 nodes on the embedded store, real time", "bound 1,303 ms",
@@ -38,7 +37,7 @@ class FailoverCommandTest {
   }
 
   @Test
-  void a_failure_timeout_that_does_not_fit_the_lease_is_told_in_one_line() {
+  void a_failure_timeout_too_short_for_the_lease_gives_a_one_line_error() {
     CommandRun done = CommandRun.into(temp, "failover --failure-timeout 1s");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: failureTimeout is PT1S").hasLineCount(1);

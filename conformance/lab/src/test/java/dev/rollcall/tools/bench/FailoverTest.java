@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long clusters are without a primary after theirs was killed. */
 class FailoverTest {
   private static Failover.Options options(int nodes, int votes, int rounds, long seed) {
     return options(Duration.ofMillis(1_500), nodes, votes, rounds, seed);
@@ -32,20 +31,20 @@ class FailoverTest {
 
   @ParameterizedTest
   @CsvSource({"3, 1, 100", "5, 1, 100", "5, 3, 100", "40, 2, 20"})
-  void when_steps_take_no_time_then_no_failover_takes_longer_than_its_bound(int nodes, int votes, int count) {
+  void no_failover_exceeds_the_bound_in_virtual_time(int nodes, int votes, int count) {
     Failover.Options options = options(nodes, votes, count, 1);
     List<Integer> rounds = new ArrayList<>();
     MeasuredTimes result = Failover.virtual(options).run(rounds::add);
     assertThat(rounds).hasSize(count);
     assertThat(result.sorted()).hasSize(count).isSorted();
     assertThat(result.max()).isLessThanOrEqualTo(options.bound().plus(Failover.TICK));
-    // Nobody may be succeeded before its lease is over, and that began at most a heartbeat interval before.
+    // A successor must wait for the old lease, which was renewed at most one heartbeat interval before the crash.
     assertThat(result.sorted().get(0)).isGreaterThan(
         options.config().leaseDuration().minus(options.settings().heartbeatInterval()));
   }
 
   @Test
-  void when_the_timeout_ends_just_after_a_poll_then_the_bound_is_almost_reached() {
+  void failover_nearly_reaches_the_bound_if_the_timeout_expires_just_after_a_poll() {
     Failover.Options options = options(Duration.ofMillis(1_510), 5, 3, 500, 1);
     Duration most = Failover.virtual(options).run(round -> {}).max();
     Duration slots = options.settings().electionSlot().multipliedBy(4);
@@ -53,14 +52,14 @@ class FailoverTest {
   }
 
   @Test
-  void when_a_seed_is_given_again_then_the_times_are_the_same() {
+  void the_same_seed_gives_the_same_failover_times() {
     MeasuredTimes first = Failover.virtual(options(5, 1, 20, 7)).run(round -> {});
     assertThat(Failover.virtual(options(5, 1, 20, 7)).run(round -> {})).isEqualTo(first);
     assertThat(Failover.virtual(options(5, 1, 20, 8)).run(round -> {})).isNotEqualTo(first);
   }
 
   @Test
-  void when_a_primary_is_killed_in_real_time_then_another_succeeds_it() {
+  void a_primary_killed_in_real_time_is_replaced_after_its_lease_expires() {
     try (MemoryStore store = new MemoryStore()) {
       Failover.Options options = options(3, 1, 2, 1);
       MeasuredTimes result = Failover.real(store, options).run(round -> {});
@@ -70,26 +69,26 @@ class FailoverTest {
   }
 
   @Test
-  void when_members_do_not_become_well_then_the_wait_ends() {
+  void the_benchmark_times_out_if_members_never_become_healthy() {
     Duration lease = Duration.ofMillis(10);
     MembershipConfig config = new MembershipConfig(lease, Duration.ofMillis(15), 0.01, lease, 1, 4);
     try (Store lost = new ScriptedStore(new MemoryStore(), FaultScript.always(Fault.UNAVAILABLE))) {
       Failover.Options options = new Failover.Options(config, MemberSettings.of(config), 3, 1, 1);
       assertThatThrownBy(() -> Failover.real(lost, options).run(round -> {}))
-          .isInstanceOf(Failover.NotInTimeException.class).hasMessageContainingAll("all members are well",
+          .isInstanceOf(Failover.NotInTimeException.class).hasMessageContainingAll("all members are healthy",
               "60 failure timeouts",
               "this machine may be too slow");
     }
   }
 
   @Test
-  void when_times_are_measured_then_each_percentile_is_one_of_them() {
+  void percentiles_are_measured_values_without_interpolation() {
     MeasuredTimes result =
         new MeasuredTimes(List.of(Duration.ofMillis(3), Duration.ofMillis(1), Duration.ofMillis(2)));
     assertThat(result.percentile(0.5)).isEqualTo(Duration.ofMillis(2));
     assertThat(result.percentile(0.01)).isEqualTo(Duration.ofMillis(1));
     assertThat(result.max()).isEqualTo(Duration.ofMillis(3));
-    assertThat(result.beyond(Duration.ofMillis(1))).isEqualTo(2);
+    assertThat(result.countAbove(Duration.ofMillis(1))).isEqualTo(2);
     assertThatIllegalArgumentException().isThrownBy(() -> new MeasuredTimes(List.of()))
         .withMessageContaining("no time was measured");
   }

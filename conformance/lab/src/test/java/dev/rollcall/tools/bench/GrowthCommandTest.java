@@ -16,10 +16,10 @@ class GrowthCommandTest {
   private Path temp;
 
   @Test
-  void when_two_sizes_are_measured_then_each_scenario_does_its_work_and_has_a_ratio() throws IOException {
+  void every_scenario_runs_and_reports_a_cost_ratio_between_two_sizes() throws IOException {
     CommandRun done = CommandRun.into(temp, "growth --members 3 --actors 40,10 --locks 2 --lease 500 --seed 7");
 
-    // The verdict depends on times, so it only has to agree with the table.
+    // The verdict depends on real time, so check only that the exit code agrees with the printed table.
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.exitCode(!done.out().contains("FAIL")));
     assertThat(done.out()).contains("on the embedded store", "seed 7", "10 actors", "40 actors", "ratios");
     JsonNode report = new ObjectMapper().readTree(temp.resolve("growth.json").toFile());
@@ -32,7 +32,7 @@ class GrowthCommandTest {
   }
 
   @Test
-  void when_there_is_only_one_size_then_it_is_bad_input() {
+  void a_single_distinct_actor_count_is_rejected() {
     assertThat(CommandRun.into(temp, "growth --actors 10,10").err()).contains("two different numbers");
   }
 }

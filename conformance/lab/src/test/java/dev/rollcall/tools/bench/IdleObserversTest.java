@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class IdleObserversTest {
   @Test
-  void when_nothing_happens_then_a_thousand_observers_cost_the_store_less_than_as_many_members() {
+  void an_idle_observer_causes_less_store_traffic_than_an_idle_member() {
     Scale.Result members = new Scale(Duration.ofMinutes(1), 1, 100, what -> {}).run();
     IdleObservers.Result observers = IdleObservers.measure(1_000, Duration.ofMinutes(1), 1);
     assertThat(observers.calm().commits()).isZero();

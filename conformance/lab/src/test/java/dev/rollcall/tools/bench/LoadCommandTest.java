@@ -13,13 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the user is told of a load. */
 class LoadCommandTest {
   @TempDir
   private Path temp;
 
   @Test
-  void a_cluster_has_a_table_and_the_file_has_the_counts() throws IOException {
+  void load_prints_a_table_and_writes_the_counts_as_json() throws IOException {
     CommandRun done = CommandRun.into(temp, "load --nodes 3 --seconds 4 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("the embedded store", "a heartbeat each 2500 ms, seed 5", "3 nodes", "view read",
@@ -38,9 +37,9 @@ class LoadCommandTest {
   @CsvSource({
       "--unpaced, --unpaced needs --store fdb",
       "--store fdb --cluster-file=, the cluster file"})
-  void bad_input_is_told_in_one_line(String options, String told) {
+  void invalid_options_give_an_error_without_a_stack_trace(String options, String message) {
     CommandRun done = CommandRun.into(temp, "load " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(done.err()).startsWith("error: ").contains(told).doesNotContain("\tat ");
+    assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");
   }
 }

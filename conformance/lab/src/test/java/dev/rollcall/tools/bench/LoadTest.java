@@ -22,39 +22,39 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What is counted of a cluster, whatever time it takes. */
+/** Checks the load benchmark's operation counts, not its timings. */
 class LoadTest {
   private static final int NODES = 5;
   private static final int SUCCESSORS = 2;
 
-  /** An interval of 0.75 s, so that in 1.5 s each node has two turns. */
+  /** Gives a heartbeat interval of 0.75 s, so that each node runs twice in 1.5 s. */
   private static final MembershipConfig CONFIG =
       new MembershipConfig(Duration.ofSeconds(3), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(3), 1, SUCCESSORS);
 
-  private static final List<String> TOLD = new ArrayList<>();
+  private static final List<String> PROGRESS = new ArrayList<>();
   private static Load.Result result;
 
   @BeforeAll
-  static void a_paced_cluster_is_measured_once() {
-    result = load(new MemoryStore(), true, TOLD::add);
+  static void measurePacedCluster() {
+    result = load(new MemoryStore(), true, PROGRESS::add);
   }
 
-  private static Load.Result load(Store store, boolean paced, Consumer<String> told) {
+  private static Load.Result load(Store store, boolean paced, Consumer<String> progress) {
     Duration time = paced ? Duration.ofMillis(1_500) : Duration.ofMillis(20);
-    return new Load(store, new Load.Options(CONFIG, 2, time, paced, 7), told).run(NODES);
+    return new Load(store, new Load.Options(CONFIG, 2, time, paced, 7), progress).run(NODES);
   }
 
   @Test
-  void every_node_joins_reads_the_view_and_takes_its_turns() {
+  void every_node_joins_reads_the_view_and_sends_heartbeats() {
     assertThat(result.rows()).extracting(Load.Row::name)
         .containsExactly("join", "view read", "heartbeat", "poll", "one key for all");
-    // The first node is a member at once, the others in two steps.
+    // The first node joins with one commit, and every other node with two.
     assertThat(result.joins().counts().commits()).isGreaterThanOrEqualTo(2 * NODES - 1);
     assertThat(result.viewReads().steps()).isEqualTo(NODES);
     assertThat(result.heartbeats().steps()).isBetween((long) NODES, 2L * NODES);
     assertThat(result.rows()).allSatisfy(row -> assertThat(row.failed()).as(row.name()).isZero());
     assertThat(result.heartbeatsDuePerSecond()).isEqualTo(NODES / 0.75);
-    assertThat(TOLD).contains("joining, 0 of 5", "heartbeats and polls", "one key for all");
+    assertThat(PROGRESS).contains("joining, 0 of 5", "heartbeats and polls", "one key for all");
   }
 
   @Test
@@ -67,7 +67,7 @@ class LoadTest {
   }
 
   @Test
-  void view_reads_read_every_node_and_neither_they_nor_polls_write() {
+  void view_reads_cover_every_node_and_view_reads_and_polls_are_read_only() {
     for (Load.Row row : List.of(result.polls(), result.viewReads())) {
       StoreTraffic.Counts counts = row.counts();
       assertThat(counts.commits() + counts.keysWritten() + counts.bytesWritten()).isZero();
@@ -77,7 +77,7 @@ class LoadTest {
   }
 
   @Test
-  void without_a_pace_the_capacity_counts_members_that_cost_as_much_as_simulated_idle_ones() {
+  void the_capacity_estimate_assumes_the_same_traffic_per_member_as_the_simulator() {
     int nodes = 30;
     Load.Options options = new Load.Options(Scale.CONFIG, 1, Duration.ofMillis(300), false, 7);
     Load.Result unpaced = new Load(Fleet.newStore(), options, what -> {}).run(nodes);
@@ -93,30 +93,30 @@ class LoadTest {
   }
 
   @Test
-  void a_conflict_of_a_heartbeat_is_found() {
-    // A transaction that only reads cannot conflict, so the fault is repeated until one does.
+  void a_heartbeat_conflict_is_reported() {
+    // Read-only transactions cannot conflict, so keep injecting the conflict until it hits a write.
     AtomicReference<ScriptedStore> store = new AtomicReference<>();
     AtomicBoolean measuring = new AtomicBoolean();
     store.set(new ScriptedStore(new MemoryStore(),
         n -> measuring.get() && store.get().struck() == 0 ? Fault.CONFLICT : Fault.NONE));
-    Load.Result troubled = load(store.get(), false, what -> measuring.set(what.equals("heartbeats and polls")));
-    assertThat(troubled.heartbeats().counts().conflicts()).isPositive().isEqualTo(store.get().struck());
-    assertThat(troubled.heartbeatsConflicted()).isTrue();
-    assertThat(troubled.heartbeats().failed()).as("it was tried again").isZero();
+    Load.Result conflicted = load(store.get(), false, what -> measuring.set(what.equals("heartbeats and polls")));
+    assertThat(conflicted.heartbeats().counts().conflicts()).isPositive().isEqualTo(store.get().struck());
+    assertThat(conflicted.heartbeatsConflicted()).isTrue();
+    assertThat(conflicted.heartbeats().failed()).as("the heartbeat was retried").isZero();
   }
 
   @Test
-  void a_store_that_is_never_reached_ends_it() {
+  void the_benchmark_fails_if_the_store_is_never_available() {
     Store store = new ScriptedStore(new MemoryStore(), n -> Fault.UNAVAILABLE);
     MembershipConfig quick =
         new MembershipConfig(Duration.ofMillis(30), Duration.ofMillis(50), 0.01, Duration.ofMillis(30), 1, 4);
     Load load = new Load(store, new Load.Options(quick, 2, Duration.ofMillis(10), true, 7), what -> {});
     assertThatThrownBy(() -> load.run(NODES)).isInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("node-00000 was to join");
+        .hasMessageContaining("node-00000 was joining");
   }
 
   @Test
-  void a_place_is_empty_after_it_was_cleared() {
+  void the_scratch_store_is_empty_after_a_measurement() {
     try (ScratchStore scratch = ScratchStore.embedded()) {
       Load.Options options = new Load.Options(CONFIG, 1, Duration.ofMillis(1), false, 7);
       scratch.runAndClear(store -> new Load(store, options, what -> {}).run(2));

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the user is told of recoveries. */
 class RecoverCommandTest {
   @TempDir
   private Path temp;
@@ -23,7 +22,7 @@ class RecoverCommandTest {
   }
 
   @Test
-  void times_are_told_by_kind_of_cluster_with_their_bound_and_seed() throws IOException {
+  void recovery_times_are_reported_per_configuration_with_their_bound_and_seed() throws IOException {
     CommandRun done = CommandRun.into(temp, "recover --histories 24 --nodes 3..5 --seed 5 --round-trip 0s");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("24 histories", "nodes 3..5, probes both, votes 1,2", "lease 10,000 ms", "seed 5",
@@ -40,7 +39,7 @@ class RecoverCommandTest {
   }
 
   @Test
-  void a_history_can_be_told_event_by_event() {
+  void the_timeline_option_prints_the_events_of_a_history() {
     CommandRun done = CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes on --votes 1 --timeline");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("History of seed 1, 3 nodes, probes on, votes 1",
@@ -48,7 +47,7 @@ class RecoverCommandTest {
   }
 
   @Test
-  void a_history_that_takes_too_long_is_told_with_a_command_that_repeats_it() throws IOException {
+  void a_slow_recovery_is_reported_with_a_command_that_reproduces_it() throws IOException {
     CommandRun done =
         CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes off --votes 1 --seed 4 --limit 1ms");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VIOLATION);
@@ -62,9 +61,9 @@ class RecoverCommandTest {
   @CsvSource(delimiter = '|', value = {
       "--nodes 2 --votes 3 | --nodes must be at least 3",
       "--failure-timeout 10s | failureTimeout is PT10S"})
-  void bad_input_is_told_in_one_line(String options, String told) {
+  void invalid_options_give_an_error_without_a_stack_trace(String options, String message) {
     CommandRun done = CommandRun.into(temp, "recover " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(done.err()).startsWith("error: ").contains(told).doesNotContain("\tat ");
+    assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How soon clusters are whole again after random histories. */
+/** Checks the recovery time of simulated clusters after random fault histories. */
 class RecoveryTest {
   private static final int HISTORIES = 200;
   private static final MembershipConfig DEFAULTS = MembershipConfig.DEFAULT;
@@ -30,46 +30,46 @@ class RecoveryTest {
         histories, seed);
   }
 
-  private static void mustAllBeWithinTheBound(RecoveryOptions options) {
+  private static void assertAllRecoverWithinBound(RecoveryOptions options) {
     List<RecoveryRow.Result> results = new ArrayList<>();
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     runs.run(Runtime.getRuntime().availableProcessors(), options.schedules().iterator(),
         result -> results.add(RecoveryRow.Result.of(result, result.recovery().bound())));
     assertThat(runs.failures()).extracting(result -> result.schedule().seed() + " " + result.violations()).isEmpty();
     assertThat(results).hasSize(options.histories()).allMatch(RecoveryRow.Result::isFine);
-    assertThat(results).as("some took as long as it takes to watch one dead node")
+    assertThat(results).as("some recoveries take longer than the failure timeout")
         .anyMatch(result -> result.took().filter(time -> time.compareTo(options.failureTimeout()) > 0).isPresent());
   }
 
   @Test
-  void when_random_histories_end_then_the_survivors_are_whole_within_the_bound() {
-    mustAllBeWithinTheBound(options(DEFAULTS.failureTimeout(), List.of(3, 4, 5, 7, 9), HISTORIES, 1));
+  void clusters_recover_from_random_faults_within_the_bound() {
+    assertAllRecoverWithinBound(options(DEFAULTS.failureTimeout(), List.of(3, 4, 5, 7, 9), HISTORIES, 1));
   }
 
   @Test
-  void when_no_poll_comes_just_as_the_timeout_ends_then_the_bound_holds() {
-    mustAllBeWithinTheBound(options(Duration.ofMillis(15_010), List.of(12, 20, 40), 9, 1001));
+  void the_recovery_bound_holds_if_the_failure_timeout_expires_between_polls() {
+    assertAllRecoverWithinBound(options(Duration.ofMillis(15_010), List.of(12, 20, 40), 9, 1001));
   }
 
   /**
-   * Once dead nodes were found a window at a time (300886, 6049), failed before their watcher knew, or hidden by leaving
-   * nodes (607129, 607428, 1165).
+   * Replays schedules that once exceeded the recovery bound. Dead nodes were detected one monitoring window at a time
+   * (300886, 6049), marked as failed before their monitor noticed, or hidden by leaving nodes (607129, 607428, 1165).
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
       "50, 25106", "1014, 20328", "11115, 23397", "10985, 17870", "300886, 15331", "607129, 17296", "607428, 17018",
       "1165, 16713", "6049, 28563"})
-  void when_a_history_took_too_long_once_then_it_no_longer_does(long seed, long tookMillis) throws IOException {
+  void schedules_that_once_recovered_too_slowly_stay_within_the_bound(long seed, long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";
     String text = new String(RecoveryTest.class.getResourceAsStream(file).readAllBytes(), StandardCharsets.UTF_8);
     SimulationResult result =
         new Simulation(ScheduleFile.read(file, text), MemberActions.STANDARD, false).run();
     assertThat(result.violations()).isEmpty();
-    assertThat(result.recovery().took().orElseThrow().toMillis()).as("still as hard a case").isEqualTo(tookMillis);
+    assertThat(result.recovery().took().orElseThrow().toMillis()).as("the pinned recovery time").isEqualTo(tookMillis);
   }
 
   @Test
-  void when_histories_are_drawn_then_each_kind_of_cluster_has_its_share() {
+  void histories_are_divided_evenly_among_cluster_configurations() {
     RecoveryOptions options = options(DEFAULTS.failureTimeout(), List.of(3, 5), 16, 7);
     List<Schedule> schedules = options.schedules().toList();
     assertThat(schedules).extracting(Schedule::seed).first().isEqualTo(7L);
@@ -84,7 +84,7 @@ class RecoveryTest {
   }
 
   @Test
-  void when_there_are_many_sizes_then_neighbours_are_summed_up_together() {
+  void adjacent_cluster_sizes_share_a_row_if_there_are_many_sizes() {
     List<RecoveryRow.Result> results = new ArrayList<>();
     for (int nodes = 3; nodes <= 14; nodes++) {
       Optional<Duration> took = nodes == 14 ? Optional.empty() : Optional.of(Duration.ofSeconds(nodes));

@@ -13,13 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the user is told of members' costs. */
 class ScaleCommandTest {
   @TempDir
   private Path temp;
 
   @Test
-  void sizes_are_compared_and_the_file_has_the_counts() throws IOException {
+  void scale_compares_cluster_sizes_and_writes_the_counts_as_json() throws IOException {
     CommandRun done = CommandRun.into(temp, "scale --members 4,10,60 --minutes 1 --seed 5 --idle-seconds 1");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("4 successors, no probes, 1 min, seed 5", "calm:", "crash:",
@@ -38,17 +37,17 @@ class ScaleCommandTest {
   }
 
   @Test
-  void the_least_size_that_is_compared_is_that_of_the_default_settings() {
-    assertThat(Scale.LEAST).isEqualTo(Scale.CONFIG.successors() + 2);
+  void the_minimum_compared_cluster_size_follows_from_the_default_successor_count() {
+    assertThat(Scale.MIN_COMPARED_SIZE).isEqualTo(Scale.CONFIG.successors() + 2);
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "--members 5,10 | --members must have two sizes of 6 or more",
       "--members 10,10 | --members must have two sizes of 6 or more"})
-  void bad_input_is_told_in_one_line(String options, String told) {
+  void fewer_than_two_comparable_cluster_sizes_are_rejected(String options, String message) {
     CommandRun done = CommandRun.into(temp, "scale " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(done.err()).startsWith("error: ").contains(told).doesNotContain("\tat ");
+    assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");
   }
 }

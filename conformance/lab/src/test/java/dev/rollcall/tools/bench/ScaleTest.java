@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a member costs, in clusters of a few sizes; by counts, which are the same on any machine. */
+/** Checks the cost per member at several cluster sizes, using operation counts, which are machine-independent. */
 class ScaleTest {
-  private static final Duration CALM = Duration.ofMinutes(1);
+  private static final Duration IDLE = Duration.ofMinutes(1);
 
   private static Scale.Result measured(int size) {
-    return new Scale(CALM, 1, size, what -> {}).run();
+    return new Scale(IDLE, 1, size, what -> {}).run();
   }
 
   @Test
-  void when_a_cluster_is_larger_then_a_member_costs_the_same() {
+  void the_idle_cost_per_member_does_not_grow_with_cluster_size() {
     Scale.Result small = measured(10);
     Scale.Result large = measured(300);
     Scale.Flatness flatness = Scale.Flatness.of(List.of(large, small));
@@ -32,26 +32,26 @@ class ScaleTest {
   }
 
   @Test
-  void when_a_member_crashes_then_it_is_failed_in_time_and_the_others_read_only_this_change() {
+  void a_crash_is_detected_in_time_at_a_constant_read_cost_per_member() {
     Scale.Result result = measured(100);
-    double most = Scale.CONFIG.failureTimeout().plus(Scale.SETTINGS.pollInterval().multipliedBy(2)).toMillis();
+    double max = Scale.CONFIG.failureTimeout().plus(Scale.SETTINGS.pollInterval().multipliedBy(2)).toMillis();
     Scale.Crash crash = result.crash();
     assertThat(crash.detectionSeconds()).isBetween(
-        Scale.CONFIG.leaseDuration().toSeconds() * 1.0, most / 1000);
+        Scale.CONFIG.leaseDuration().toSeconds() * 1.0, max / 1000);
     assertThat(crash.spreadingSeconds()).as("steps take no time").isZero();
     assertThat(crash.spreading().commits()).as("nobody has to write").isLessThanOrEqualTo(5);
     assertThat(keysForCrash(measured(300))).as("only the nodes near the dead one read all records")
         .isBetween(0.8 * keysForCrash(result), 1.2 * keysForCrash(result));
   }
 
-  /** Returns how many keys a member read because of the crash, from it until all know. */
+  /** Returns the keys read per member, beyond idle traffic, from the crash until all members have the new view. */
   private static double keysForCrash(Scale.Result result) {
-    double anyway = result.perMember(StoreTraffic.Counts::keysRead) * result.crash().detectionSeconds();
-    return (double) result.crash().all().keysRead() / result.members() - anyway;
+    double idleReads = result.perMember(StoreTraffic.Counts::keysRead) * result.crash().detectionSeconds();
+    return (double) result.crash().all().keysRead() / result.members() - idleReads;
   }
 
   @Test
-  void when_a_seed_is_given_again_then_the_counts_are_the_same() {
+  void the_same_seed_gives_the_same_traffic_counts() {
     Scale.Result first = measured(7);
     Scale.Result again = measured(7);
     assertThat(again.calm()).isEqualTo(first.calm());
@@ -60,7 +60,7 @@ class ScaleTest {
   }
 
   @Test
-  void when_a_member_costs_more_in_a_larger_cluster_then_that_is_not_flat() {
+  void a_cost_per_member_that_grows_with_cluster_size_fails_the_check() {
     StoreTraffic.Counts counts = new StoreTraffic.Counts(100, 10, 0, 0, 1000, 5000, 10, 300);
     StoreTraffic.Counts square = new StoreTraffic.Counts(1000, 100, 0, 0, 100_000, 50_000, 100, 3000);
     Scale.Flatness flatness = Scale.Flatness.of(List.of(result(10, counts), result(100, square)));
@@ -69,12 +69,12 @@ class ScaleTest {
   }
 
   @Test
-  void when_members_watch_all_others_then_their_cluster_is_not_compared() {
+  void too_small_a_cluster_or_too_short_an_idle_period_is_rejected() {
     StoreTraffic.Counts counts = new StoreTraffic.Counts(100, 10, 0, 0, 1000, 5000, 10, 300);
     assertThatIllegalArgumentException().isThrownBy(
         () -> Scale.Flatness.of(List.of(result(5, counts), result(10, counts))))
         .withMessageContaining("6 members");
-    assertThatIllegalArgumentException().isThrownBy(() -> new Scale(CALM, 1, 2, what -> {})).withMessageContaining("2");
+    assertThatIllegalArgumentException().isThrownBy(() -> new Scale(IDLE, 1, 2, what -> {})).withMessageContaining("2");
     assertThatIllegalArgumentException().isThrownBy(() -> new Scale(Duration.ofSeconds(9), 1, 3, what -> {}))
         .withMessageContaining("9S");
   }
@@ -84,9 +84,9 @@ class ScaleTest {
   }
 
   @Test
-  void when_a_cluster_is_measured_then_progress_is_reported() {
-    List<String> told = new ArrayList<>();
-    new Scale(CALM, 1, 3, told::add).run();
-    assertThat(told).contains("joining", "calm, 50 % of 60 s", "a member crashes", "memory");
+  void the_benchmark_reports_its_phases_as_progress() {
+    List<String> progress = new ArrayList<>();
+    new Scale(IDLE, 1, 3, progress::add).run();
+    assertThat(progress).contains("joining", "idle, 50 % of 60 s", "a member crashes", "memory");
   }
 }

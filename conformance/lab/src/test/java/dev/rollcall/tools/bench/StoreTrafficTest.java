@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each call counts once, for what it read or wrote. */
 class StoreTrafficTest {
   private static final Bytes KEY = Bytes.utf8("key");
 
@@ -35,7 +34,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void reads_count_keys_and_values_also_through_a_snapshot_and_where_there_is_no_value() {
+  void read_counts_include_snapshot_reads_and_absent_keys() {
     commit(Bytes.utf8("value"));
     try (Transaction transaction = store.begin()) {
       transaction.get(KEY);
@@ -46,7 +45,7 @@ class StoreTrafficTest {
     assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(2, 1, 0, 0, 3, 8 + 8 + 6, 1, 8));
   }
 
-  /** Returns a counted client whose round trips advance {@link #halfTrips}, behind both wrappers. */
+  /** Returns a counted store with simulated latency. Each round trip adds 2 to {@link #halfTrips}. */
   private Store distant() {
     embedded.run(transaction -> transaction.set(KEY, Bytes.utf8("value")));
     Latency latency = new Latency(Duration.ofNanos(2), Duration.ZERO);
@@ -107,7 +106,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_speculative_transaction_counts_if_the_store_offers_one() {
+  void a_speculative_transaction_is_counted_only_if_the_store_begins_it() {
     Store distant = distant();
     assertThat(distant.beginSpeculative(Duration.ofSeconds(1))).isEmpty();
     distant.begin().close();
@@ -119,7 +118,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void writes_count_once_they_are_committed() {
+  void uncommitted_writes_are_not_counted() {
     try (Transaction transaction = store.begin()) {
       transaction.set(KEY, KEY);
     }
@@ -127,7 +126,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_commit_that_meets_another_is_a_conflict_and_wrote_nothing() {
+  void a_conflicting_commit_counts_as_a_conflict_and_not_as_a_write() {
     try (Transaction transaction = store.begin()) {
       transaction.get(KEY);
       transaction.set(KEY, KEY);
@@ -138,7 +137,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_shared_counter_counts_every_increment() {
+  void every_increment_of_the_shared_key_is_measured() {
     Load.Meter meter = new Load.Meter();
     Load.incrementShared(store, meter, Duration.ofSeconds(10));
     Load.incrementShared(store, meter, Duration.ofSeconds(10));

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The demonstration as people start it. */
 class DemoCommandTest {
   private final World world = new World();
 
@@ -20,17 +19,17 @@ class DemoCommandTest {
   }
 
   @Test
-  void it_ends_well_and_says_what_to_try_next() {
+  void the_demo_succeeds_and_suggests_further_commands() {
     CommandRun run = demo("");
     assertThat(run.err()).isEmpty();
     assertThat(run.exit()).isZero();
     assertThat(run.out()).startsWith("Five members, virtual time, seed 1\n").doesNotContain("\u001b")
         .contains("\nAll held, with seed 1.\n", "\nWhat to try next\n");
-    assertThat(world.nanos()).as("where nobody watches it does not wait").isZero();
+    assertThat(world.nanos()).as("no delays without a terminal").isZero();
   }
 
   @Test
-  void on_a_terminal_it_takes_its_time_and_has_colours() {
+  void on_a_terminal_the_demo_is_paced_and_coloured() {
     world.someoneIsThere = true;
     assertThat(demo("").out()).contains("\u001b[");
     long took = world.nanos();
@@ -43,7 +42,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void a_storm_is_as_its_seed_says() {
+  void the_seed_determines_the_random_fault_schedule() {
     CommandRun run = demo("--storm --minutes 5 --seed 7");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("seed 7", "Random faults for 5 minutes")
@@ -52,7 +51,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void a_missing_rule_is_a_violation_with_the_command_that_shows_it_again() {
+  void removing_a_guard_reports_a_violation_and_a_command_that_reproduces_it() {
     CommandRun run = demo("--without NodeJoin.first --seed 3");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).contains("FAIL NoSplitBrain",
@@ -62,7 +61,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void a_rule_that_nothing_needed_is_told_to_be_so() {
+  void removing_a_guard_that_the_demo_does_not_need_suggests_the_mutants_command() {
     CommandRun run = demo("--without SyncViews.owns");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("To see a run that does: scripts/rollcall mutants SyncViews.owns\n");
@@ -70,16 +69,16 @@ class DemoCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--without SendHeartbeat.lease", "--without Watched.lease"})
-  void bad_options_are_named(String options) {
+  void the_error_for_an_invalid_value_names_the_option(String options) {
     CommandRun run = demo(options);
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains(options.split(" ")[0]).doesNotContain("\tat ");
     assertThat(run.out()).isEmpty();
   }
 
-  /** Lines that are left out are shown as one of three dots. */
+  /** In the README's excerpt, a line of three dots stands for omitted output. */
   @Test
-  void the_readme_shows_what_it_prints() throws IOException {
+  void the_readme_excerpt_matches_the_demo_output() throws IOException {
     String readme = Files.readString(Path.of("..", "..", "README.md"));
     String opening = "$ scripts/rollcall demo\n";
     assertThat(readme).contains(opening);

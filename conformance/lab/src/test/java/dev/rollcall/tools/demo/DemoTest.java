@@ -24,7 +24,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What the demonstration shows. */
 class DemoTest {
   private static final Path GOLDEN = Path.of("src", "test", "resources", "demo", "story.txt");
   private static final Protocol WITHOUT_ALIVE = Protocol.standard().with(GuardedAction.without(new SendHeartbeat() {
@@ -52,43 +51,43 @@ class DemoTest {
   }
 
   private String story(long seed, Theme theme) {
-    assertThat(demo(Protocol.standard(), seed, theme, Speed.FAST).story()).isTrue();
+    assertThat(demo(Protocol.standard(), seed, theme, Speed.FAST).playScript()).isTrue();
     return shown();
   }
 
-  /** Where it is to be another, write {@code scripts/rollcall demo} into the file, without its first and last lines. */
+  /** To update the golden file, save the output of {@code scripts/rollcall demo} without its header and footer. */
   @Example
-  void the_story_is_the_one_that_is_committed() throws IOException {
+  void the_scripted_demo_matches_the_golden_file() throws IOException {
     assertThat(story(1, Theme.PLAIN)).isEqualTo(Files.readString(GOLDEN));
   }
 
   @Property(tries = 10)
-  void the_story_comes_about_whatever_the_seed_and_the_same_seed_shows_the_same(@ForAll long seed) {
+  void the_scripted_demo_passes_and_is_deterministic_for_any_seed(@ForAll long seed) {
     assertThat(story(seed, Theme.PLAIN)).isEqualTo(story(seed, Theme.PLAIN)).doesNotContain("FAIL",
         "not observed");
   }
 
   @Property(tries = 5)
-  void a_storm_holds_whatever_the_seed_and_the_same_seed_shows_the_same(@ForAll long seed) {
-    assertThat(demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20))).isTrue();
+  void the_random_fault_demo_passes_and_is_deterministic_for_any_seed(@ForAll long seed) {
+    assertThat(demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).playRandom(Duration.ofMinutes(20))).isTrue();
     String first = shown();
-    demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
+    demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).playRandom(Duration.ofMinutes(20));
     assertThat(shown()).isEqualTo(first).contains("Random faults for 20 minutes");
   }
 
   @Example
-  void a_storm_shows_members_that_are_failed() {
-    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
+  void the_random_fault_demo_shows_members_being_marked_as_failed() {
+    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST).playRandom(Duration.ofMinutes(20));
     assertThat(shown()).contains("is marked as failed and removed from the view");
   }
 
   @Example
-  void colours_change_nothing_but_colours() {
+  void coloured_output_differs_from_plain_output_only_in_escape_codes() {
     String plain = story(1, Theme.PLAIN);
     String coloured = story(1, Theme.COLOURED);
     assertThat(coloured).contains("\u001b[1;32m*\u001b[0m");
     assertThat(coloured.replaceAll("\u001b\\[[0-9;]*m", "")).isEqualTo(plain);
-    assertThat(story(1, Theme.FINE)).contains("\u2588\u2588\u2591\u2591");
+    assertThat(story(1, Theme.UNICODE)).contains("\u2588\u2588\u2591\u2591");
   }
 
   @Example
@@ -100,31 +99,31 @@ class DemoTest {
 
   @Example
   void a_narrow_terminal_gets_a_narrow_timeline() {
-    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST, 65).story();
+    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST, 65).playScript();
     String shown = shown();
     assertThat(shown.substring(0, shown.indexOf("\nChecked in")).lines()).allMatch(line -> line.length() <= 65);
   }
 
   @Example
-  void a_missing_rule_is_seen_and_told() {
-    assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story()).isFalse();
+  void the_demo_shows_the_violations_caused_by_a_removed_guard() {
+    assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).playScript()).isFalse();
     assertThat(shown()).containsPattern("(?m)^00:42!.*\\*v.*\\*v").contains("SPLIT BRAIN: n2, n5")
         .containsPattern("FAIL NoSplitBrain +[\\d,]+ of [\\d,]+ times")
         .contains("00:41 NoSplitBrain: n2 and n5 both claim")
         .doesNotContain("PT", "Record[", "Optional[");
-    assertThat(demo(WITHOUT_ALIVE, 1, Theme.COLOURED, Speed.FAST).storm(Duration.ofMinutes(60))).isFalse();
+    assertThat(demo(WITHOUT_ALIVE, 1, Theme.COLOURED, Speed.FAST).playRandom(Duration.ofMinutes(60))).isFalse();
     assertThat(shown()).contains("\u001b[1;31mFAIL \u001b[0mFailedMeansLeaseOver",
         "\u001b[32mok   \u001b[0mTermsNeverFall");
   }
 
   @Example
-  void what_should_have_come_about_and_did_not_is_a_failure_too() {
-    demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story();
+  void an_expected_event_that_does_not_occur_is_reported_as_a_failure() {
+    demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).playScript();
     assertThat(shown()).contains("FAIL expected, but not observed: ");
   }
 
   @Example
-  void it_takes_the_time_that_was_asked_for() {
+  void the_playback_speed_sets_the_duration_without_changing_the_output() {
     List<Duration> waits = new ArrayList<>();
     CommandClock clock = new CommandClock() {
       @Override
@@ -142,7 +141,7 @@ class DemoTest {
         return waits.add(time);
       }
     };
-    demo(Protocol.standard(), 1, Theme.PLAIN, new Speed(clock, 6)).story();
+    demo(Protocol.standard(), 1, Theme.PLAIN, new Speed(clock, 6)).playScript();
     assertThat(shown()).isEqualTo(story(1, Theme.PLAIN));
     Duration all = waits.stream().reduce(Duration.ZERO, Duration::plus);
     assertThat(all).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(45));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InterleaveCommandTest {
   @Test
-  void when_bounds_are_given_then_the_runs_are_counted() {
+  void the_summary_counts_exhaustive_and_total_runs() {
     CommandRun run = CommandRun.of("interleave", "--calls", "0", "--deviations", "0", "--seeds", "3");
 
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
@@ -16,7 +16,7 @@ class InterleaveCommandTest {
   }
 
   @Test
-  void when_choices_are_replayed_then_their_timeline_is_shown() {
+  void replaying_a_run_prints_its_timeline() {
     CommandRun run = CommandRun.of("interleave", "--replay", "0:1,1:2");
 
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
@@ -24,10 +24,10 @@ class InterleaveCommandTest {
   }
 
   @Test
-  void when_choices_cannot_be_read_then_that_is_bad_input() {
+  void a_malformed_replay_argument_is_rejected() {
     CommandRun run = CommandRun.of("interleave", "--replay", "first");
 
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(run.err()).startsWith("error: --replay: first is no list of choices");
+    assertThat(run.err()).startsWith("error: --replay: first is not a list of choices");
   }
 }

@@ -17,31 +17,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The interleavings of real members, within bounds that take seconds. {@code rollcall interleave} has larger ones. */
+/** Explores interleavings within bounds small enough for a unit test. {@code rollcall interleave} uses larger ones. */
 class InterleavingsTest {
-  private final Interleavings interleavings = new Interleavings(Build.STANDARD);
+  private final Interleavings interleavings = new Interleavings(MemberFactory.STANDARD);
 
-  private void mustHaveFoundNothing() {
+  private void assertNoViolations() {
     assertThat(interleavings.failures().values()).map(run -> run.choices() + " " + run.violations() + "\n"
         + String.join("\n", run.lines())).isEmpty();
   }
 
   @Test
-  void when_one_call_meets_any_one_fault_or_change_of_order_then_all_properties_hold() {
+  void all_properties_hold_for_one_call_with_any_single_fault_or_reordering() {
     interleavings.exhaust(1, 1, 0);
 
-    mustHaveFoundNothing();
+    assertNoViolations();
     assertThat(interleavings.runs()).isGreaterThan(1_000);
   }
 
   @Test
-  void when_seeds_choose_many_calls_and_deviations_then_all_properties_hold() {
+  void all_properties_hold_in_random_interleavings() {
     LongStream.rangeClosed(1, 250).forEach(interleavings::sample);
 
-    mustHaveFoundNothing();
+    assertNoViolations();
   }
 
-  /** Its stop callback only hands the work to another thread, so the member gives up an actor that still works. */
+  /** Creates a member with a race: it runs the stop callback asynchronously, so it can release a running actor. */
   private static MemberDriver stoppingLater(NodeContext context, MemberSettings settings, MemberEnvironment all) {
     ActorListener listener = new ActorListener() {
       @Override
@@ -55,19 +55,19 @@ class InterleavingsTest {
           try {
             all.actorListener().deactivated(actor, epoch);
           } catch (Application.Failure e) {
-            // As the member would.
+            // Ignored, because a real member also survives a callback that throws.
           }
         });
       }
     };
-    return Build.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener, all.metrics(),
-        all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
-        all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(),
-        all.drain(), all.random(), all.wake(), all.wakeTimer()));
+    return MemberFactory.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener,
+        all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(),
+        all.actorTransactions(), all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(),
+        all.placement(), all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer()));
   }
 
   @Test
-  void when_a_member_has_a_race_then_a_short_run_shows_it_and_can_be_replayed() {
+  void an_injected_race_is_found_with_a_short_replayable_run() {
     Interleavings broken = new Interleavings(InterleavingsTest::stoppingLater);
     broken.exhaust(1, 0, 0);
     assertThat(broken.failed()).as("in the default order").isZero();
@@ -85,7 +85,7 @@ class InterleavingsTest {
 
   @ParameterizedTest
   @CsvSource({"0:7, n1, n2", "0:8, n2, n1"})
-  void when_a_run_ends_then_the_holder_closes_the_lock_and_the_waiter_gets_it(String setup, String from, String to) {
+  void at_the_end_of_a_run_the_lock_passes_from_its_holder_to_the_waiter(String setup, String from, String to) {
     Interleavings.Replay run = interleavings.replay(Choices.parse(setup));
 
     assertThat(String.join("\n", run.lines())).containsSubsequence(from + " #", "granted term 1", "all faults end",
@@ -95,7 +95,7 @@ class InterleavingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1:", "2:1,1:1", "1:1,1:2", "0:-1", "0:1,", "99999999999:1"})
-  void when_a_text_is_no_list_of_choices_then_it_is_refused(String text) {
+  void a_malformed_list_of_choices_is_rejected(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> Choices.parse(text)).withMessageContaining("as in 0:3,7:2");
   }
 }

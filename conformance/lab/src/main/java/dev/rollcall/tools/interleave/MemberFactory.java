@@ -6,10 +6,10 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
 
-/** Creates the members of a run. One with a defect shows that the exploration can fail. */
+/** Creates the members of a run. Tests supply a defective member to check that the exploration finds its race. */
 @FunctionalInterface
-public interface Build {
-  Build STANDARD = (context, settings, environment) -> new MemberDriver(
+public interface MemberFactory {
+  MemberFactory STANDARD = (context, settings, environment) -> new MemberDriver(
       context, Protocol.standard(), settings, environment);
 
   MemberDriver start(NodeContext context, MemberSettings settings, MemberEnvironment environment);
