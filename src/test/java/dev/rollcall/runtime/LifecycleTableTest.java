@@ -1,0 +1,173 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.Election;
+import dev.rollcall.ElectionListener;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * Every call of a member in every state of its lifecycle. A call succeeds, fails without waiting for the state to end,
+ * or waits for the event that ends the state.
+ */
+class LifecycleTableTest {
+  private static final String TABLE = """
+      call        NEW   ACTIVE NO_LEASE STOPPING RELEASING DRAINING LEFT  EVICTED CLOSED
+      join        ok    ok     waits    waits    waits     waits    ok    ok      fails
+      leave       ok    ok     waits    waits    waits     waits    ok    ok      fails
+      stepDown    ok    ok     ok       ok       ok        ok       ok    ok      fails
+      close       ok    ok     ok       ok       ok        ok       ok    ok      ok
+      getters     ok    ok     ok       ok       ok        ok       ok    ok      ok
+      details     ok    ok     fails    ok       ok        ok       ok    ok      ok
+      activate    fails ok     fails    fails    fails     fails    fails fails   fails
+      place       fails ok     fails    ok       ok        ok       fails fails   fails
+      deactivate  fails ok     fails    waits    fails     fails    fails fails   fails
+      move        fails ok     fails    fails    fails     fails    fails fails   fails
+      locate      ok    ok     fails    ok       ok        ok       ok    ok      fails
+      worker      fails ok     fails    fails    fails     fails    fails fails   fails
+      campaign    waits ok     waits    waits    waits     waits    waits fails   fails
+      register    ok    ok     ok       ok       ok        ok       ok    ok      ok
+      resign      ok    ok     ok       ok       ok        ok       ok    ok      fails
+      leader      ok    ok     fails    ok       ok        ok       ok    ok      fails
+      acquire     waits ok     waits    ok       fails     fails    fails fails   fails
+      tryAcquire  fails ok     fails    ok       fails     fails    fails fails   fails
+      """;
+  private static final ActorId HOSTED = ActorId.of("hosted");
+  private static final ActorId VACANT = ActorId.of("vacant");
+  private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+
+  private final MemoryStore store = new MemoryStore();
+  private final HookedLink link = new HookedLink(store);
+  private final ManualMember peer = new ManualMember("n1", store);
+  private CompletableFuture<Void> workerClosed = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
+  private final ManualMember member = new ManualMember("n2", link, NOPLogger.NOP_LOGGER,
+      all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), Runnable::run, Runnable::run,
+          Runnable::run, all.triesAgain(), all.probes(), all.placement(), false, () -> drained, all.random(), all.wake())
+          .withFactory((actor, fence) -> () -> {}, Runnable::run, close -> workerClosed.thenRun(close)));
+  private final MemberDriver driver = member.driver();
+
+  enum State {
+    NEW, ACTIVE, NO_LEASE, STOPPING, RELEASING, DRAINING, LEFT, EVICTED, CLOSED
+  }
+
+  static Stream<Arguments> cells() {
+    List<String[]> rows = TABLE.lines().map(line -> line.split(" +", -1)).toList();
+    return rows.stream().skip(1).flatMap(row -> IntStream.range(1, row.length)
+        .mapToObj(column -> Arguments.of(row[0], State.valueOf(rows.get(0)[column]), row[column])));
+  }
+
+  @ParameterizedTest(name = "{0} in {1}: {2}")
+  @MethodSource("cells")
+  void each_call_succeeds_fails_at_once_or_waits_for_the_end_of_the_state(String call, State state, String expected) {
+    ManualMember.join(peer);
+    Runnable endOfState = enter(state);
+
+    CompletableFuture<?> result = CompletableFuture.completedFuture(call).thenCompose(this::invoke);
+    pass(LEASE.dividedBy(4));
+
+    assertThat(!result.isDone() ? "waits" : result.isCompletedExceptionally() ? "fails" : "ok").as("%s", result)
+        .isEqualTo(expected);
+    if (!result.isDone()) {
+      endOfState.run();
+      if (call.equals("campaign")) {
+        // A candidacy outlasts a leave.
+        driver.join();
+      }
+      pass(LEASE.multipliedBy(2));
+      assertThat(result).isCompleted();
+    }
+  }
+
+  private void pass(Duration time) {
+    ManualMember.pass(time, peer, member);
+  }
+
+  /** Brings the member into the state, and returns the event that ends it. */
+  private Runnable enter(State state) {
+    Runnable end = driver::join;
+    if (state != State.NEW) {
+      ManualMember.join(peer, member);
+      driver.actors().activate(HOSTED).join();
+    }
+    switch (state) {
+      case NEW, ACTIVE -> {}
+      case NO_LEASE -> {
+        link.cut();
+        member.pass(LEASE);
+        end = link::heal;
+      }
+      case STOPPING -> {
+        workerClosed = new CompletableFuture<>();
+        end = () -> workerClosed.complete(null);
+        driver.leave();
+      }
+      case RELEASING -> {
+        end = member.awaits(driver.lock("held").acquireAsync())::close;
+        driver.leave();
+      }
+      case DRAINING -> {
+        drained = new CompletableFuture<>();
+        end = () -> drained.complete(null);
+        driver.leave();
+      }
+      case LEFT -> driver.leave();
+      case EVICTED -> store.run(transaction -> Registry.writable(transaction, member.context().keys())
+          .putEviction(member.context().self(), driver.process().incarnation()));
+      case CLOSED -> driver.close();
+    }
+    pass(LEASE.multipliedBy(2));
+    return end;
+  }
+
+  /** The blocking forms of a lock's calls wait for these futures. */
+  private CompletableFuture<?> invoke(String call) {
+    Actors actors = driver.actors();
+    Election election = driver.election("reports");
+    return switch (call) {
+      case "join" -> request(driver::join);
+      case "leave" -> request(driver::leave);
+      case "stepDown" -> request(driver::resign);
+      case "close" -> CompletableFuture.runAsync(driver::close, Runnable::run);
+      case "getters" -> CompletableFuture.completedFuture(List.of(driver.state(), driver.process(), driver.primary(),
+          driver.health(), driver.ledElections(), actors.runs(HOSTED), actors.running(), actors.count(),
+          actors.fence(HOSTED), election.isLeader(), election.fence()));
+      case "details" -> CompletableFuture.completedFuture(driver.read(Registry::records));
+      case "activate" -> actors.activate(VACANT);
+      case "place" -> actors.place(VACANT);
+      case "deactivate" -> actors.deactivate(HOSTED);
+      case "move" -> actors.move(HOSTED, peer.context().self());
+      case "locate" -> actors.locate(HOSTED);
+      case "worker" -> actors.worker(HOSTED, AutoCloseable.class);
+      case "campaign" -> election.campaign();
+      case "register" -> CompletableFuture.runAsync(() -> {
+        election.listen(new ElectionListener() {});
+        election.openWhileLeading(() -> () -> {});
+      }, Runnable::run);
+      case "resign" -> election.resign();
+      case "leader" -> election.leader();
+      case "acquire" -> driver.lock("free").acquireAsync();
+      case "tryAcquire" -> driver.lock("free").tryAcquireAsync().thenApply(Optional::orElseThrow);
+      default -> throw new IllegalArgumentException(call);
+    };
+  }
+
+  /** As {@link RunningMember} does, relays the result to a future that closing the member cancels. */
+  private CompletableFuture<?> request(Supplier<CompletableFuture<?>> request) {
+    return CompletableFuture.anyOf(member.openFuture(), request.get());
+  }
+}

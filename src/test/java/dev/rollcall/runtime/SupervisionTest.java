@@ -1,0 +1,169 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.testkit.TestCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Callbacks on real threads cannot affect each other, and their failed assertions fail the test. */
+class SupervisionTest {
+  private static final MembershipConfig LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
+  private static final InheritableThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+
+  private static List<ActorId> shards(int count) {
+    return IntStream.range(0, count).mapToObj(i -> ActorId.of("shard" + i)).toList();
+  }
+
+  /** Starts a member that runs the code in one kind of callback, or in all, and makes it invoke them. */
+  private static void invokeCallbacks(TestCluster cluster, String kind, Runnable code, Runnable afterStart) {
+    Consumer<String> in = name -> {
+      if (kind.equals(name) || kind.equals("all")) {
+        code.run();
+      }
+    };
+    Function<String, MembershipListener> listener = name -> new MembershipListener() {
+      @Override
+      public void viewChanged(MembershipView before, MembershipView after) {
+        in.accept(name);
+      }
+    };
+    ClusterMember member = cluster.start("n1", (builder, store) -> builder.listener(listener.apply("listener"))
+        .placement((candidates, loads) -> {
+          in.accept("strategy");
+          return new LeastLoaded().choose(candidates, loads);
+        }).actorFactory((shard, fence) -> {
+          in.accept("open");
+          return () -> in.accept("close");
+        }).drain(() -> CompletableFuture.runAsync(() -> in.accept("drain"), Runnable::run)).start()).member();
+    cluster.observe(listener.apply("observer"));
+    cluster.awaitPrimary();
+    afterStart.run();
+    AtomicBoolean hasJobRun = new AtomicBoolean();
+    member.election("job").whileLeading(() -> {
+      in.accept("job");
+      hasJobRun.set(true);
+    });
+    member.election("service").openWhileLeading(() -> {
+      in.accept("service");
+      return () -> in.accept("service close");
+    });
+    shards(100).forEach(member.actors()::place);
+    cluster.await("the job has run", hasJobRun::get);
+    cluster.awaitSettled();
+    cluster.await("the member has left", member.leave()::isDone);
+  }
+
+  @Test
+  void each_callback_begins_with_a_clear_interrupt_flag_and_the_context_of_the_starting_thread() {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    List<String> seen = new CopyOnWriteArrayList<>();
+    TENANT.set("starter");
+    try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+      invokeCallbacks(cluster, "all", () -> {
+        Thread thread = Thread.currentThread();
+        seen.add(thread.isInterrupted() + " " + TENANT.get() + " " + thread.getContextClassLoader());
+        thread.interrupt();
+        thread.setContextClassLoader(null);
+      }, () -> TENANT.set("caller"));
+    } finally {
+      TENANT.remove();
+    }
+
+    assertThat(seen).hasSizeGreaterThan(200).containsOnly("false starter " + loader);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"listener", "strategy", "open", "close", "drain", "job", "service", "service close"})
+  void an_assertion_that_fails_in_a_callback_fails_the_test(String kind) {
+    AssertionError failure = new AssertionError("injected");
+
+    assertThatThrownBy(() -> {
+      try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+        invokeCallbacks(cluster, kind, () -> {
+          throw failure;
+        }, () -> {});
+      }
+    }).isInstanceOf(AssertionError.class).cause().isSameAs(failure);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"close", "observer"})
+  void other_exceptions_of_callbacks_can_be_inspected_and_do_not_fail_the_test(String kind) {
+    RuntimeException failure = new IllegalStateException("injected");
+    try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+      invokeCallbacks(cluster, kind, () -> {
+        throw failure;
+      }, () -> {});
+
+      cluster.await("the failure is recorded", () -> cluster.failures().contains(failure));
+    }
+  }
+
+  @Test
+  void blocked_callbacks_use_up_only_their_own_quota_of_threads() throws Exception {
+    CountDownLatch testEnds = new CountDownLatch(1);
+    Set<Thread> blocked = ConcurrentHashMap.newKeySet();
+    Runnable block = () -> {
+      blocked.add(Thread.currentThread());
+      Await.opened(testEnds);
+    };
+    try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+      ClusterMember member = cluster.start("n1", (builder, store) -> builder.requiredActors(shards(200))
+          .actorFactory((shard, fence) -> block::run).start()).member();
+      cluster.awaitSettled();
+      assertThat(member.actors().count()).isEqualTo(200);
+      shards(200).forEach(name -> member.election(name.value()).openWhileLeading(() -> {
+        block.run();
+        return () -> {};
+      }));
+      cluster.await("128 services block", () -> blocked.size() >= 128);
+      List<ClusterLock.Held> locks = new ArrayList<>();
+      for (int i = 0; i < 100; i++) {
+        locks.add(member.lock("lock" + i).acquire());
+        locks.get(i).lost().thenRun(block);
+      }
+
+      CompletableFuture<Void> left = member.leave();
+
+      cluster.await("64 workers and 64 holders block too", () -> blocked.size() >= 256);
+      member.lock("for a closing worker").acquire().close();
+      assertThat(blocked).hasSize(256);
+      testEnds.countDown();
+      locks.forEach(ClusterLock.Held::close);
+      Await.result(left);
+    }
+  }
+
+  @Test
+  void entering_the_owner_from_within_a_change_fails() {
+    Owner owner = new Owner(() -> new ClockReading(0, 0), () -> {}, null, failure -> {});
+
+    assertThatThrownBy(() -> owner.change(() -> owner.change(() -> {}))).hasMessageContaining("not reentrant");
+    assertThatThrownBy(() -> owner.change(() -> owner.read(() -> 0))).hasMessageContaining("not reentrant");
+  }
+}

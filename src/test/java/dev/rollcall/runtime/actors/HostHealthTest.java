@@ -1,0 +1,129 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.protocol.schema.Availability;
+import dev.rollcall.runtime.actors.HostHealth.State;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The rule that ejects a host, on the pure machine. */
+class HostHealthTest {
+  private static final long LEASE = 100;
+  private static final ActorId A = ActorId.of("a");
+  private static final ActorId B = ActorId.of("b");
+  private static final ActorId C = ActorId.of("c");
+
+  private final HostHealth health = new HostHealth(Duration.ofNanos(LEASE));
+  private long now = Long.MAX_VALUE - LEASE;
+
+  private State after(long nanos) {
+    now += nanos;
+    health.advance(now);
+    return health.state();
+  }
+
+  private void fail(long tookNanos, ActorId... actors) {
+    for (ActorId actor : actors) {
+      health.queued(actor, now);
+      health.failed(actor, tookNanos, now);
+    }
+  }
+
+  private State observe(long epoch) {
+    health.undecided().forEach(actor -> health.observed(actor, epoch, now));
+    return after(0);
+  }
+
+  private State failHereAndRunElsewhere(ActorId... actors) {
+    fail(0, actors);
+    observe(2);
+    return observe(2);
+  }
+
+  @Test
+  void two_different_actors_eject_a_host_but_one_that_fails_twice_does_not() {
+    assertThat(failHereAndRunElsewhere(A, A)).isEqualTo(State.SUSPECT);
+    assertThat(failHereAndRunElsewhere(B)).isEqualTo(State.EJECTED);
+  }
+
+  @Test
+  void a_successful_start_resets_the_count_of_failures() {
+    failHereAndRunElsewhere(A);
+    health.succeeded(C, now);
+
+    assertThat(failHereAndRunElsewhere(B)).isEqualTo(State.SUSPECT);
+  }
+
+  @Test
+  void actors_that_fail_slowly_on_the_next_host_too_never_count() {
+    fail(LEASE / 2, A, B);
+    observe(2);
+    after(LEASE / 2);
+    assertThat(observe(2)).isEqualTo(State.SUSPECT);
+    after(4 * LEASE);
+
+    assertThat(observe(0)).isEqualTo(State.UNPROVEN);
+    assertThat(health.undecided()).isEmpty();
+  }
+
+  @Test
+  void only_the_first_failure_of_an_actor_pauses_rebalancing() {
+    fail(0, A);
+    assertThat(health.availability()).isEqualTo(Availability.State.STARTING);
+    health.succeeded(B, now);
+    fail(0, A);
+
+    assertThat(health.availability()).isEqualTo(Availability.State.OPEN);
+  }
+
+  @Test
+  void each_failed_trial_doubles_the_ejection_up_to_32_leases() {
+    failHereAndRunElsewhere(A, B);
+    for (long leases : List.of(1, 2, 4, 8, 16, 32, 32)) {
+      assertThat(after(leases * LEASE - 1)).isEqualTo(State.EJECTED);
+      assertThat(after(1)).isEqualTo(State.TRIAL);
+      health.queued(C, now);
+      assertThat(health.availability()).as("during a trial").isEqualTo(Availability.State.FAILING);
+      health.failed(C, 0, now);
+    }
+  }
+
+  @Test
+  void a_flaky_host_is_ejected_for_longer_until_several_starts_succeed() {
+    failHereAndRunElsewhere(A, B);
+    health.succeeded(C, now);
+    failHereAndRunElsewhere(A, B);
+    assertThat(health.advance(now)).isEqualTo(2 * LEASE);
+
+    List.of(A, B, C).forEach(actor -> health.succeeded(actor, now));
+    failHereAndRunElsewhere(A, B);
+    assertThat(health.advance(now)).isEqualTo(LEASE);
+  }
+
+  @Test
+  void two_hung_starts_eject_a_host_which_gets_no_trial_until_they_are_given_up() {
+    List.of(A, B).forEach(actor -> health.queued(actor, now));
+    assertThat(after(LEASE - 1)).isEqualTo(State.UNPROVEN);
+    assertThat(after(1)).isEqualTo(State.EJECTED);
+    assertThat(after(LEASE)).isEqualTo(State.EJECTED);
+    after(LEASE);
+
+    List.of(A, B).forEach(actor -> health.failed(actor, LEASE, now));
+
+    assertThat(after(2 * LEASE - 1)).isEqualTo(State.EJECTED);
+    assertThat(after(1)).isEqualTo(State.TRIAL);
+    after(3 * LEASE);
+    assertThat(observe(0)).as("they have started nowhere else").isEqualTo(State.UNPROVEN);
+  }
+
+  @Test
+  void hung_starts_do_not_count_if_a_later_start_has_succeeded() {
+    List.of(A, B, C).forEach(actor -> health.queued(actor, now));
+    health.succeeded(C, now);
+
+    assertThat(after(10 * LEASE)).isEqualTo(State.HEALTHY);
+  }
+}

@@ -1,0 +1,229 @@
+package dev.rollcall.runtime.actors;
+
+import static dev.rollcall.runtime.actors.Hosts.LEASE;
+import static dev.rollcall.runtime.actors.Hosts.POLL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.ActorWorker;
+import dev.rollcall.Actors;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreUnavailableException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
+
+/** Required actors, workers that fail or hang, and requests that need a worker, in virtual time. */
+class ShardedWorkerTest {
+  private static final ActorId SHARD = ActorId.of("shard");
+
+  private final Hosts cluster = new Hosts();
+  private final List<String> calls = new ArrayList<>();
+  private final Queue<Runnable> heldOpens = new ArrayDeque<>();
+  private final Queue<Runnable> duringOpens = new ArrayDeque<>();
+  private List<ActorId> required = List.of();
+  private Optional<Duration> startTimeout = Optional.empty();
+  private CompletableFuture<Void> loop = new CompletableFuture<>();
+  private boolean holdsOpens;
+
+  private ManualMember host(String id) {
+    ActorFactory factory = (actor, fence) -> {
+      calls.add(id + " open");
+      Optional.ofNullable(duringOpens.poll()).ifPresent(Runnable::run);
+      return new ActorWorker() {
+        @Override
+        public void close(CloseReason reason) {
+          calls.add(id + " " + reason);
+        }
+
+        @Override
+        public CompletionStage<?> completion() {
+          return loop;
+        }
+      };
+    };
+    Executor opening = task -> (holdsOpens ? (Executor) heldOpens::add : (Executor) Runnable::run).execute(task);
+    return cluster.join(new ManualMember(id, cluster.way, NOPLogger.NOP_LOGGER,
+        all -> all.withFactory(factory, opening, Runnable::run).withActors(required, startTimeout)));
+  }
+
+  /** Places the shard on this host, and runs the action while its {@code open} blocks. */
+  private void openSlowly(ManualMember host, Runnable meanwhile) {
+    holdsOpens = true;
+    host.driver().actors().place(SHARD);
+    cluster.until(() -> !heldOpens.isEmpty());
+    holdsOpens = false;
+    duringOpens.add(meanwhile);
+    heldOpens.remove().run();
+  }
+
+  private static Refusal refusalOf(CompletableFuture<?> future) {
+    assertThat(future).isCompletedExceptionally();
+    return future.handle((value, failure) -> ((ActorRefusedException) failure.getCause()).reason()).join();
+  }
+
+  @Test
+  void required_actors_are_reported_while_they_cannot_be_placed_and_run_once_they_can() {
+    AtomicBoolean isBroken = new AtomicBoolean(true);
+    required = IntStream.range(0, 600).mapToObj(i -> ActorId.of("shard" + i)).toList();
+    Bytes first = new Keys("test").actors().placement(required.get(0));
+    cluster.way.onCall(call -> {
+      if (isBroken.get() && call.isWriteOf(first)) {
+        throw new StoreUnavailableException("injected outage");
+      }
+    });
+    ManualMember n1 = host("n1");
+    cluster.pass(LEASE);
+    assertThat(n1.complainsOf(Code.ACTORS_NOT_PLACED)).isTrue();
+
+    isBroken.set(false);
+
+    assertThat(cluster.until(() -> cluster.running() == 600)).isLessThan(POLL.multipliedBy(2));
+    assertThat(n1.driver().health().complaints()).isEmpty();
+    n1.driver().actors().deactivate(required.get(599)).join();
+    assertThat(cluster.until(() -> cluster.running() == 600)).isLessThan(LEASE.multipliedBy(3));
+  }
+
+  @Test
+  void a_worker_can_distinguish_a_handover_from_a_lost_lease_and_a_closed_member() {
+    ManualMember n1 = host("n1");
+    ManualMember n2 = host("n2");
+    n1.driver().actors().activate(SHARD);
+    cluster.leave(n1);
+    cluster.until(() -> cluster.running() == 1);
+    n2.pauses(LEASE);
+    cluster.until(() -> cluster.running() == 1);
+    cluster.crash(n2);
+
+    assertThat(calls).containsExactly("n1 open", "n1 HANDOVER", "n2 open", "n2 LOST", "n2 open", "n2 LOST");
+  }
+
+  @Test
+  void a_worker_that_keeps_failing_is_closed_and_reopened_with_backoff() {
+    ManualMember n1 = host("n1");
+    n1.driver().actors().activate(SHARD);
+
+    loop.completeExceptionally(new IOException("the connection broke"));
+
+    assertThat(calls).containsExactly("n1 open", "n1 FAILED");
+    assertThat(n1.driver().health().complaints().toString()).contains("the worker failed", "the connection broke");
+    cluster.pass(POLL.multipliedBy(64));
+    assertThat(Collections.frequency(calls, "n1 FAILED")).isBetween(4, 8).isEqualTo(calls.size() / 2);
+    loop = new CompletableFuture<>();
+    cluster.until(() -> cluster.running() == 1);
+  }
+
+  @Test
+  void the_failure_of_a_closed_worker_does_not_affect_its_successor() {
+    ManualMember n1 = host("n1");
+    n1.driver().actors().activate(SHARD);
+    CompletableFuture<Void> earlier = loop;
+    loop = new CompletableFuture<>();
+    n1.pauses(LEASE);
+    cluster.until(() -> cluster.running() == 1);
+
+    earlier.completeExceptionally(new InterruptedException());
+
+    assertThat(calls).containsExactly("n1 open", "n1 LOST", "n1 open");
+  }
+
+  @Test
+  void a_request_waits_for_the_worker_of_an_actor_that_the_member_has_not_noticed_yet() {
+    Actors actors = host("n1").driver().actors();
+    assertThat(refusalOf(actors.worker(SHARD, ActorWorker.class))).isEqualTo(Refusal.NOT_PLACED_HERE);
+    holdsOpens = true;
+    actors.place(SHARD).join();
+
+    CompletableFuture<ActorWorker> worker = actors.worker(SHARD, ActorWorker.class);
+
+    assertThat(worker).isNotDone();
+    heldOpens.remove().run();
+    assertThat(worker).isCompleted();
+    assertThat(actors.worker(SHARD, ActorWorker.class)).isCompletedWithValue(worker.join());
+    assertThatThrownBy(actors.worker(SHARD, String.class)::join).hasCauseInstanceOf(ClassCastException.class);
+  }
+
+  @Test
+  void a_request_for_a_worker_fails_when_the_lease_expires_or_the_start_fails() {
+    ManualMember n1 = host("n1");
+    holdsOpens = true;
+    n1.driver().actors().activate(SHARD);
+    CompletableFuture<?> first = n1.driver().actors().worker(SHARD, ActorWorker.class);
+    n1.pauses(LEASE);
+    cluster.until(() -> cluster.running() == 1);
+    CompletableFuture<?> second = n1.driver().actors().worker(SHARD, ActorWorker.class);
+
+    // Waiting for its own worker makes the factory throw.
+    duringOpens.add(second::join);
+    heldOpens.remove().run();
+
+    assertThat(refusalOf(first)).isEqualTo(Refusal.NO_LIVE_LEASE);
+    assertThat(refusalOf(second)).isEqualTo(Refusal.NOT_PLACED_HERE);
+  }
+
+  @Test
+  void a_hung_start_moves_to_another_host_and_the_default_limit_then_adapts_to_slow_starts() {
+    ManualMember n1 = host("n1");
+    ManualMember n2 = host("n2");
+    Runnable slow = () -> cluster.pass(LEASE.multipliedBy(StartWatch.DEFAULT_LEASES + 2));
+
+    openSlowly(n1, slow);
+    assertThat(calls).containsExactly("n1 open", "n2 open", "n1 LOST");
+
+    n2.driver().actors().deactivate(SHARD).join();
+    calls.clear();
+    openSlowly(n1, slow);
+    assertThat(calls).containsExactly("n1 open");
+  }
+
+  @Test
+  void by_default_the_only_host_never_gives_up_a_start() {
+    openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(20)));
+
+    assertThat(calls).containsExactly("n1 open");
+  }
+
+  @Test
+  void an_actor_is_not_opened_again_on_a_host_until_its_timed_out_start_has_returned() {
+    startTimeout = Optional.of(POLL);
+    openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(3)));
+    cluster.until(() -> cluster.running() == 1);
+
+    assertThat(calls).containsExactly("n1 open", "n1 LOST", "n1 open");
+  }
+
+  @Test
+  void the_primary_deactivates_an_actor_that_waits_for_a_restart_without_starting_it() {
+    ManualMember primary = host("n1");
+    loop.completeExceptionally(new IOException("corrupt data"));
+    host("n2").driver().actors().activate(SHARD);
+    cluster.pass(LEASE.multipliedBy(10));
+    cluster.until(() -> cluster.status().actorsReleased() == 1);
+    calls.clear();
+
+    assertThat(primary.driver().actors().deactivate(SHARD)).isCompleted();
+
+    cluster.pass(LEASE.multipliedBy(30));
+    assertThat(primary.driver().actors().locate(SHARD)).isCompletedWithValue(Optional.empty());
+    assertThat(calls).isEmpty();
+  }
+}
