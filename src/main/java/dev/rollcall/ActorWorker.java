@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
  * place of a plain {@link AutoCloseable}.
  */
 @FunctionalInterface
-@SuppressWarnings("try") // Closing may wait for a thread, and so be interrupted.
 public interface ActorWorker extends AutoCloseable {
   /** Why a worker is closed, as known when the call begins. */
   enum CloseReason {
@@ -29,10 +28,17 @@ public interface ActorWorker extends AutoCloseable {
   /** Stops all work of this worker. The member calls this method once, and never calls {@link #close()}. */
   void close(CloseReason reason) throws Exception;
 
-  /** Closes the worker with the reason {@link CloseReason#LOST}. */
+  /** Closes the worker with the reason {@link CloseReason#LOST}, and wraps a failure in an unchecked exception. */
   @Override
-  default void close() throws Exception {
-    close(CloseReason.LOST);
+  default void close() {
+    try {
+      close(CloseReason.LOST);
+    } catch (Exception e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new IllegalStateException("the worker failed to close", e);
+    }
   }
 
   /**

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The worker of docs/guides/actors.md, which repeats a step on its own thread. */
-@SuppressWarnings("try") // The inherited close() declares Exception.
 final class LoopWorker implements ActorWorker {
   private final Runnable checkpoint;
   private final CompletableFuture<Void> loop;

@@ -120,7 +120,7 @@ class RunningMemberTest {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
     }
     assertThat(threads()).extracting(Thread::getName).contains("rollcall-c-n1", "rollcall-c-n1-listener",
-        "rollcall-c-n1-actors-1", "rollcall-c-n1-actors-4").doesNotContain("rollcall-c-n1-actors-5");
+        "rollcall-c-n1-actors");
     assertThat(threads()).allMatch(Thread::isDaemon);
     n1.close();
     Await.within(Duration.ofSeconds(5), () -> "these end: " + threads(), () -> threads().isEmpty());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.store.Seeds;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Members with real threads under all that may happen to them. It takes half a minute; {@code -Drollcall.torture=PT10M}
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class TortureTest {
 
   @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS) // The caller chooses the duration, and each wait has its own limit.
   void whateverHappensNothingIsWrongAndInTheEndAllIsWell() {
     long seed = Long.getLong("rollcall.seed", ThreadLocalRandom.current().nextInt(1 << 30));
     Duration time = Duration.parse(System.getProperty("rollcall.torture", "PT30S"));

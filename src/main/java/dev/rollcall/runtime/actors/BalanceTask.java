@@ -233,8 +233,9 @@ public final class BalanceTask extends MemberTask {
     int most = Math.max(1, actors.table().count() / PART);
     Map<ActorId, NodeId> now = new TreeMap<>();
     moves.forEach((actor, node) -> {
-      // A node without actors may be unable to start any, so it gets only one at first.
-      if (now.size() < most && (Objects.requireNonNull(asked.loads.get(node)).actors() > 0 || tried.add(node))) {
+      // A node with few actors may be unable to start any, so a round at most doubles their number.
+      long load = Objects.requireNonNull(asked.loads.get(node)).actors();
+      if (now.size() < most && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
         now.put(actor, node);
       }
     });

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * <p>Two different actors that fail without a successful start in between eject the host, for one lease at first and
  * twice as long each time. Then it gets one actor as a trial. A start that throws counts once its actor runs on another
  * host, so an actor that fails there too counts against neither. Starts hang if none has ended for a lease, and count
- * while they do. Any successful start readmits the host.
+ * while they do. Any successful start readmits the host, unless a worker dies within a lease of it.
  */
 final class HostHealth {
   static final int FAILURES_TO_EJECT = 2;
@@ -33,8 +33,11 @@ final class HostHealth {
   private final Set<ActorId> pending = new LinkedHashSet<>();
   private final Set<ActorId> hung = new HashSet<>();
   private final Map<ActorId, Failure> failures = new TreeMap<>();
-  /** The actors whose latest start here has failed. Their retries say nothing new, and do not pause rebalancing. */
+  /** The actors that have failed here and are not known to run anywhere. Their retries do not pause rebalancing. */
   private final Set<ActorId> knownToFail = new HashSet<>();
+  /** The failures that were last cleared by a successful start, in case its worker dies at once. */
+  private Map<ActorId, Failure> cleared = Map.of();
+  private long clearedAt;
   private State state = State.UNPROVEN;
   private long stateEnds;
   private long lastProgress;
@@ -103,7 +106,11 @@ final class HostHealth {
       pending.remove(pending.iterator().next());
     }
     hung.clear();
-    failures.clear();
+    if (!failures.isEmpty()) {
+      cleared = new TreeMap<>(failures);
+      clearedAt = now;
+      failures.clear();
+    }
     knownToFail.remove(actor);
     lastProgress = now;
     // A successful trial alone does not shorten the next ejection.
@@ -127,6 +134,16 @@ final class HostHealth {
       knownToFail.clear();
     }
     degrade(knownToFail.add(actor), now);
+  }
+
+  /** Records a worker that has failed after its start. */
+  void died(ActorId actor, long now) {
+    if (now - clearedAt < lease) {
+      cleared.forEach(failures::putIfAbsent);
+    }
+    cleared = Map.of();
+    // It counts only if it outlives a lease on the next host.
+    failed(actor, lease / 2, now);
   }
 
   private void degrade(boolean isNews, long now) {
@@ -156,7 +173,9 @@ final class HostHealth {
     } else {
       failure.counts |= epoch != 0 && now - failure.seenSince >= failure.settleNanos;
     }
-    if (!failure.counts && now - failure.expires >= 0) {
+    if (failure.counts) {
+      knownToFail.remove(actor);
+    } else if (now - failure.expires >= 0) {
       failures.remove(actor);
     }
   }

@@ -1,7 +1,5 @@
 package dev.rollcall.runtime.detect;
 
-import dev.rollcall.Complaint;
-import dev.rollcall.Complaint.Code;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
@@ -13,7 +11,6 @@ import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,11 +64,6 @@ public final class ProbeTask extends MemberTask {
       }
     }
     return deadline.left();
-  }
-
-  @Override
-  public void addComplaints(List<Complaint> found) {
-    probes.complaint().ifPresent(text -> found.add(new Complaint(Code.PROBES_FAILING, text)));
   }
 
   private Map<NodeId, String> peers() {

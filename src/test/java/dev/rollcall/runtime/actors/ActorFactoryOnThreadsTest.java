@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -118,7 +120,15 @@ class ActorFactoryOnThreadsTest {
       throws Exception {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     CountDownLatch closing = new CountDownLatch(CLOSING_THREADS);
+    Semaphore opening = new Semaphore(OPENING_THREADS);
+    AtomicInteger excessOpens = new AtomicInteger();
     ThreadedMember n1 = joined("n1", builder -> builder.actorFactory((actor, fence) -> {
+      if (opening.tryAcquire()) {
+        Thread.sleep(1);
+        opening.release();
+      } else {
+        excessOpens.incrementAndGet();
+      }
       open.add(actor);
       return () -> {
         threads.add(Thread.currentThread());
@@ -129,14 +139,14 @@ class ActorFactoryOnThreadsTest {
     }));
     activate(n1, "shard-", 1_000);
     Await.until("all are open", () -> open.size() == 1_000);
-    assertThat(n1.threads()).filteredOn(name -> name.contains("-open-")).hasSizeBetween(1, OPENING_THREADS);
+    assertThat(excessOpens).hasValue(0);
 
     n1.link().cut();
     Await.opened(closing);
+    assertThat(threads).hasSize(CLOSING_THREADS);
     end.countDown();
 
     Await.until("all are closed", open::isEmpty);
-    assertThat(threads).hasSize(CLOSING_THREADS);
     n1.member().close();
     Await.until(() -> "these threads end: " + n1.threads(), () -> n1.threads().isEmpty());
   }

@@ -10,8 +10,8 @@ import dev.rollcall.Actors;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -225,21 +225,23 @@ class ActorReleaseTest {
     IntStream.range(0, 40).forEach(i -> n2.driver().actors().activate(ActorId.of("a" + i)).join());
     n2.driver().leave();
     ManualMember.pass(LEASE, n1, n2);
+    listen();
     n2.driver().join();
+    n1.driver().actors().activate(ActorId.of("blocking"));
     List<Integer> counts = new ArrayList<>();
     n1.listener().onEvent(event -> {
-      if (event.equals("activated a0 2")) {
+      if (event.equals("activated blocking 1")) {
         ManualMember.pass(ManualMember.SETTINGS.drainTimeout().multipliedBy(3), n1, n2);
         counts.add(n1.driver().actors().count());
       }
     });
     listen();
-    assertThat(counts).containsExactly(40);
+    assertThat(counts).containsExactly(41);
     for (int i = 0; i < 100; i++) {
       ManualMember.pass(LEASE.dividedBy(4), n1, n2);
       listen();
     }
-    assertThat(n1.driver().actors().count()).isBetween(18, 22);
+    assertThat(n1.driver().actors().count()).isBetween(19, 23);
   }
 
   @Test

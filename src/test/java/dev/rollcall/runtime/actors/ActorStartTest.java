@@ -11,8 +11,8 @@ import dev.rollcall.Refusal;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.MigrationResult;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
@@ -277,18 +277,15 @@ class ActorStartTest {
   }
 
   @Test
-  void while_it_waits_for_its_next_start_no_node_can_deactivate_it() {
-    joined(n1);
-    cannotStart(n1, new IllegalStateException("not yet"));
-    n1.driver().actors().activate(A).join();
-    n1.pass(POLL.dividedBy(2));
-    assertThatThrownBy(() -> n1.driver().actors().deactivate(A).join()).cause()
+  void only_the_primary_can_deactivate_an_actor_that_waits_for_its_next_start() {
+    joined(n1, n2);
+    cannotStart(n2, new IllegalStateException("not yet"));
+    n2.driver().actors().activate(A).join();
+    assertThatThrownBy(() -> n2.driver().actors().deactivate(A).join()).cause()
         .isInstanceOfSatisfying(ActorRefusedException.class,
             refused -> assertThat(refused.reason()).isEqualTo(Refusal.NOT_PLACED_HERE));
-    n1.listener().onEvent(event -> {});
-    n1.pass(POLL.multipliedBy(2));
     n1.driver().actors().deactivate(A).join();
-    assertThat(n1.listener().events()).endsWith("activated a 2", "deactivated a 2");
+    assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     n1.driver().actors().activate(A).join();
     assertThat(runs(n1)).isTrue();
   }

@@ -79,6 +79,8 @@ class FailingHostTest {
     Duration passed = Duration.ZERO;
     for (; !condition.getAsBoolean(); passed = passed.plus(period)) {
       assertThat(passed).isLessThan(LEASE.multipliedBy(25));
+      // Rebalancing picks other actors each time.
+      sound.get(0).draws(passed.toSeconds() % 97 / 97.0);
       cluster.pass(period);
       Stream.generate(held::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
     }
@@ -86,14 +88,14 @@ class FailingHostTest {
   }
 
   @Test
-  void when_the_starts_of_a_new_node_hang_then_rebalancing_stops_only_one_actor() {
+  void when_the_starts_of_a_new_node_hang_then_they_go_elsewhere_and_only_trials_follow() {
     ManualMember hung = slowBesideTwo(new ArrayDeque<>());
 
     cluster.pass(LEASE.multipliedBy(20));
 
-    assertThat(cluster.stops()).isEqualTo(1);
-    Actors actors = sound.get(0).driver().actors();
-    assertThat(actors.move(actors.running().firstKey(), hung.context().self())).as("on request").isCompleted();
+    assertThat(cluster.stops()).as("two, and a trial after 1, 2 and 4 leases").isEqualTo(5);
+    assertThat(count(sound.get(0)) + count(sound.get(1))).isEqualTo(200);
+    assertThat(hung.complainsOf(Code.HOST_FAILING)).isTrue();
   }
 
   @Test
@@ -145,15 +147,14 @@ class FailingHostTest {
     long starts = starts(broken);
     long stops = cluster.stops();
     for (int poll = 0; poll < 4 * 60; poll++) {
-      place(sound.get(0), "new" + poll + "-", 1);
+      place(sound.get(0), "new" + poll + "-", 2);
       cluster.pass(POLL);
     }
-    assertThat(starts(broken) - starts).as("after 1, 3, 7, 15, 31 and 47 leases").isEqualTo(6);
-    assertThat(cluster.stops()).isEqualTo(stops);
+    assertThat(starts(broken) - starts).as("after 1, 3, 7, 15 and 31 leases").isEqualTo(5);
+    assertThat(cluster.stops() - stops).as("trials that were running actors").isLessThanOrEqualTo(5);
 
     repair(broken);
-    cluster.pass(LEASE.multipliedBy(1 << HostHealth.MAX_DOUBLINGS));
-    assertThat(place(sound.get(0), "trial", 10)).containsOnlyOnce("n3");
+    assertThat(cluster.until(() -> count(broken) > 0)).isLessThan(LEASE.multipliedBy(1 << HostHealth.MAX_DOUBLINGS));
     cluster.until(() -> count(broken) >= 80);
     assertThat(broken.driver().health().isHealthy()).isTrue();
     assertThat(cluster.status().failingHosts()).isEmpty();
@@ -164,7 +165,7 @@ class FailingHostTest {
     ManualMember broken = failingBesideTwo();
     long stops = cluster.stops();
     cluster.pass(LEASE.multipliedBy(120));
-    assertThat(cluster.stops() - stops).as("after about 30 and 90 leases").isEqualTo(2);
+    assertThat(cluster.stops() - stops).as("after about 1, 3, 7, 15, 31, 63 and 95 leases").isEqualTo(7);
 
     repair(broken);
     cluster.until(() -> count(broken) >= 18);
@@ -184,7 +185,7 @@ class FailingHostTest {
 
     assertThat(count(n2)).isEqualTo(10);
     assertThat(count(n1)).isEqualTo(20);
-    assertThat(cluster.stops()).isZero();
+    assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
 
   @Test

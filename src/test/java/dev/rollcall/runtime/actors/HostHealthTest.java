@@ -8,6 +8,8 @@ import dev.rollcall.runtime.actors.HostHealth.State;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rule that ejects a host, on the pure machine. */
 class HostHealthTest {
@@ -125,5 +127,18 @@ class HostHealthTest {
     health.succeeded(C, now);
 
     assertThat(after(10 * LEASE)).isEqualTo(State.HEALTHY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, EJECTED", "100, UNPROVEN"})
+  void a_start_does_not_reset_the_count_if_its_worker_dies_within_a_lease(long lifetime, State expected) {
+    failHereAndRunElsewhere(A);
+    health.succeeded(B, now);
+    after(lifetime);
+    health.died(B, now);
+    observe(2);
+    after(LEASE);
+
+    assertThat(observe(2)).isEqualTo(expected);
   }
 }

@@ -157,7 +157,7 @@ class ReliableExecutorTest {
       n1.pauses(pause);
       executor.run();
       executor.run();
-      assertThat(complaints(executor)).isEmpty();
+      assertThat(executor.complaints()).isEmpty();
     }
   }
 
@@ -170,13 +170,13 @@ class ReliableExecutorTest {
     executor.add(() -> {});
     n1.pauses(Duration.ofNanos(executor.run()));
     executor.run();
-    assertThat(complaints(executor)).extracting(Complaint::code).containsExactly(Code.EXECUTOR_STALLED);
+    assertThat(executor.complaints()).extracting(Complaint::code).containsExactly(Code.EXECUTOR_STALLED);
     losing.lost.forEach(Runnable::run);
     executor.run();
     n1.pauses(LEASE.multipliedBy(2));
     executor.add(() -> {});
     executor.run();
-    assertThat(complaints(executor)).isEmpty();
+    assertThat(executor.complaints()).isEmpty();
   }
 
   @Test
@@ -255,11 +255,5 @@ class ReliableExecutorTest {
     assertThat(thrown).isNotEmpty().hasOnlyElementsOfType(IllegalStateException.class);
     CompletableFuture<?> elsewhere = n1.openFuture();
     assertThatThrownBy(() -> elsewhere.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
-  }
-
-  private static List<Complaint> complaints(ReliableExecutor executor) {
-    List<Complaint> found = new ArrayList<>();
-    executor.addComplaints(found);
-    return found;
   }
 }

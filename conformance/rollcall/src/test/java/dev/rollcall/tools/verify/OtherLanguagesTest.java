@@ -99,7 +99,7 @@ class OtherLanguagesTest {
 
   @Test
   void the_quick_start_shows_its_example_and_what_the_check_prints() throws IOException, InterruptedException {
-    orNotRun("python3");
+    assumeInstalled("python3");
     Path spec = ROOT.resolve("conformance/examples/Lock.tla");
     String source = Files.readString(spec.resolveSibling("lock.py"));
     String passed = "ok   Lock: 3 of 3 states, 4 steps performed, 8 refused";
