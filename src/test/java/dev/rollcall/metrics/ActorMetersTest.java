@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The meters of actors and elections, with running members. */
+/** Tests the meters for actors, elections and locks, with members on real threads. */
 class ActorMetersTest {
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MembershipMeters meters = new MembershipMeters();
@@ -50,7 +50,7 @@ class ActorMetersTest {
   }
 
   @Test
-  void when_actors_are_handed_over_then_steps_and_moved_actors_are_counted() throws Exception {
+  void activations_and_handed_over_actors_are_counted() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
     for (int i = 0; i < 5; i++) {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
@@ -65,13 +65,13 @@ class ActorMetersTest {
   }
 
   @Test
-  void when_a_start_throws_then_the_failure_and_the_move_by_the_primary_are_counted() throws Exception {
+  void a_failed_actor_start_and_the_resulting_migration_are_counted() throws Exception {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     ClusterMember n1 = measured(builder -> builder.actorListener(new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
         if (isFirst.getAndSet(false)) {
-          throw new IllegalStateException("a test's failure");
+          throw new IllegalStateException("injected failure");
         }
       }
     }));
@@ -85,15 +85,15 @@ class ActorMetersTest {
   }
 
   @Test
-  void when_a_job_throws_then_it_is_counted() throws Exception {
+  void a_leader_job_that_throws_is_counted() throws Exception {
     measured(builder -> builder).election("reports").whileLeading(() -> {
-      throw new IllegalStateException("a test's failure");
+      throw new IllegalStateException("injected failure");
     });
     Await.until("it is counted", () -> registry.get("rollcall.elections.job.failures").counter().count() > 0);
   }
 
   @Test
-  void waits_for_a_lock_are_timed_by_their_result_and_so_is_the_hold() throws Exception {
+  void lock_wait_times_are_recorded_by_result_and_hold_times_are_recorded() throws Exception {
     ClusterLock lock = measured(builder -> builder).lock("stock");
     ClusterLock.Held held = lock.acquire();
     assertThat(lock.tryAcquire()).isEmpty();
@@ -106,12 +106,12 @@ class ActorMetersTest {
   }
 
   @Test
-  void when_a_member_leads_many_elections_then_all_are_counted_and_a_bounded_number_is_named() throws Exception {
+  void all_led_elections_are_counted_but_only_a_limited_number_get_their_own_gauge() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
-    // Locks often have many names, and do not count.
+    // Locks are excluded from the election gauges, because applications often use many lock names.
     assertThat(n1.lock("order-1").acquire().isHeld()).isTrue();
     Await.result(n1.election("reports").campaign());
-    Await.until("it is named", () -> registry.find("rollcall.elections.leader").gauge() != null);
+    Await.until("the election has a gauge", () -> registry.find("rollcall.elections.leader").gauge() != null);
     Gauge reports = registry.get("rollcall.elections.leader").tags("node", "n1", "election", "reports").gauge();
     assertThat(registry.get("rollcall.elections.leader").gauges()).containsExactly(reports);
     assertThat(reports.value()).isEqualTo(1);

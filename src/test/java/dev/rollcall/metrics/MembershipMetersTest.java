@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member that runs shows in a registry. */
+/** Tests the meters that a running member publishes in a Micrometer registry. */
 class MembershipMetersTest {
   private static final NodeId N1 = NodeId.of("n1");
 
@@ -53,7 +53,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void boundBeforeTheMemberStartsTheyHearOfAllItsSteps() throws Exception {
+  void meters_bound_before_the_member_starts_record_its_join() throws Exception {
     meters.bindTo(registry);
     start();
     join();
@@ -63,7 +63,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void boundAfterItJoinedTheyShowHowItIs() throws Exception {
+  void gauges_bound_after_the_join_show_the_current_state() throws Exception {
     start();
     assertThat(registry.getMeters()).isEmpty();
     join();
@@ -82,7 +82,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void beforeItHasJoinedAllGaugesAreZeroButThoseOfTheStore() {
+  void membership_gauges_are_zero_before_the_join() {
     meters.bindTo(registry);
     start();
     assertThat(gauge("rollcall.member.state", "state", "left")).isEqualTo(1);
@@ -95,7 +95,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void eachComplaintHasAGaugeOfItsOwn() throws Exception {
+  void each_health_issue_has_its_own_gauge() throws Exception {
     meters.bindTo(registry);
     start();
     for (Complaint.Code code : Complaint.Code.values()) {
@@ -114,7 +114,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void refusalsAreTimedUnderTheirReason() {
+  void refused_steps_are_timed_and_tagged_with_their_reason() {
     meters.bindTo(registry);
     start();
     meters.step("ElectPrimary", "no_quorum", Duration.ofMillis(7));
@@ -124,7 +124,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void pausesAreCountedWithTheirLength() {
+  void pauses_are_recorded_with_their_duration() {
     meters.bindTo(registry);
     start();
     meters.paused(Duration.ofSeconds(3));
@@ -133,7 +133,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void boundTwiceToARegistryTheyCountOnce() throws Exception {
+  void meters_bound_twice_to_a_registry_count_each_step_once() throws Exception {
     meters.bindTo(registry);
     meters.bindTo(registry);
     start();
@@ -142,7 +142,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void theGaugesOfAClosedMemberGoAndWhatWasCountedStays() throws Exception {
+  void closing_a_member_removes_its_gauges_and_keeps_its_counts() throws Exception {
     meters.bindTo(registry);
     start();
     join();
@@ -153,7 +153,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void afterOneMemberIsClosedTheNextShowsItsOwnState() throws Exception {
+  void meters_reused_after_a_member_is_closed_show_the_new_member() throws Exception {
     meters.bindTo(registry);
     ClusterMember first = start();
     join();
@@ -165,7 +165,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void when_a_member_is_replaced_then_the_gauges_show_the_latest_that_is_not_closed() throws Exception {
+  void gauges_show_the_newest_open_member_with_the_same_node_id() throws Exception {
     meters.bindTo(registry);
     ClusterMember first = start();
     join();
@@ -183,7 +183,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void twoMembersAtOnceDoNotShareMeters() {
+  void two_running_members_cannot_share_the_same_meters() {
     start();
     assertThatThrownBy(() -> ClusterMember.builder("orders", NodeId.of("n2"), store).metrics(meters).start())
         .isInstanceOf(IllegalStateException.class)

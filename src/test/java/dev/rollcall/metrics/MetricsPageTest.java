@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/guides/health-and-metrics.md lists every meter with its type and its own tags. */
+/** Tests that docs/guides/health-and-metrics.md lists every meter with its type and tags. */
 class MetricsPageTest {
   private static final Path PAGE =
       Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
 
   @Test
-  void theTableOfMetersIsThatOfTheCode() throws IOException {
+  void the_documented_meters_match_the_registered_meters() throws IOException {
     List<String> lines = Files.readAllLines(PAGE);
     List<String> section = lines.subList(lines.indexOf("## Metrics"), lines.size());
     Set<String> listed = section.stream().filter(line -> line.startsWith("| `rollcall."))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Links with latency. A delay of a day shows which calls wait for it. */
+/** Tests store links with latency. A delay of one day reveals which calls are subject to it. */
 class LatencyTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes OTHER = Bytes.utf8("other");

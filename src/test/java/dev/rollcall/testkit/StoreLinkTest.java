@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Without a fault, a link is a store like any other. */
+/** Tests the faults of a {@link StoreLink}, and that it meets the store contract when it has none. */
 class StoreLinkTest extends StoreContract {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes VALUE = Bytes.utf8("value");
@@ -54,7 +54,7 @@ class StoreLinkTest extends StoreContract {
     }
   }
 
-  /** A write on another thread, which has begun to wait. */
+  /** A write on another thread. The constructor returns once the write is blocked. */
   private final class WaitingWrite {
     private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     private final Thread thread = new Thread(() -> {
@@ -73,7 +73,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_link_is_cut_off_then_open_transactions_fail_too_and_write_nothing() {
+  void cutting_off_a_link_fails_open_transactions_and_discards_their_writes() {
     try (Transaction open = link.begin()) {
       ReadView snapshot = open.snapshot();
       open.set(KEY, VALUE);
@@ -90,7 +90,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_key_changes_during_a_fault_then_its_watch_fires_only_after_the_healing() {
+  void a_watch_on_a_key_that_changes_during_a_fault_fires_only_after_the_link_heals() {
     for (Runnable fault : List.<Runnable>of(link::cutOff, link::hang, link::pause)) {
       CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
       fault.run();
@@ -102,7 +102,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_link_hangs_then_a_call_outlasts_an_interrupt_and_goes_on_after_the_healing() throws Exception {
+  void a_call_on_a_hung_link_survives_an_interrupt_and_completes_after_the_link_heals() throws Exception {
     link.hang();
     WaitingWrite write = new WaitingWrite();
     write.thread.interrupt();
@@ -115,7 +115,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_link_hangs_then_a_timeout_fails_a_begin_and_leaves_a_commit_unknown() {
+  void a_timeout_on_a_hung_link_fails_a_begin_and_gives_a_commit_an_unknown_outcome() {
     try (Transaction open = link.begin(SHORT)) {
       open.set(KEY, VALUE);
       link.hang();
@@ -128,7 +128,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_thread_would_wait_for_its_own_fault_then_it_is_told() {
+  void a_call_from_the_thread_that_hung_the_link_throws_instead_of_blocking_forever() {
     link.hang();
     assertThatIllegalStateException().isThrownBy(link::begin).withMessageContaining("would wait forever");
     link.pause();
@@ -136,7 +136,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_link_is_slow_then_transactions_succeed_late_or_time_out() throws Exception {
+  void transactions_on_a_slow_link_succeed_late_or_time_out() throws Exception {
     link.slow(SHORT);
     write(link);
     link.slow(Duration.ofDays(1));
@@ -148,7 +148,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void when_a_link_is_closed_then_calls_and_watches_fail_and_the_shared_store_stays_open() {
+  void closing_a_link_fails_its_calls_and_watches_but_leaves_the_shared_store_open() {
     CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
     link.hang();
     WaitingWrite write = new WaitingWrite();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Waiting, the report of a timeout, misuse and closing. */
+/** Tests how {@link TestCluster} waits, reports timeouts, rejects misuse and closes. */
 class TestClusterTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration SHORT = Duration.ofMillis(50);
@@ -61,7 +61,7 @@ class TestClusterTest {
         .filter(name -> name.startsWith("rollcall-" + cluster.name() + "-")).toList();
   }
 
-  /** On a busy machine, other obstacles may come and go. */
+  /** Retries until a timeout message contains all parts, because a busy machine can change the reasons briefly. */
   private void assertUnsettledBecause(String... parts) {
     cluster.setTimeout(SHORT);
     Await.until(() -> "a timeout names " + List.of(parts) + ": " + cluster, () -> {
@@ -76,7 +76,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_the_cluster_has_settled_then_all_actors_have_started_also_after_a_crash() {
+  void all_actors_have_started_once_the_cluster_has_settled_even_after_a_crash() {
     Set<ActorId> started = ConcurrentHashMap.newKeySet();
     TestNode first = cluster.start("a", (builder, store) -> builder.hostsActors(true).start());
     IntStream.range(0, 50).forEach(i -> first.member().actors().place(ActorId.of("shard-" + i)));
@@ -89,7 +89,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_members_leave_or_are_closed_then_the_cluster_settles_without_them() {
+  void the_cluster_settles_without_members_that_have_left_or_are_closed() {
     List<TestNode> nodes = cluster.start(3);
     nodes.get(0).member().leave();
     cluster.awaitSettled();
@@ -100,7 +100,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_an_observer_is_cut_off_then_it_learns_nothing_until_it_is_healed() {
+  void an_observer_that_is_cut_off_sees_no_changes_until_it_is_healed() {
     cluster.start(1);
     TestObserver router = cluster.observe();
     cluster.awaitSettled();
@@ -116,7 +116,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_a_callback_is_stuck_then_the_timeout_shows_each_node_and_the_stack() {
+  void the_timeout_message_shows_each_node_and_the_stack_of_a_blocked_callback() {
     TestNode host =
         cluster.start("host",
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
@@ -135,7 +135,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_the_only_candidate_cannot_begin_to_lead_then_the_cluster_has_not_settled() {
+  void the_cluster_does_not_settle_while_the_only_candidate_is_blocked_opening_its_service() {
     Election election = cluster.start(1).get(0).member().election("job");
     election.openWhileLeading(() -> {
       stuckInApplication();
@@ -147,7 +147,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_no_node_can_host_an_actor_then_the_cluster_has_not_settled() throws Exception {
+  void the_cluster_does_not_settle_while_no_node_can_host_an_actor() throws Exception {
     TestNode host = cluster.start("host", (builder, store) -> builder.hostsActors(true).start());
     cluster.start("gateway", (builder, store) -> builder.hostsActors(false).start());
     Await.result(host.member().actors().place(CART));
@@ -156,7 +156,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_a_waiting_thread_is_interrupted_then_the_wait_fails_and_closing_still_works() {
+  void an_interrupt_fails_a_wait_but_does_not_prevent_closing_the_cluster() {
     cluster.start(1);
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> cluster.await("never", () -> false)).isInstanceOf(AssertionError.class)
@@ -167,7 +167,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_the_cluster_is_closed_then_hung_calls_and_stuck_callbacks_end_and_no_thread_is_left() {
+  void closing_the_cluster_ends_hung_calls_and_blocked_callbacks_and_leaks_no_thread() {
     TestNode host =
         cluster.start("host",
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
@@ -177,7 +177,7 @@ class TestClusterTest {
     List<TestNode> others = cluster.start(2);
     others.get(0).hang();
     others.get(1).pause();
-    // Its clock has stopped, so no heartbeat is due any more.
+    // A paused node sends no heartbeats, so start a store call explicitly.
     others.get(1).member().actors().locate(CART);
     cluster.observe().link().hang();
     Await.until("calls hang", () -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));
@@ -187,7 +187,7 @@ class TestClusterTest {
   }
 
   @Test
-  void when_a_job_ignores_interrupts_then_closing_fails_with_its_stack() {
+  void closing_the_cluster_fails_with_the_stack_of_a_job_that_ignores_interrupts() {
     CompletableFuture<Void> end = new CompletableFuture<>();
     cluster.start(1).get(0).member().election("job").whileLeading(() -> {
       entered.countDown();
@@ -197,14 +197,14 @@ class TestClusterTest {
     cluster.setTimeout(SHORT);
     try {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class).hasMessageContaining("-n1-job is ")
-          .hasMessageContaining("when_a_job_ignores_interrupts");
+          .hasMessageContaining("a_job_that_ignores_interrupts");
     } finally {
       end.complete(null);
     }
   }
 
   @Test
-  void when_the_cluster_is_misused_then_the_error_says_how() {
+  void misuse_of_the_test_cluster_fails_with_a_helpful_message() {
     TestNode node = cluster.start(1).get(0);
     assertThatIllegalArgumentException().isThrownBy(() -> cluster.start("n1", (builder, store) -> builder.start()))
         .withMessageContaining("restart()");

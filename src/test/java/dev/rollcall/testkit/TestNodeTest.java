@@ -27,11 +27,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What each fault does to a member. */
+/** Tests how each fault of a {@link TestNode} affects its member. */
 class TestNodeTest {
   private static final ActorId CART = ActorId.of("cart");
-  /** No stall of the machine ends this lease. */
-  private static final MembershipConfig PATIENT =
+  /** A lease that is long enough to survive any stall of the test machine. */
+  private static final MembershipConfig LONG_LEASE =
       MembershipConfig.builder().leaseDuration(Duration.ofMinutes(10)).build();
 
   private final TestCluster cluster = new TestCluster();
@@ -48,18 +48,18 @@ class TestNodeTest {
   }
 
   @Test
-  void when_a_node_crashes_then_it_writes_nothing_more_although_it_would_leave_on_close() throws Exception {
-    try (TestCluster patient = new TestCluster(PATIENT)) {
+  void a_crashed_node_writes_nothing_even_if_it_is_configured_to_leave_on_close() throws Exception {
+    try (TestCluster stable = new TestCluster(LONG_LEASE)) {
       AtomicBoolean drained = new AtomicBoolean();
-      TestNode node = patient.start("a", (builder, store) -> candidateAndHost(
+      TestNode node = stable.start("a", (builder, store) -> candidateAndHost(
           builder.leaveOnClose(Duration.ofHours(1)).drain(() -> {
             drained.set(true);
             return CompletableFuture.completedFuture(null);
           }), store));
       Await.result(node.member().actors().activate(CART));
-      patient.awaitSettled();
+      stable.awaitSettled();
       node.crash();
-      ClusterStatus status = new StatusReader(patient.store(), patient.name()).read().orElseThrow();
+      ClusterStatus status = new StatusReader(stable.store(), stable.name()).read().orElseThrow();
       assertThat(status.view().members()).containsExactly(node.id());
       assertThat(status.primary()).isPresent();
       assertThat(status.electionsLed()).isOne();
@@ -70,7 +70,7 @@ class TestNodeTest {
   }
 
   @Test
-  void when_a_host_crashes_and_restarts_then_its_actor_moves_and_its_application_starts_again() throws Exception {
+  void a_crash_moves_a_nodes_actor_and_a_restart_runs_its_application_again() throws Exception {
     List<Store> stores = new CopyOnWriteArrayList<>();
     TestNode node = cluster.start("a", (builder, store) -> {
       stores.add(store);
@@ -90,14 +90,14 @@ class TestNodeTest {
   }
 
   @Test
-  void when_all_nodes_restart_at_once_then_the_cluster_settles_again() {
+  void the_cluster_settles_after_all_nodes_restart_at_once() {
     cluster.start(3, TestNodeTest::candidateAndHost).forEach(TestNode::restart);
     cluster.awaitSettled();
     assertThat(cluster.nodes()).allMatch(node -> node.member().view().size() == 3);
   }
 
   @Test
-  void when_nodes_are_cut_off_or_hang_then_they_notice_are_failed_and_return_when_healed() {
+  void cut_off_and_hung_nodes_are_marked_failed_and_rejoin_when_healed() {
     List<TestNode> nodes = cluster.start(3);
     nodes.get(0).cutOff();
     nodes.get(1).hang();
@@ -106,7 +106,7 @@ class TestNodeTest {
     assertThat(nodes.get(2).member().view().members()).containsExactly(nodes.get(2).id());
     for (TestNode node : nodes.subList(0, 2)) {
       assertThat(node.member().leaseLeft()).isZero();
-      cluster.await(node + " misses the store", () -> !node.member().health().storeReachable());
+      cluster.await(node + " reports the outage", () -> !node.member().health().storeReachable());
       node.heal();
     }
     cluster.awaitSettled();
@@ -114,20 +114,20 @@ class TestNodeTest {
   }
 
   @Test
-  void when_the_store_of_a_node_is_slow_then_its_member_reports_that() {
+  void a_member_with_a_slow_store_link_reports_a_health_issue() {
     TestNode node = cluster.start(1).get(0);
     node.slow(MemberSettings.of(TestCluster.DEFAULT_CONFIG).heartbeatInterval().plusMillis(5));
     cluster.await("it reports a slow store", () -> node.member().health().complainsOf(Complaint.Code.STORE_SLOW));
   }
 
   @Test
-  void when_a_node_is_paused_then_it_notices_nothing_until_it_is_healed() {
+  void a_paused_node_does_not_notice_that_its_lease_has_expired_until_it_is_healed() {
     cluster.start(2);
     TestNode old = cluster.awaitPrimary();
     old.pause();
     Duration lease = old.member().leaseLeft();
     cluster.awaitSettled();
-    // A heartbeat that was committed just before the pause may have extended it.
+    // A heartbeat that committed just before the pause may have extended the lease.
     assertThat(old.member().leaseLeft()).isGreaterThanOrEqualTo(lease);
     assertThat(old.member().view().size()).isPositive();
     long term = cluster.awaitPrimary().member().primary().orElseThrow().term();
@@ -136,11 +136,12 @@ class TestNodeTest {
   }
 
   @Test
-  void when_the_lease_of_a_leader_expires_then_its_fence_is_stale_and_it_joins_again() {
+  void expiring_the_lease_of_a_leader_makes_its_fence_stale_and_the_node_rejoins() {
     cluster.start(2, TestNodeTest::candidateAndHost);
     Map<TestNode, Fence> fences = new HashMap<>();
     cluster.await("a node leads", () -> {
-      cluster.nodes().forEach(node -> node.member().election("job").fence().ifPresent(its -> fences.put(node, its)));
+      cluster.nodes()
+          .forEach(node -> node.member().election("job").fence().ifPresent(fence -> fences.put(node, fence)));
       return !fences.isEmpty();
     });
     TestNode old = fences.keySet().iterator().next();
@@ -151,7 +152,7 @@ class TestNodeTest {
   }
 
   @Test
-  void when_the_lease_of_the_only_node_expires_then_its_listener_is_told() {
+  void expiring_the_lease_of_the_only_node_notifies_its_listener() {
     AtomicBoolean lost = new AtomicBoolean();
     TestNode node = cluster.start("a", (builder, store) -> builder.listener(new MembershipListener() {
       @Override
@@ -161,12 +162,12 @@ class TestNodeTest {
     }).start());
     cluster.awaitSettled();
     node.expireLease();
-    cluster.await("the listener is told", lost::get);
+    cluster.await("the listener is notified", lost::get);
     cluster.awaitSettled();
   }
 
   @Test
-  void when_a_node_has_crashed_then_it_takes_no_more_faults() {
+  void injecting_a_fault_into_a_crashed_node_is_rejected() {
     TestNode node = cluster.start(1).get(0);
     node.crash();
     for (Runnable call : List.<Runnable>of(node::crash, node::heal, node::cutOff, node::hang, node::expireLease)) {

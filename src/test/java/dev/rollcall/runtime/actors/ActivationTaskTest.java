@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A member runs the actors that the primary moves to it, whatever fails on the way. */
+/** Tests that a member activates the actors that are moved to it, despite store failures. */
 class ActivationTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final ActorId A = ActorId.of("a");
@@ -38,21 +38,21 @@ class ActivationTaskTest {
   private static final Bytes GARBAGE = Bytes.of((byte) 9);
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration REFRESH = ManualMember.SETTINGS.refreshInterval();
-  private static final Duration TOO_LONG =
+  private static final Duration STUCK_AFTER =
       ManualMember.SETTINGS.drainTimeout().plus(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
-  /** Runs the actors first. */
+  private final HookedLink link = new HookedLink(store);
+  /** The original host of the actors. */
   private final ManualMember n1 = new ManualMember("n1", store);
-  /** Gets the actors. */
-  private final ManualMember n2 = new ManualMember("n2", way);
+  /** The host that the actors move to. */
+  private final ManualMember n2 = new ManualMember("n2", link);
   /** All watches that n2 has set. */
   private final List<CompletableFuture<?>> watches = new ArrayList<>();
 
   @BeforeEach
-  void both_are_members() {
-    way.watches(watch -> {
+  void joinMembers() {
+    link.watches(watch -> {
       watches.add(watch);
       return watch;
     });
@@ -63,7 +63,7 @@ class ActivationTaskTest {
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
-  private void leavesBehind(ActorId... actors) {
+  private void activateOnN1AndLeave(ActorId... actors) {
     for (ActorId actor : actors) {
       n1.driver().actors().activate(actor).join();
     }
@@ -78,18 +78,18 @@ class ActivationTaskTest {
     return n2.driver().actors().runs(actor);
   }
 
-  /** More than are read at once. */
-  private static ActorId[] many() {
+  /** Returns more actors than fit into two batches. */
+  private static ActorId[] manyActors() {
     return IntStream.rangeClosed(0, 2 * ActivationTask.BATCH).mapToObj(i -> ActorId.of("a" + i))
         .toArray(ActorId[]::new);
   }
 
   @Test
-  void when_the_lease_is_over_then_no_actor_counts_as_running() {
+  void no_actor_counts_as_running_after_the_lease_has_expired() {
     n2.driver().actors().activate(A).join();
     assertThat(n2.driver().actors().count()).isEqualTo(1);
     assertThat(n2.driver().actors().running()).containsOnlyKeys(A);
-    way.cut();
+    link.cut();
     n2.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
     assertThat(runs(A)).isFalse();
     assertThat(n2.driver().actors().count()).isZero();
@@ -97,9 +97,9 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_a_member_leaves_then_the_next_one_runs_all_its_actors_soon_however_many_they_are() {
-    ActorId[] actors = many();
-    leavesBehind(actors);
+  void several_batches_of_actors_from_a_leaving_member_are_activated_within_two_polls() {
+    ActorId[] actors = manyActors();
+    activateOnN1AndLeave(actors);
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().actors().count()).isEqualTo(actors.length);
     assertThat(n2.driver().actors().running()).hasSize(actors.length).containsEntry(actors[0], 2L);
@@ -109,7 +109,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_an_actor_arrives_before_the_last_of_a_full_batch_then_it_does_not_wait_for_a_refresh() {
+  void an_actor_that_arrives_while_a_full_batch_is_activated_does_not_wait_for_a_refresh() {
     List<ActorId> batch = IntStream.range(0, ActivationTask.BATCH).mapToObj(i -> ActorId.of("b" + i)).toList();
     Stream.concat(Stream.of(A), batch.stream()).forEach(actor -> n1.driver().actors().activate(actor).join());
     batch.forEach(actor -> n1.driver().actors().move(actor, n2.context().self()).join());
@@ -119,56 +119,56 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_watches_are_lost_then_actors_are_found_at_the_next_refresh() {
-    way.watches(watch -> new CompletableFuture<>());
+  void moved_actors_are_found_by_the_periodic_refresh_if_watches_are_lost() {
+    link.watches(watch -> new CompletableFuture<>());
     ManualMember.pass(REFRESH, n1, n2);
-    leavesBehind(many());
+    activateOnN1AndLeave(manyActors());
     ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
-    assertThat(n2.driver().actors().count()).isEqualTo(many().length);
+    assertThat(n2.driver().actors().count()).isEqualTo(manyActors().length);
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
-  /** Elects another primary, and tells n2 that actors have arrived. Members watch again only after a change. */
+  /** Changes the primary and n2's arrival counter, because members renew a watch only after it has fired. */
   private void changeWhatMembersWatch() {
     Stream.of(n1, n2).forEach(member -> member.driver().resign());
     StoreFixture.commit(store, t -> t.add(KEYS.actors().arrived(n2.context().self()), 1));
   }
 
   @Test
-  void when_any_watch_fails_then_the_member_says_so() {
+  void a_failed_watch_is_reported_as_a_health_issue_until_watches_work_again() {
     for (Bytes failing : List.of(KEYS.viewNumber(), KEYS.actors().arrived(n2.context().self()))) {
       AtomicReference<Object> watched = new AtomicReference<>();
-      way.onCall(call -> watched.set(call.name().equals("watch") ? call.arguments().get(0) : null));
-      way.watches(watch -> failing.equals(watched.get())
+      link.onCall(call -> watched.set(call.name().equals("watch") ? call.arguments().get(0) : null));
+      link.watches(watch -> failing.equals(watched.get())
           ? CompletableFuture.failedFuture(new IllegalStateException("too many watches")) : watch);
       changeWhatMembersWatch();
       ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
       assertThat(n2.driver().health().complaints()).containsExactly(new Complaint(Code.WATCH_FAILED,
           "a watch of the store failed, so changes are seen later: too many watches"));
-      way.watches(watch -> watch);
+      link.watches(watch -> watch);
       ManualMember.pass(POLL.multipliedBy(2), n1, n2);
       assertThat(n2.driver().health().isHealthy()).isTrue();
     }
   }
 
   @Test
-  void when_all_watches_fail_then_the_member_polls_at_most_once_a_poll_interval() {
-    way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
+  void a_member_limits_its_polling_rate_if_all_watches_fail() {
+    link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     changeWhatMembersWatch();
     ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
-    AtomicInteger asked = new AtomicInteger();
-    way.onCall(call -> asked.addAndGet(call.name().equals("watch") ? 1 : 0));
+    AtomicInteger watchCalls = new AtomicInteger();
+    link.onCall(call -> watchCalls.addAndGet(call.name().equals("watch") ? 1 : 0));
     ManualMember.pass(POLL.multipliedBy(10), n1, n2);
-    assertThat(asked.get()).as("three each time").isBetween(3 * 8, 3 * 30);
-    way.watches(watch -> watch);
+    assertThat(watchCalls.get()).as("three watches per poll").isBetween(3 * 8, 3 * 30);
+    link.watches(watch -> watch);
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
-  /** Does something before the store is told that this actor has arrived. */
+  /** Runs the action just before n2 clears the actor's arrival key, inside the activation's transaction. */
   private void beforeArrival(ActorId actor, Runnable action) {
     Bytes arrival = KEYS.actors().arrival(host(), actor);
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("clear") && call.arguments().get(0).equals(arrival)) {
         action.run();
       }
@@ -177,18 +177,18 @@ class ActivationTaskTest {
 
   static Stream<Consumer<ActivationTaskTest>> failures() {
     return Stream.of(test -> {
-      throw new AssertionError("a test's failure");
+      throw new AssertionError("injected failure");
     }, test -> test.touch(KEYS.actors().placement(A)));
   }
 
-  /** A transaction that has read this key conflicts. */
+  /** Rewrites the key, so that any open transaction that has read it conflicts. */
   private void touch(Bytes key) {
     StoreFixture.commit(store, transaction -> transaction.set(key, transaction.get(key)));
   }
 
   @ParameterizedTest
   @MethodSource("failures")
-  void when_an_activation_fails_then_it_is_tried_again_soon_and_other_actors_do_not_wait(
+  void a_failed_activation_is_retried_with_backoff_and_does_not_block_other_actors(
       Consumer<ActivationTaskTest> failure) {
     List<Long> tries = new ArrayList<>();
     beforeArrival(A, () -> {
@@ -197,7 +197,7 @@ class ActivationTaskTest {
         failure.accept(this);
       }
     });
-    leavesBehind(A, B);
+    activateOnN1AndLeave(A, B);
     ManualMember.pass(POLL, n1, n2);
     assertThat(runs(B)).isTrue();
     assertThat(runs(A)).isTrue();
@@ -207,7 +207,7 @@ class ActivationTaskTest {
     n1.driver().join();
     ManualMember.pass(POLL, n1, n2);
     tries.clear();
-    leavesBehind(A);
+    activateOnN1AndLeave(A);
     ManualMember.pass(POLL, n1, n2);
     assertThat(runs(A)).isTrue();
     assertThat(Duration.ofNanos(tries.get(1) - tries.get(0))).as("the first pause is short again")
@@ -215,49 +215,49 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_placements_are_damaged_then_only_their_actors_wait_and_the_member_says_so_after_a_while() {
-    Map<ActorId, Bytes> sound = new HashMap<>();
+  void a_damaged_placement_blocks_only_its_own_actor_and_is_reported_as_a_stuck_migration() {
+    Map<ActorId, Bytes> original = new HashMap<>();
     ActorId c = ActorId.of("c");
     beforeArrival(A, () -> {
       for (ActorId actor : List.of(A, c)) {
-        sound.computeIfAbsent(actor, key -> StoreFixture.read(store, placement(actor)));
+        original.computeIfAbsent(actor, key -> StoreFixture.read(store, placement(actor)));
         put(actor, GARBAGE);
       }
     });
-    leavesBehind(A, B, c);
+    activateOnN1AndLeave(A, B, c);
     ManualMember.pass(POLL, n1, n2);
     assertThat(runs(B)).isTrue();
     AtomicInteger reads = new AtomicInteger();
-    way.onCall(
+    link.onCall(
         call -> reads.addAndGet(call.name().equals("get") && call.arguments().get(0).equals(placement(A)) ? 1 : 0));
-    n2.pass(TOO_LONG.minus(POLL));
+    n2.pass(STUCK_AFTER.minus(POLL));
     assertThat(reads.get()).as("early retries are useless").isLessThan(3 * 40);
     assertThat(n2.driver().health().complaints()).extracting(Complaint::code).containsOnly(Code.DAMAGED_KEY);
     n2.pass(POLL.multipliedBy(3));
-    assertThat(waitsFor()).matches("actors wait to be activated at n2 \\(2\\), the longest a for 8\\d s: .*a.*");
-    put(A, sound.get(A));
+    assertThat(stuckMigration()).matches("actors wait to be activated at n2 \\(2\\), the longest a for 8\\d s: .*a.*");
+    put(A, original.get(A));
     n2.pass(POLL.multipliedBy(4));
     assertThat(runs(A)).isTrue();
-    n2.pass(TOO_LONG);
-    assertThat(waitsFor()).contains("(1), the longest c for");
-    put(c, sound.get(c));
+    n2.pass(STUCK_AFTER);
+    assertThat(stuckMigration()).contains("(1), the longest c for");
+    put(c, original.get(c));
     n2.pass(POLL.multipliedBy(4));
     assertThat(runs(c)).isTrue();
     assertThat(n2.driver().health().complaints()).isEmpty();
   }
 
   @Test
-  void when_the_member_leaves_or_was_failed_then_actors_that_waited_do_not_concern_it_any_more() {
+  void a_leaving_member_stops_reporting_stuck_activations() {
     beforeArrival(A, () -> put(A, GARBAGE));
-    leavesBehind(A);
+    activateOnN1AndLeave(A);
     ManualMember.pass(POLL, n1, n2);
     n1.driver().join();
-    ManualMember.pass(TOO_LONG.plus(POLL), n1, n2);
-    assertThat(waitsFor()).contains("(1), the longest a for");
+    ManualMember.pass(STUCK_AFTER.plus(POLL), n1, n2);
+    assertThat(stuckMigration()).contains("(1), the longest a for");
     n2.driver().leave();
     ManualMember.pass(POLL, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
-    assertThat(waitsFor()).isEqualTo("nothing");
+    assertThat(stuckMigration()).isEqualTo("nothing");
   }
 
   private static Bytes placement(ActorId actor) {
@@ -268,13 +268,13 @@ class ActivationTaskTest {
     StoreFixture.commit(store, transaction -> transaction.set(placement(actor), placement));
   }
 
-  private String waitsFor() {
+  private String stuckMigration() {
     return n2.driver().health().complaints().stream().filter(complaint -> complaint.code() == Code.MIGRATION_STUCK)
         .map(Complaint::text).findFirst().orElse("nothing");
   }
 
   @Test
-  void when_an_actor_arrives_that_is_placed_elsewhere_then_its_arrival_counts_as_damaged() {
+  void an_arrival_key_for_an_actor_that_is_placed_elsewhere_is_reported_as_damaged() {
     n1.driver().actors().activate(A).join();
     Bytes arrival = KEYS.actors().arrival(host(), A);
     StoreFixture.commit(store, transaction -> transaction.set(arrival, Bytes.EMPTY));
@@ -288,13 +288,13 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_the_member_joins_again_then_it_runs_only_what_it_activates_from_then_on() {
+  void a_member_that_rejoins_after_a_failure_does_not_resume_its_former_actors() {
     n2.driver().actors().activate(A).join();
-    way.cut();
+    link.cut();
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
     assertThat(runs(A)).isFalse();
     assertThat(n1.driver().actors().runs(A)).isTrue();
-    way.heal();
+    link.heal();
     ManualMember.pass(REFRESH, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(n2.listener().events()).containsSubsequence("activated a 1", "deactivated a 1", "joined n2");
@@ -304,23 +304,23 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_the_member_has_just_joined_again_then_it_finds_its_actors_as_soon_as_before() {
+  void a_member_that_has_just_rejoined_activates_moved_actors_within_a_poll() {
     n2.driver().leave();
     ManualMember.pass(POLL, n1, n2);
     n2.driver().join();
     ManualMember.pass(Duration.ofMillis(100), n1, n2);
-    leavesBehind(A);
+    activateOnN1AndLeave(A);
     ManualMember.pass(POLL, n1, n2);
     assertThat(runs(A)).isTrue();
   }
 
   @Test
-  void when_activations_take_long_then_they_are_not_begun_again_meanwhile() {
-    List<Runnable> kept = new ArrayList<>();
+  void a_slow_activation_is_not_started_a_second_time() {
+    List<Runnable> queued = new ArrayList<>();
     AtomicInteger reads = new AtomicInteger();
-    way.onCall(
+    link.onCall(
         call -> reads.addAndGet(call.name().equals("get") && call.arguments().get(0).equals(placement(A)) ? 1 : 0));
-    ManualMember n3 = new ManualMember("n3", way, Runnable::run, kept::add, Runnable::run, new LeastLoaded());
+    ManualMember n3 = new ManualMember("n3", link, Runnable::run, queued::add, Runnable::run, new LeastLoaded());
     n3.driver().join();
     ManualMember.pass(POLL, n1, n2, n3);
     n2.driver().leave();
@@ -328,17 +328,17 @@ class ActivationTaskTest {
     n1.driver().actors().activate(A).join();
     n1.driver().leave();
     ManualMember.pass(Duration.ofMillis(100), n1);
-    kept.clear();
+    queued.clear();
     ManualMember.pass(REFRESH.multipliedBy(4), n1, n3);
     reads.set(0);
-    List.copyOf(kept).forEach(Runnable::run);
+    List.copyOf(queued).forEach(Runnable::run);
     n3.pass(POLL);
     assertThat(n3.driver().actors().runs(A)).isTrue();
     assertThat(reads).hasValue(1);
   }
 
   @Test
-  void when_the_member_is_closed_then_its_actors_stop_and_it_watches_nothing() {
+  void closing_a_member_stops_its_actors_and_cancels_its_watches() {
     ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
     assertThat(watches).as("the view, the primary, and arrivals").filteredOn(watch -> !watch.isDone()).hasSize(3);
     n2.driver().actors().activate(A).join();
@@ -348,7 +348,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void when_the_member_has_left_then_it_watches_nothing() {
+  void a_member_that_has_left_has_no_open_watches() {
     ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
     n2.driver().leave();
     n2.pass(POLL);

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** When the workers of a factory open and close, in virtual time. */
+/** Tests when the workers of an actor factory are opened and closed, in virtual time. */
 class ActorFactoryTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration STEP = Duration.ofMillis(100);
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final List<String> calls = new ArrayList<>();
   private final List<Fence> fences = new ArrayList<>();
   private final List<String> logged = new ArrayList<>();
@@ -44,7 +44,7 @@ class ActorFactoryTest {
   private final Queue<Runnable> dueCloses = new ArrayDeque<>();
   private boolean areClosesHeld;
   private ActorFactory factory = this::open;
-  private final ManualMember n1 = new ManualMember("n1", way, log, all -> all.withFactory(
+  private final ManualMember n1 = new ManualMember("n1", link, log, all -> all.withFactory(
       (actor, fence) -> factory.open(actor, fence), Runnable::run, this::close));
   private final Actors actors = n1.driver().actors();
 
@@ -67,7 +67,7 @@ class ActorFactoryTest {
     ManualMember.join(n1);
   }
 
-  /** Only the timer runs: the member's thread may be waiting for the store. */
+  /** Expires the lease and runs only the timers, as if the member's thread were blocked on the store. */
   private void expireLease() {
     n1.pauses(CONFIG.leaseDuration());
     n1.driver().runTimers();
@@ -82,7 +82,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_an_actor_is_activated_and_deactivated_then_its_worker_is_open_in_between_with_its_fence() {
+  void a_worker_is_open_and_has_a_valid_fence_from_activation_to_deactivation() {
     n1.awaits(actors.activate(CART));
     assertThat(calls).containsExactly("open 1");
     store.run(fences.get(0)::check);
@@ -94,7 +94,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_the_lease_expires_and_is_regained_then_the_timer_closes_the_worker_and_it_reopens_in_its_epoch() {
+  void a_worker_closes_when_the_lease_expires_and_reopens_in_the_same_epoch_when_it_is_regained() {
     n1.awaits(actors.activate(CART));
 
     expireLease();
@@ -106,7 +106,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_the_lease_is_regained_before_the_close_has_run_then_the_next_open_waits_for_it() {
+  void a_worker_is_not_reopened_until_its_pending_close_has_run() {
     n1.awaits(actors.activate(CART));
     areClosesHeld = true;
     expireLease();
@@ -120,7 +120,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_the_lease_expires_during_an_open_then_the_worker_is_closed_as_soon_as_it_is_returned() {
+  void a_worker_is_closed_immediately_if_the_lease_expired_while_it_was_opening() {
     factory = (actor, fence) -> {
       expireLease();
       return open(actor, fence);
@@ -132,7 +132,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_an_actor_is_deactivated_while_the_lease_is_expired_then_it_is_neither_closed_twice_nor_reopened() {
+  void a_worker_deactivated_under_an_expired_lease_is_neither_closed_twice_nor_reopened() {
     n1.awaits(actors.activate(CART));
     expireLease();
 
@@ -144,22 +144,22 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_the_actor_has_moved_during_an_outage_then_its_worker_is_not_reopened() {
+  void a_worker_is_not_reopened_if_its_actor_moved_during_an_outage() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     n1.awaits(actors.activate(CART));
 
-    way.cut();
+    link.cut();
     ManualMember.timeUntil(() -> n2.driver().actors().runs(CART), STEP, n1, n2);
     assertThat(calls).containsExactly("open 1", "close 1");
 
-    way.heal();
+    link.heal();
     ManualMember.timeUntil(() -> n1.driver().health().isReady(), STEP, n1, n2);
     assertThat(calls).containsExactly("open 1", "close 1");
   }
 
   @Test
-  void when_an_open_throws_then_the_start_has_failed_and_is_tried_again_in_a_later_epoch() {
+  void an_exception_from_the_actor_factory_fails_the_start_which_is_retried_in_the_next_epoch() {
     factory = (actor, fence) -> {
       throw new IOException("no disk");
     };
@@ -174,7 +174,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_an_open_returns_null_then_the_start_has_failed_and_the_error_says_what_to_return() {
+  void a_null_from_the_actor_factory_fails_the_start_with_a_helpful_message() {
     factory = (actor, fence) -> null;
 
     n1.awaits(actors.activate(CART));
@@ -184,7 +184,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_a_close_throws_then_it_is_logged_and_the_worker_counts_as_closed() {
+  void a_worker_that_throws_on_close_is_logged_and_counts_as_closed() {
     factory = (actor, fence) -> {
       calls.add("open " + fence.token());
       return () -> {
@@ -201,7 +201,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void when_the_member_leaves_then_it_waits_for_the_close() {
+  void a_leaving_member_waits_for_its_workers_to_close() {
     n1.awaits(actors.activate(CART));
     areClosesHeld = true;
 

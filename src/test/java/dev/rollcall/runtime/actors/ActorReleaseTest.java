@@ -29,24 +29,24 @@ class ActorReleaseTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final Queue<Runnable> calls = new ArrayDeque<>();
-  /** Its listener hears nothing until {@link #listen} is called. */
+  /** A member whose callbacks are queued until {@link #runCallbacks} is called. */
   private final ManualMember n1 =
-      new ManualMember("n1", way, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
+      new ManualMember("n1", link, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
   private final ManualMember n2 = new ManualMember("n2", store);
 
-  private void listen() {
+  private void runCallbacks() {
     while (!calls.isEmpty()) {
       calls.remove().run();
     }
   }
 
-  private Actors runsHere() {
+  private Actors activateOnN1() {
     ManualMember.join(n1, n2);
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
-    listen();
+    runCallbacks();
     return actors;
   }
 
@@ -55,22 +55,22 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_an_actor_is_deactivated_then_it_has_a_host_until_its_work_has_ended() {
-    Actors actors = runsHere();
+  void a_deactivated_actor_stays_placed_until_its_stop_callback_has_returned() {
+    Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     assertThat(actors.runs(A)).isFalse();
     assertThat(deactivated).isNotDone();
     assertThat(actors.locate(A).join()).contains(new Placement(host(n1), 1));
     assertThatThrownBy(() -> n2.driver().actors().activate(A).join()).hasMessageContaining("PLACED_ELSEWHERE");
-    listen();
+    runCallbacks();
     assertThat(deactivated).isCompleted();
     assertThat(actors.locate(A).join()).isEmpty();
   }
 
   @Test
-  void when_an_actor_is_deactivated_before_it_has_started_where_it_was_placed_then_it_does_not_run_on() {
-    runsHere().move(A, n2.context().self());
-    listen();
+  void an_actor_can_be_deactivated_before_it_has_started_on_its_new_host() {
+    activateOnN1().move(A, n2.context().self());
+    runCallbacks();
     Actors there = n2.driver().actors();
     assertThat(there.locate(A).join()).contains(new Placement(host(n2), 2));
     assertThat(there.runs(A)).isFalse();
@@ -82,10 +82,10 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_an_actor_is_moved_on_before_it_has_started_then_it_runs_at_the_last_node() {
-    Actors actors = runsHere();
+  void an_actor_that_is_moved_again_before_it_has_started_runs_on_the_last_target() {
+    Actors actors = activateOnN1();
     actors.move(A, n2.context().self());
-    listen();
+    runCallbacks();
     CompletableFuture<Placement> moved = n2.driver().actors().move(A, n1.context().self());
     ManualMember.pass(LEASE, n1, n2);
     assertThat(moved).isCompletedWithValue(new Placement(host(n1), 3));
@@ -93,8 +93,8 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_the_work_of_an_actor_does_not_end_then_it_is_given_up_after_the_drain_timeout() {
-    Actors actors = runsHere();
+  void an_actor_that_does_not_stop_is_released_after_the_drain_timeout() {
+    Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     ManualMember.pass(ManualMember.SETTINGS.drainTimeout().minus(LEASE), n1, n2);
     assertThat(deactivated).isNotDone();
@@ -103,35 +103,35 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_an_actor_is_activated_again_while_it_stops_then_it_starts_after_that() {
-    Actors actors = runsHere();
+  void an_actor_that_is_activated_while_stopping_restarts_after_it_has_stopped() {
+    Actors actors = activateOnN1();
     actors.deactivate(A);
     CompletableFuture<Long> again = actors.activate(A);
     assertThat(again).isNotDone();
-    listen();
+    runCallbacks();
     assertThat(again).isCompletedWithValue(2L);
     assertThat(n1.listener().events()).containsSubsequence("activated a 1", "deactivated a 1", "activated a 2");
   }
 
   @Test
-  void when_a_member_leaves_while_an_actor_stops_then_the_actor_does_not_start_elsewhere() {
-    Actors actors = runsHere();
+  void a_leaving_member_does_not_hand_over_an_actor_that_is_being_deactivated() {
+    Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     n1.driver().leave();
     ManualMember.pass(Duration.ofSeconds(1), n1, n2);
-    listen();
+    runCallbacks();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(deactivated).isCompleted();
     assertThat(n2.driver().actors().locate(A).join()).isEmpty();
   }
 
   @Test
-  void when_an_actor_is_moved_then_it_starts_there_after_its_work_has_ended_here() {
-    Actors actors = runsHere();
+  void a_moved_actor_starts_on_the_target_only_after_it_has_stopped_on_the_source() {
+    Actors actors = activateOnN1();
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
     ManualMember.pass(LEASE, n1, n2);
     assertThat(n2.driver().actors().runs(A)).isFalse();
-    listen();
+    runCallbacks();
     assertThat(moved).isCompletedWithValue(new Placement(host(n2), 2));
     ManualMember.pass(LEASE, n1, n2);
     assertThat(n2.driver().actors().runs(A)).isTrue();
@@ -139,8 +139,8 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_an_actor_cannot_be_moved_then_it_runs_on() {
-    Actors actors = runsHere();
+  void an_actor_keeps_running_if_its_move_is_refused() {
+    Actors actors = activateOnN1();
     assertThatThrownBy(() -> actors.move(A, n1.context().self()).join()).hasMessageContaining("TARGET_NOT_ACTIVE");
     assertThatThrownBy(() -> actors.move(A, NodeId.of("n3")).join()).hasMessageContaining("TARGET_NOT_ACTIVE");
     assertThatThrownBy(() -> n2.driver().actors().move(A, n1.context().self()).join())
@@ -149,38 +149,38 @@ class ActorReleaseTest {
   }
 
   @Test
-  void when_the_other_node_leaves_while_an_actor_stops_then_the_primary_finds_it_a_place() {
-    Actors actors = runsHere();
+  void the_primary_places_an_actor_again_if_the_target_leaves_during_a_move() {
+    Actors actors = activateOnN1();
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
     n2.driver().leave();
     ManualMember.pass(LEASE, n1, n2);
-    listen();
+    runCallbacks();
     assertThat(moved).isCompletedExceptionally();
     for (int i = 0; i < 20; i++) {
       n1.pass(LEASE.dividedBy(4));
-      listen();
+      runCallbacks();
     }
     assertThat(actors.running()).containsOnlyKeys(A);
     assertThat(actors.running().get(A)).isGreaterThan(1);
   }
 
   @Test
-  void when_an_actor_is_activated_again_before_the_store_can_give_it_up_then_it_is_given_up_all_the_same() {
-    Actors actors = runsHere();
-    way.cut();
+  void a_deactivation_during_an_outage_takes_effect_even_if_a_refused_activation_follows() {
+    Actors actors = activateOnN1();
+    link.cut();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
-    listen();
+    runCallbacks();
     assertThat(deactivated).isCompletedExceptionally();
     assertThatThrownBy(() -> actors.activate(A).join()).hasMessageContaining("STORE_UNAVAILABLE");
-    way.heal();
+    link.heal();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(actors.locate(A).join()).isEmpty();
     assertThat(actors.activate(A).join()).isEqualTo(2);
   }
 
   @Test
-  void when_a_listener_waits_for_an_actor_that_can_stop_only_after_it_then_it_learns_so_at_once() {
-    Actors actors = runsHere();
+  void a_stop_callback_that_waits_for_a_request_for_its_own_actor_fails_instead_of_deadlocking() {
+    Actors actors = activateOnN1();
     List<Throwable> thrown = new ArrayList<>();
     n1.listener().onEvent(event -> {
       if (event.equals("deactivated a 1")) {
@@ -189,43 +189,43 @@ class ActorReleaseTest {
       }
     });
     actors.deactivate(A);
-    listen();
+    runCallbacks();
     assertThat(thrown).hasSize(2).allSatisfy(
         one -> assertThat(one).isInstanceOf(IllegalStateException.class)
             .hasMessageContaining("Continue in thenAccept"));
-    assertThat(actors.running()).as("what it asked for is still done").containsEntry(A, 2L);
+    assertThat(actors.running()).as("the requests still take effect").containsEntry(A, 2L);
   }
 
   @Test
-  void when_an_actor_has_come_back_to_a_failed_member_then_an_earlier_move_does_not_take_it_away() {
+  void a_move_requested_by_an_earlier_incarnation_does_not_affect_an_actor_that_has_returned() {
     ManualMember n3 = new ManualMember("n3", store);
-    Actors actors = runsHere();
+    Actors actors = activateOnN1();
     ManualMember.join(n3);
     ManualMember.pass(LEASE, n1, n2, n3);
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
-    way.cut();
+    link.cut();
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(LEASE), n1, n2, n3);
-    way.heal();
+    link.heal();
     ManualMember.pass(LEASE.multipliedBy(3), n1, n2, n3);
     ManualMember host = n2.driver().actors().runs(A) ? n2 : n3;
     host.driver().actors().move(A, n1.context().self()).join();
     ManualMember.pass(LEASE, n1, n2, n3);
     assertThat(actors.running()).as("its earlier work has not ended").isEmpty();
-    listen();
+    runCallbacks();
     ManualMember.pass(LEASE, n1, n2, n3);
-    listen();
+    runCallbacks();
     assertThat(moved).isCompletedExceptionally();
     assertThat(actors.running()).containsEntry(A, 3L);
     assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "activated a 3");
   }
 
   @Test
-  void when_a_listener_does_not_return_then_no_actor_moves_for_balance() {
+  void no_actor_is_rebalanced_while_the_listener_is_blocked() {
     ManualMember.join(n1, n2);
     IntStream.range(0, 40).forEach(i -> n2.driver().actors().activate(ActorId.of("a" + i)).join());
     n2.driver().leave();
     ManualMember.pass(LEASE, n1, n2);
-    listen();
+    runCallbacks();
     n2.driver().join();
     n1.driver().actors().activate(ActorId.of("blocking"));
     List<Integer> counts = new ArrayList<>();
@@ -235,17 +235,17 @@ class ActorReleaseTest {
         counts.add(n1.driver().actors().count());
       }
     });
-    listen();
+    runCallbacks();
     assertThat(counts).containsExactly(41);
     for (int i = 0; i < 100; i++) {
       ManualMember.pass(LEASE.dividedBy(4), n1, n2);
-      listen();
+      runCallbacks();
     }
     assertThat(n1.driver().actors().count()).isBetween(19, 23);
   }
 
   @Test
-  void when_it_takes_longer_than_the_drain_timeout_to_stop_several_actors_then_all_are_given_up() {
+  void rebalancing_loses_no_actor_if_stopping_a_batch_exceeds_the_drain_timeout() {
     Queue<Runnable> work = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, Runnable::run, work::add, Runnable::run, new LeastLoaded());
     Consumer<Duration> pass = time -> {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An actor for which the application's {@code activated} throws does not run there: it is tried elsewhere, or later. */
+/** Tests that an actor whose {@code activated} callback throws is retried on another host, or later. */
 class ActorStartTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");
@@ -38,9 +38,9 @@ class ActorStartTest {
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", store);
-  private final ManualMember n2 = new ManualMember("n2", way);
+  private final ManualMember n2 = new ManualMember("n2", link);
   private final ManualMember n3 = new ManualMember("n3", store);
 
   private void joined(ManualMember... members) {
@@ -55,12 +55,12 @@ class ActorStartTest {
     cannotStart(member, () -> ActorStartTest.<RuntimeException>raise(thrown));
   }
 
-  /** This happens as its start fails. */
+  /** Makes the member's starts of actor A run the action and then throw. */
   private static void cannotStart(ManualMember member, Runnable meanwhile) {
     member.listener().onEvent(event -> {
       if (event.startsWith("activated a ")) {
         meanwhile.run();
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
   }
@@ -70,14 +70,14 @@ class ActorStartTest {
     throw (T) thrown;
   }
 
-  /** When each of them tries to start it from now on, in vain. */
+  /** Makes every start of actor A fail on these members, and returns a live list of the attempts' times. */
   private static List<Duration> tries(ManualMember... members) {
     List<Duration> tries = new ArrayList<>();
     for (ManualMember member : members) {
       member.listener().onEvent(event -> {
         if (event.startsWith("activated a ")) {
           tries.add(Duration.ofNanos(members[0].context().clock().getAsLong()));
-          throw new IllegalStateException("a test's failure");
+          throw new IllegalStateException("injected failure");
         }
       });
     }
@@ -100,7 +100,7 @@ class ActorStartTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void it_runs_elsewhere_at_once_and_is_not_told_to_stop(Throwable thrown) {
+  void an_actor_whose_start_throws_moves_to_another_host_without_a_stop_callback(Throwable thrown) {
     joined(n1, n2, n3);
     cannotStart(n2, thrown);
     n2.driver().actors().activate(A).join();
@@ -122,7 +122,7 @@ class ActorStartTest {
   }
 
   @Test
-  void a_lone_node_tries_again_after_a_pause() {
+  void a_single_node_retries_a_failed_actor_start_after_a_delay() {
     joined(n1);
     cannotStart(n1, new IllegalStateException("not yet"));
     n1.driver().actors().activate(A).join();
@@ -139,7 +139,7 @@ class ActorStartTest {
   }
 
   @Test
-  void an_actor_that_no_node_can_start_is_tried_ever_more_rarely_and_harms_no_other() {
+  void an_actor_that_fails_on_every_host_is_retried_with_backoff_and_does_not_affect_other_actors() {
     joined(n1, n2, n3);
     List<Duration> tries = tries(n1, n2, n3);
     n2.driver().actors().activate(A).join();
@@ -170,24 +170,24 @@ class ActorStartTest {
   }
 
   @Test
-  void it_is_tried_at_each_node_however_many_actors_that_has() {
+  void an_actor_that_fails_to_start_is_tried_on_every_host_regardless_of_load() {
     joined(n1, n2, n3);
     n3.driver().actors().activate(B).join();
     n3.driver().actors().activate(ActorId.of("c")).join();
-    cannotStart(n1, new IllegalStateException("a test's failure"));
-    cannotStart(n2, new IllegalStateException("a test's failure"));
+    cannotStart(n1, new IllegalStateException("injected failure"));
+    cannotStart(n2, new IllegalStateException("injected failure"));
     n2.driver().actors().activate(A).join();
     ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
     assertThat(runs(n3)).isTrue();
   }
 
   @Test
-  void actors_that_fail_together_are_not_tried_again_together() {
+  void the_restart_delay_of_an_actor_has_random_jitter() {
     assertThat(sixthTry(0.1)).isLessThan(sixthTry(0.5));
     assertThat(sixthTry(0.5)).isLessThan(sixthTry(0.9));
   }
 
-  /** How long after the fifth, where chance draws this number. */
+  /** Returns the delay between the fifth and the sixth start attempt, for the given random value. */
   private static Duration sixthTry(double random) {
     ManualMember alone = new ManualMember("n1", new MemoryStore());
     alone.draws(random);
@@ -200,42 +200,42 @@ class ActorStartTest {
   }
 
   @Test
-  void it_is_released_once_the_store_is_back() {
+  void an_actor_that_fails_to_start_during_an_outage_is_released_when_the_store_recovers() {
     joined(n1, n2, n3);
-    cannotStart(n2, way::cut);
+    cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
     ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
     assertThat(status().actorsReleased()).isZero();
     assertThat(runs(n2)).isFalse();
     assertThat(n2.complainsOf(Code.ACTOR_START_FAILED)).isTrue();
-    way.heal();
+    link.heal();
     ManualMember.pass(POLL.multipliedBy(3), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
     assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
 
   @Test
-  void an_activation_asked_for_meanwhile_does_not_keep_it_from_being_released() {
+  void a_refused_activation_does_not_prevent_the_release_of_an_actor_that_failed_to_start() {
     joined(n1, n2, n3);
-    cannotStart(n2, way::cut);
+    cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
     ManualMember.pass(POLL, n1, n2, n3);
     assertThatThrownBy(() -> n2.driver().actors().activate(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
         .hasMessageContaining("STORE_UNAVAILABLE");
-    way.heal();
+    link.heal();
     ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
   }
 
   @Test
-  void it_runs_elsewhere_if_its_node_loses_its_lease_and_is_failed_before_it_is_released() {
+  void an_actor_that_failed_to_start_moves_even_if_its_host_fails_before_releasing_it() {
     joined(n1, n2, n3);
-    cannotStart(n2, way::cut);
+    cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
     ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
     assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(runs(n1) || runs(n3)).isTrue();
-    way.heal();
+    link.heal();
     ManualMember.pass(TIMEOUT.multipliedBy(3), n1, n2, n3);
     assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
     assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
@@ -247,7 +247,8 @@ class ActorStartTest {
 
   @ParameterizedTest
   @MethodSource("endings")
-  void it_runs_elsewhere_if_its_node_ends_before_it_is_released(Consumer<ManualMember> ending) {
+  void an_actor_that_failed_to_start_moves_even_if_its_host_leaves_or_closes_before_releasing_it(
+      Consumer<ManualMember> ending) {
     joined(n1, n2, n3);
     cannotStart(n2, () -> ending.accept(n2));
     try {
@@ -261,11 +262,11 @@ class ActorStartTest {
   }
 
   @Test
-  void it_may_be_deactivated_before_it_is_released_and_activated_again_later() {
+  void an_actor_that_failed_to_start_can_be_deactivated_and_later_activated_again() {
     joined(n1, n2, n3);
-    cannotStart(n2, way::cut);
+    cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
-    way.heal();
+    link.heal();
     n2.driver().actors().deactivate(A).join();
     ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2, n3);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
@@ -291,7 +292,7 @@ class ActorStartTest {
   }
 
   @Test
-  void it_may_be_given_up_for_good_where_it_cannot_start() {
+  void an_actor_can_be_deactivated_from_its_own_start_callback() {
     joined(n1, n2, n3);
     n2.listener().onEvent(event -> {
       if (event.startsWith("activated a ")) {
@@ -304,13 +305,12 @@ class ActorStartTest {
     assertThat(n2.listener().events()).contains("deactivated a 1");
   }
 
-  /** More than are read at once. */
   @Test
-  void hundreds_that_cannot_be_started_do_not_keep_the_primary_busy() {
+  void several_batches_of_failing_actors_are_reported_and_do_not_keep_the_primary_busy() {
     joined(n1);
     n1.listener().onEvent(event -> {
       if (event.startsWith("activated ")) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
     int many = 2 * MigrationQueue.BATCH + 1;
@@ -325,20 +325,20 @@ class ActorStartTest {
   }
 
   @Test
-  void it_is_released_once_its_placement_can_be_read() {
+  void an_actor_that_failed_to_start_is_released_once_its_damaged_placement_is_repaired() {
     joined(n1, n2);
     Bytes key = new Keys("test").actors().placement(A);
-    List<Bytes> sound = new ArrayList<>();
-    cannotStart(n2, () -> sound.add(put(key, Bytes.of((byte) 9))));
+    List<Bytes> original = new ArrayList<>();
+    cannotStart(n2, () -> original.add(put(key, Bytes.of((byte) 9))));
     n2.driver().actors().activate(A).join();
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().health().complainsOf(Code.DAMAGED_KEY)).isTrue();
-    put(key, sound.get(0));
+    put(key, original.get(0));
     ManualMember.pass(TIMEOUT, n1, n2);
     assertThat(runs(n1)).isTrue();
   }
 
-  /** What was there before. */
+  /** Writes the key and returns its previous value. */
   private Bytes put(Bytes key, Bytes value) {
     try (Transaction transaction = store.begin()) {
       Bytes before = transaction.get(key);

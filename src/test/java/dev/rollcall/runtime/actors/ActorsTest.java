@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What a member's actors promise where two things happen at once. */
+/** Tests the guarantees of {@link Actors} under races and store failures. */
 class ActorsTest {
   private static final ActorId A = ActorId.of("a");
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
@@ -49,31 +49,31 @@ class ActorsTest {
   }
 
   @Test
-  void a_fence_is_there_or_not_but_asking_for_it_never_throws() throws Exception {
+  void reading_a_fence_never_throws_while_the_actor_is_activated_and_deactivated_concurrently() throws Exception {
     Actors actors = joined(new ManualMember("n1", store)).driver().actors();
-    AtomicBoolean over = new AtomicBoolean();
-    CountDownLatch asking = new CountDownLatch(1);
-    CompletableFuture<Void> asked = CompletableFuture.runAsync(() -> {
-      while (!over.get()) {
+    AtomicBoolean done = new AtomicBoolean();
+    CountDownLatch reading = new CountDownLatch(1);
+    CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
+      while (!done.get()) {
         actors.fence(A).ifPresent(fence -> assertThat(fence.token()).isPositive());
-        asking.countDown();
+        reading.countDown();
       }
     });
-    Await.opened(asking);
-    for (int i = 0; i < 5_000 && !asked.isDone(); i++) {
+    Await.opened(reading);
+    for (int i = 0; i < 5_000 && !reader.isDone(); i++) {
       actors.activate(A).join();
       actors.deactivate(A).join();
     }
-    over.set(true);
-    Await.result(asked);
+    done.set(true);
+    Await.result(reader);
     assertThat(actors.fence(A)).isEmpty();
   }
 
   @Test
-  void an_activation_that_meets_the_close_ends_as_closed_whether_it_was_applied_or_not() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
-    way.onCall(call -> {
+  void an_activation_that_races_with_close_is_cancelled_whether_or_not_it_committed() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
+    link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
         n1.claimsNothing();
       }
@@ -86,22 +86,22 @@ class ActorsTest {
   }
 
   @Test
-  void after_an_unknown_outcome_no_refusal_says_that_nothing_was_changed() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
+  void an_activation_with_an_unknown_outcome_is_not_reported_as_refused_during_a_later_outage() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
     Actors actors = n1.driver().actors();
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
-    way.cut();
+    link.cut();
     assertThatThrownBy(() -> actors.activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
-    way.tells(outcome -> outcome);
-    way.heal();
+    link.tells(outcome -> outcome);
+    link.heal();
     n1.pass(LEASE);
     assertThat(actors.runs(A)).isTrue();
   }
 
   @Test
-  void an_activation_that_conflicts_is_tried_again_after_a_pause_and_refused_after_several_tries() {
+  void a_conflicting_activation_is_retried_with_backoff_and_finally_refused() {
     AtomicInteger conflicts = new AtomicInteger();
     ScriptedStore scripted = new ScriptedStore(store,
         transaction -> conflicts.getAndDecrement() > 0 ? Fault.CONFLICT : Fault.NONE);
@@ -124,7 +124,7 @@ class ActorsTest {
   }
 
   @Test
-  void when_a_deactivation_keeps_conflicting_then_the_actor_has_stopped_and_the_member_tries_on() {
+  void a_deactivation_that_keeps_conflicting_stops_the_actor_and_is_retried_in_the_background() {
     AtomicInteger conflicts = new AtomicInteger();
     ScriptedStore scripted = new ScriptedStore(store,
         transaction -> conflicts.getAndDecrement() > 0 ? Fault.CONFLICT : Fault.NONE);
@@ -142,27 +142,27 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_whose_outcome_is_unknown_is_settled_soon_without_its_caller() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
+  void the_unknown_outcome_of_an_activation_or_deactivation_is_resolved_in_the_background() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
     Actors actors = n1.driver().actors();
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     n1.pass(Duration.ofSeconds(1));
     assertThat(actors.runs(A)).isTrue();
     assertThat(n1.listener().events()).containsOnlyOnce("activated a 1");
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.deactivate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).as("it may be placed elsewhere").isFalse();
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     n1.pass(Duration.ofSeconds(1));
     assertThat(n1.listener().events()).endsWith("deactivated a 1");
     assertThat(actors.locate(A).join()).isEmpty();
   }
 
   @Test
-  void a_conflict_after_an_unknown_outcome_does_not_say_that_nothing_was_changed() {
+  void a_conflict_after_an_unknown_commit_outcome_is_not_reported_as_a_refusal() {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n1 = joined(new ManualMember("n1", new ScriptedStore(store,
         transaction -> fault.getAndUpdate(now -> now == Fault.NONE ? now : Fault.CONFLICT))));
@@ -172,11 +172,11 @@ class ActorsTest {
         .hasCauseInstanceOf(OutcomeUnknownException.class);
     fault.set(Fault.NONE);
     n1.pass(LEASE);
-    assertThat(n1.driver().actors().runs(A)).as("it was settled").isTrue();
+    assertThat(n1.driver().actors().runs(A)).as("the outcome was resolved").isTrue();
   }
 
   @Test
-  void an_activation_in_doubt_is_not_repeated_by_the_next_incarnation() {
+  void an_activation_with_an_unknown_outcome_is_not_retried_by_the_next_incarnation() {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n1 = joined(new ManualMember("n1", new ScriptedStore(store, transaction -> fault.get())));
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
@@ -193,7 +193,7 @@ class ActorsTest {
   }
 
   @Test
-  void a_listener_is_told_once_of_each_start_and_each_end() {
+  void the_listener_is_notified_exactly_once_of_each_activation_and_deactivation() {
     ManualMember n1 = joined(new ManualMember("n1", store));
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
@@ -208,11 +208,11 @@ class ActorsTest {
 
   @Test
   void an_actor_that_is_activated_while_its_member_is_closed_is_never_started() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
-    way.onCall(call -> {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
+    link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        way.onCall(any -> {});
+        link.onCall(any -> {});
         n1.driver().close();
       }
     });
@@ -233,7 +233,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_actor_that_stopped_though_its_placement_could_not_be_read_has_no_host_once_that_is_repaired() {
+  void a_deactivation_that_failed_on_a_damaged_placement_completes_after_the_repair() {
     ManualMember n1 = joined(new ManualMember("n1", store));
     n1.driver().actors().activate(A).join();
     Runnable repair = damagePlacement();
@@ -246,22 +246,22 @@ class ActorsTest {
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
 
-  /** Returns the repair. */
+  /** Corrupts the placement of actor A, and returns an action that repairs it. */
   private Runnable damagePlacement() {
     Bytes placement = new Keys("test").actors().placement(A);
-    Bytes sound = StoreFixture.read(store, placement);
+    Bytes original = StoreFixture.read(store, placement);
     StoreFixture.commit(store, transaction -> transaction.set(placement, Bytes.of((byte) 9)));
-    return () -> StoreFixture.commit(store, transaction -> transaction.set(placement, sound));
+    return () -> StoreFixture.commit(store, transaction -> transaction.set(placement, original));
   }
 
   @Test
-  void an_activation_of_unknown_outcome_is_settled_once_a_damaged_placement_is_repaired() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
+  void an_activation_with_an_unknown_outcome_is_resolved_once_its_damaged_placement_is_repaired() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
     n1.triesAgain();
     AtomicReference<Runnable> repair = new AtomicReference<>();
-    way.tells(outcome -> {
-      way.tells(any -> any);
+    link.tells(outcome -> {
+      link.tells(any -> any);
       repair.set(damagePlacement());
       return CommitOutcome.Unknown.INSTANCE;
     });
@@ -274,21 +274,21 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_that_ends_with_an_error_is_settled_soon_too() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
-    way.tells(outcome -> {
-      throw new AssertionError("a test's failure");
+  void an_activation_whose_commit_throws_an_error_is_resolved_in_the_background() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
+    link.tells(outcome -> {
+      throw new AssertionError("injected failure");
     });
     assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).hasCauseInstanceOf(AssertionError.class);
     assertThat(n1.wantsToRun()).isTrue();
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     n1.pass(Duration.ofSeconds(1));
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
   @Test
-  void an_actor_whose_placement_cannot_be_read_is_neither_activated_nor_in_doubt() {
+  void an_activation_that_fails_on_a_damaged_placement_is_not_retried_after_the_repair() {
     ManualMember n1 = joined(new ManualMember("n1", store));
     Bytes placement = new Keys("test").actors().placement(A);
     StoreFixture.commit(store, transaction -> transaction.set(placement, Bytes.of((byte) 9)));
@@ -313,21 +313,21 @@ class ActorsTest {
     n1.driver().join();
     n1.pass(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
     workers.blocked = false;
-    workers.kept.forEach(Runnable::run);
+    workers.queued.forEach(Runnable::run);
 
     assertThatThrownBy(activated::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
   }
 
-  /** Does what it is given, or keeps it as a listener does that does not return. */
+  /** Runs tasks inline, or queues them to simulate a blocked callback. */
   private static final class Blockable implements Executor {
-    private final List<Runnable> kept = new ArrayList<>();
+    private final List<Runnable> queued = new ArrayList<>();
     private boolean blocked;
 
     @Override
     public void execute(Runnable task) {
       if (blocked) {
-        kept.add(task);
+        queued.add(task);
       } else {
         task.run();
       }
@@ -335,7 +335,7 @@ class ActorsTest {
   }
 
   @Test
-  void a_new_host_waits_for_the_old_ones_listener_up_to_the_drain_timeout_and_then_only_the_fence_holds() {
+  void an_actor_whose_stop_callback_is_blocked_moves_after_the_drain_timeout_and_is_fenced_off() {
     Blockable callbackExecutor = new Blockable();
     ManualMember n1 =
         new ManualMember("n1", store, callbackExecutor, Runnable::run, Runnable::run, new LeastLoaded());
@@ -350,7 +350,7 @@ class ActorsTest {
     Duration drain = ManualMember.SETTINGS.drainTimeout();
     ManualMember.pass(drain.minus(LEASE), n1, n2);
     assertThat(n2.listener().events()).doesNotContain("activated a 2");
-    assertThat(n1.driver().actors().runs(A)).as("it stopped before the listener was told").isFalse();
+    assertThat(n1.driver().actors().runs(A)).as("it stopped before the listener was notified").isFalse();
     ManualMember.pass(LEASE.multipliedBy(3), n1, n2);
     assertThat(n1.listener().events()).doesNotContain("deactivated a 1");
     assertThat(n2.listener().events()).contains("activated a 2");
@@ -359,27 +359,27 @@ class ActorsTest {
       assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
     }
     callbackExecutor.blocked = false;
-    callbackExecutor.kept.forEach(Runnable::run);
+    callbackExecutor.queued.forEach(Runnable::run);
     ManualMember.pass(LEASE, n1, n2);
     assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     assertThat(left).isCompleted();
   }
 
   @Test
-  void a_lease_that_was_lost_is_regained_though_the_node_left_and_joined_in_between() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = joined(new ManualMember("n1", way));
-    way.cut();
+  void lease_lost_and_lease_regained_callbacks_alternate_across_a_leave_and_rejoin() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = joined(new ManualMember("n1", link));
+    link.cut();
     n1.pass(LEASE.multipliedBy(2));
     n1.driver().leave();
     n1.driver().join();
-    way.heal();
+    link.heal();
     n1.pass(LEASE);
     assertThat(n1.listener().events()).containsSubsequence("leaseLost", "left n1", "joined n1")
         .containsSubsequence("leaseLost", "leaseRegained");
-    way.cut();
+    link.cut();
     n1.pass(LEASE.multipliedBy(2));
-    way.heal();
+    link.heal();
     n1.pass(LEASE);
     assertThat(n1.listener().events()).filteredOn(event -> event.startsWith("lease"))
         .containsExactly("leaseLost", "leaseRegained", "leaseLost", "leaseRegained");

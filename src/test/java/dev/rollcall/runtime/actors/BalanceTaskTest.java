@@ -38,7 +38,7 @@ class BalanceTaskTest {
   private final ManualMember[] members =
       IntStream.rangeClosed(1, 4).mapToObj(i -> new ManualMember("n" + i, store)).toArray(ManualMember[]::new);
 
-  /** Has the others take all actors of a node that leaves and joins again, so that it has none. */
+  /** Makes the first member leave and rejoin, so that all its actors move to the others. */
   private void restartFirst() {
     members[0].driver().leave();
     ManualMember.pass(LEASE, members);
@@ -57,7 +57,7 @@ class BalanceTaskTest {
 
   @ParameterizedTest
   @CsvSource({"400, 10", "6, 1", "3, 1", "41, 2"})
-  void when_a_node_has_joined_then_it_has_its_share_within_a_minute(int actors, int difference) {
+  void rebalancing_gives_a_rejoined_node_its_share_of_actors_within_a_minute(int actors, int difference) {
     ManualMember.join(members);
     for (int i = 0; i < members.length; i++) {
       members[i].draws(i / 4.0);
@@ -68,14 +68,14 @@ class BalanceTaskTest {
     IntSummaryStatistics even = loads();
     assertThat(even.getSum()).isEqualTo(actors);
     assertThat(even.getMax() - even.getMin()).isLessThanOrEqualTo(difference);
-    int heard = Stream.of(members).mapToInt(member -> member.listener().events().size()).sum();
+    int eventCount = Stream.of(members).mapToInt(member -> member.listener().events().size()).sum();
     ManualMember.pass(LEASE.multipliedBy(20), members);
-    assertThat(Stream.of(members).mapToInt(member -> member.listener().events().size()).sum()).as("and then rests")
-        .isEqualTo(heard);
+    assertThat(Stream.of(members).mapToInt(member -> member.listener().events().size()).sum()).as("no further moves")
+        .isEqualTo(eventCount);
   }
 
   @Test
-  void when_the_view_has_just_changed_then_no_actor_moves() {
+  void no_actor_is_rebalanced_right_after_a_view_change() {
     ManualMember.join(members);
     activate(members[0], 0, 40);
     restartFirst();
@@ -86,7 +86,7 @@ class BalanceTaskTest {
   }
 
   @Test
-  void when_the_application_has_activated_actors_then_they_stay() {
+  void explicitly_activated_actors_are_not_rebalanced() {
     ManualMember.join(members);
     activate(members[1], 0, 40);
     ManualMember.pass(LEASE.multipliedBy(20), members);
@@ -98,22 +98,22 @@ class BalanceTaskTest {
   }
 
   @Test
-  void when_the_application_asks_again_for_an_actor_while_the_store_is_away_then_the_actor_stays() {
-    HookedLink way = new HookedLink(store);
-    members[1] = new ManualMember("n2", way);
+  void an_explicitly_activated_actor_stays_pinned_if_a_repeated_activation_fails_in_an_outage() {
+    HookedLink link = new HookedLink(store);
+    members[1] = new ManualMember("n2", link);
     ManualMember.join(members);
     activate(members[1], 0, 40);
-    way.cut();
+    link.cut();
     for (int i = 0; i < 40; i++) {
       assertThat(members[1].driver().actors().activate(ActorId.of("a" + i))).isCompletedExceptionally();
     }
-    way.heal();
+    link.heal();
     ManualMember.pass(LEASE.multipliedBy(20), members);
     assertThat(members[1].driver().actors().count()).isEqualTo(40);
   }
 
   @Test
-  void when_the_strategy_names_no_node_for_some_actors_then_the_others_move() {
+  void rebalancing_moves_the_other_actors_if_the_strategy_returns_no_target_for_some() {
     members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
       Map<ActorId, NodeId> chosen = new HashMap<>(new LeastLoaded().choose(candidates, loads));
       chosen.replaceAll((actor, node) -> actor.value().endsWith("0") ? null : node);
@@ -132,10 +132,10 @@ class BalanceTaskTest {
   }
 
   @Test
-  void when_the_application_activates_actors_while_the_strategy_chooses_then_they_stay() {
-    AtomicBoolean asks = new AtomicBoolean();
+  void actors_that_are_explicitly_activated_while_the_strategy_runs_are_not_rebalanced() {
+    AtomicBoolean activates = new AtomicBoolean();
     members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
-      if (asks.get()) {
+      if (activates.get()) {
         candidates.forEach(candidate -> members[1].driver().actors().activate(candidate.actor()).join());
       }
       return new LeastLoaded().choose(candidates, loads);
@@ -145,14 +145,14 @@ class BalanceTaskTest {
     activate(two[0], 0, 40);
     two[0].driver().leave();
     ManualMember.pass(LEASE, two);
-    asks.set(true);
+    activates.set(true);
     two[0].driver().join();
     ManualMember.pass(LEASE.multipliedBy(20), two);
     assertThat(two[1].driver().actors().count()).isEqualTo(40);
   }
 
   @Test
-  void when_the_counter_of_a_node_is_damaged_then_its_actors_stay() {
+  void a_host_with_a_damaged_actor_counter_is_not_rebalanced() {
     ManualMember[] two = Arrays.copyOf(members, 2);
     ManualMember.join(two);
     activate(two[0], 0, 40);
@@ -166,9 +166,9 @@ class BalanceTaskTest {
     assertThat(two[1].driver().actors().count()).isEqualTo(40);
   }
 
-  /** Only some of them are compared each time, and those of one zone may be few by chance. */
+  /** Each rebalancing round compares only a sample of the nodes, in which a zone may be underrepresented. */
   @Test
-  void when_one_of_many_nodes_has_too_few_actors_then_only_it_is_given_some() {
+  void a_large_cluster_with_zones_is_rebalanced_only_when_a_node_is_underloaded() {
     Random random = new Random(1);
     PlacementStrategy zones = new PlacementStrategy() {
       @Override

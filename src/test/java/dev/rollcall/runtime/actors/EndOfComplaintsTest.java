@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A complaint ends with its cause, also if the work that failed is never done again. */
+/** Tests that a health issue clears when its cause is gone, even if the failed work is never retried. */
 class EndOfComplaintsTest {
   private static final ActorKeys KEYS = new Keys("test").actors();
   private static final ActorId A = ActorId.of("a");
@@ -36,17 +36,17 @@ class EndOfComplaintsTest {
   };
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private PlacementStrategy strategy = new LeastLoaded();
-  private final ManualMember n1 = new ManualMember("n1", way, Runnable::run, Runnable::run, Runnable::run,
+  private final ManualMember n1 = new ManualMember("n1", link, Runnable::run, Runnable::run, Runnable::run,
       (candidates, loads) -> strategy.choose(candidates, loads));
   private final ManualMember n2 = new ManualMember("n2", store);
 
-  private void passUntilItComplainsOf(Code code) {
+  private void awaitHealthIssue(Code code) {
     ManualMember.timeUntil(() -> n1.complainsOf(code), POLL.dividedBy(8), n1, n2);
   }
 
-  private void assertComplaintsEnd() {
+  private void assertHealthIssuesClear() {
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(LEASE.multipliedBy(10)), n1, n2);
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
@@ -56,7 +56,7 @@ class EndOfComplaintsTest {
   }
 
   @Test
-  void of_an_actor_that_starts_at_last() {
+  void a_start_failure_clears_from_health_once_the_actor_starts() {
     ManualMember.join(n1);
     AtomicInteger starts = new AtomicInteger();
     n1.listener().onEvent(event -> {
@@ -67,7 +67,7 @@ class EndOfComplaintsTest {
     n1.driver().actors().activate(A).join();
     ManualMember.timeUntil(() -> starts.get() == 3, POLL.dividedBy(8), n1, n2);
     assertThat(n1.driver().health().complaints()).anyMatch(complaint -> complaint.text().contains("failed 2 times"));
-    assertComplaintsEnd();
+    assertHealthIssuesClear();
   }
 
   private List<ActorId> activateAtN2(int count) {
@@ -78,66 +78,66 @@ class EndOfComplaintsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, MigrationQueue.BATCH + 1})
-  void of_a_strategy_that_threw_for_actors_which_an_operator_has_removed(int count) {
+  void a_placement_failure_clears_from_health_once_an_operator_removes_the_actors(int count) {
     ManualMember.join(n1, n2);
     List<ActorId> actors = activateAtN2(count);
     ActorHost gone = host(n2);
     n2.driver().close();
     strategy = THROWS;
-    passUntilItComplainsOf(Code.PLACEMENT_FAILED);
+    awaitHealthIssue(Code.PLACEMENT_FAILED);
     StoreFixture.commit(store, transaction -> actors.forEach(actor -> {
       transaction.clear(KEYS.placement(actor));
       transaction.clear(KEYS.placed(gone, actor));
     }));
-    assertComplaintsEnd();
+    assertHealthIssuesClear();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void of_a_strategy_that_threw_when_there_were_two_to_balance(boolean itselfLeaves) {
+  void a_rebalancing_failure_clears_from_health_once_only_one_member_remains(boolean n1Leaves) {
     ManualMember.join(n1);
     n1.driver().actors().place(A).join();
     strategy = THROWS;
     n2.driver().join();
-    passUntilItComplainsOf(Code.PLACEMENT_FAILED);
-    (itselfLeaves ? n1 : n2).driver().leave();
-    assertComplaintsEnd();
+    awaitHealthIssue(Code.PLACEMENT_FAILED);
+    (n1Leaves ? n1 : n2).driver().leave();
+    assertHealthIssuesClear();
   }
 
-  /** As many as are read at once, so that the next poll begins after them. */
+  /** Uses exactly one full batch of arrival keys, so that the next poll starts after the last of them. */
   @Test
-  void of_false_arrivals_that_an_operator_has_removed() {
+  void a_stuck_migration_clears_from_health_once_an_operator_removes_the_invalid_arrival_keys() {
     ManualMember.join(n2, n1);
     activateAtN2(ActivationTask.BATCH).forEach(
         actor -> StoreFixture.commit(store,
             transaction -> transaction.set(KEYS.arrival(host(n1), actor), Bytes.EMPTY)));
-    passUntilItComplainsOf(Code.MIGRATION_STUCK);
+    awaitHealthIssue(Code.MIGRATION_STUCK);
     StoreFixture.commit(store, transaction -> transaction.clearRange(KEYS.arrivals(host(n1))));
-    assertComplaintsEnd();
+    assertHealthIssuesClear();
   }
 
   @Test
-  void of_a_watch_for_elections_once_the_member_stands_for_none() {
+  void a_failed_election_watch_clears_from_health_once_the_member_stops_campaigning() {
     ManualMember leader = new ManualMember("n2", store);
     ManualMember.join(n1, leader);
     leader.driver().election("reports").campaign();
     ManualMember.pass(LEASE, n1, leader);
-    way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
+    link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     Election reports = n1.driver().election("reports");
     reports.campaign();
-    passUntilItComplainsOf(Code.WATCH_FAILED);
+    awaitHealthIssue(Code.WATCH_FAILED);
     reports.resign();
-    way.watches(watch -> watch);
+    link.watches(watch -> watch);
     leader.awaits(leader.driver().leave());
-    assertComplaintsEnd();
+    assertHealthIssuesClear();
   }
 
   @Test
-  void of_watches_once_the_member_has_left() {
-    way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
+  void a_failed_watch_clears_from_health_once_the_member_has_left() {
+    link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     ManualMember.join(n1);
-    passUntilItComplainsOf(Code.WATCH_FAILED);
+    awaitHealthIssue(Code.WATCH_FAILED);
     n1.driver().leave();
-    assertComplaintsEnd();
+    assertHealthIssuesClear();
   }
 }

@@ -31,18 +31,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that keeps failing to start actors gets none, apart from trials. */
+/** Tests that a host whose actor starts fail or hang is ejected, and then receives only single trial actors. */
 class FailingHostTest {
   private final Hosts cluster = new Hosts();
-  private final List<ManualMember> sound = new ArrayList<>();
+  private final List<ManualMember> healthy = new ArrayList<>();
 
-  /** Two hosts run 60 actors, and a third joins at which every start throws. */
-  private ManualMember failingBesideTwo() {
-    sound.add(cluster.join("n1"));
-    sound.add(cluster.join("n2"));
-    // As in reality, they do not rebalance at the same instant.
-    sound.get(1).draws(0.77);
-    place(sound.get(0), "shard", 60);
+  /** Runs 60 actors on two hosts, adds a third on which every start throws, and returns it once it is ejected. */
+  private ManualMember startWithEjectedHost() {
+    healthy.add(cluster.join("n1"));
+    healthy.add(cluster.join("n2"));
+    // Offset the two hosts, so that they do not rebalance at the same instant.
+    healthy.get(1).draws(0.77);
+    place(healthy.get(0), "shard", 60);
     cluster.until(() -> cluster.running() == 60);
     ManualMember broken = cluster.joinBroken("n3");
     cluster.until(() -> broken.complainsOf(Code.HOST_FAILING) && cluster.running() == 60);
@@ -50,8 +50,8 @@ class FailingHostTest {
   }
 
   @Test
-  void when_a_node_fails_every_start_then_it_says_so_and_rebalancing_stops_no_more_actors() {
-    ManualMember broken = failingBesideTwo();
+  void a_host_that_fails_every_start_is_ejected_after_rebalancing_has_stopped_at_most_four_actors() {
+    ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.dividedBy(2));
 
@@ -63,24 +63,24 @@ class FailingHostTest {
     assertThat(new Doctor(cluster.store, "test").examine().orElseThrow().defects()).isEmpty();
   }
 
-  /** Two hosts run 200 actors, and a third joins whose callbacks wait in this queue. */
-  private ManualMember slowBesideTwo(Queue<Runnable> held) {
-    sound.add(cluster.join("n1"));
-    sound.add(cluster.join("n2"));
-    sound.get(1).draws(0.77);
-    place(sound.get(0), "shard", 200);
+  /** Runs 200 actors on two hosts, and returns a third host whose callbacks wait in the given queue. */
+  private ManualMember startWithSlowHost(Queue<Runnable> held) {
+    healthy.add(cluster.join("n1"));
+    healthy.add(cluster.join("n2"));
+    healthy.get(1).draws(0.77);
+    place(healthy.get(0), "shard", 200);
     cluster.until(() -> cluster.running() == 200);
     return cluster
         .join(new ManualMember("n3", cluster.store, Hosting.ANY, Hosts.SETTINGS, cluster.strategy, held::add));
   }
 
-  /** Runs the held callbacks once in each of these periods, until the condition holds. */
+  /** Runs the queued callbacks once per period until the condition holds, and returns the elapsed time. */
   private Duration releaseEvery(Duration period, Queue<Runnable> held, BooleanSupplier condition) {
     Duration passed = Duration.ZERO;
     for (; !condition.getAsBoolean(); passed = passed.plus(period)) {
       assertThat(passed).isLessThan(LEASE.multipliedBy(25));
-      // Rebalancing picks other actors each time.
-      sound.get(0).draws(passed.toSeconds() % 97 / 97.0);
+      // Vary the random value, so that rebalancing picks different actors each time.
+      healthy.get(0).draws(passed.toSeconds() % 97 / 97.0);
       cluster.pass(period);
       Stream.generate(held::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
     }
@@ -88,20 +88,20 @@ class FailingHostTest {
   }
 
   @Test
-  void when_the_starts_of_a_new_node_hang_then_they_go_elsewhere_and_only_trials_follow() {
-    ManualMember hung = slowBesideTwo(new ArrayDeque<>());
+  void a_host_whose_starts_hang_loses_those_actors_and_then_receives_only_trial_actors() {
+    ManualMember hung = startWithSlowHost(new ArrayDeque<>());
 
     cluster.pass(LEASE.multipliedBy(20));
 
     assertThat(cluster.stops()).as("two, and a trial after 1, 2 and 4 leases").isEqualTo(5);
-    assertThat(count(sound.get(0)) + count(sound.get(1))).isEqualTo(200);
+    assertThat(count(healthy.get(0)) + count(healthy.get(1))).isEqualTo(200);
     assertThat(hung.complainsOf(Code.HOST_FAILING)).isTrue();
   }
 
   @Test
-  void when_the_starts_of_a_new_node_fail_slowly_then_rebalancing_stops_only_a_few_actors() {
+  void a_host_whose_starts_fail_slowly_is_ejected_after_rebalancing_has_stopped_at_most_four_actors() {
     Queue<Runnable> held = new ArrayDeque<>();
-    ManualMember broken = slowBesideTwo(held);
+    ManualMember broken = startWithSlowHost(held);
     fails(broken, "");
 
     releaseEvery(LEASE.dividedBy(2), held, () -> broken.complainsOf(Code.HOST_FAILING));
@@ -110,44 +110,44 @@ class FailingHostTest {
   }
 
   @Test
-  void when_the_starts_of_a_new_node_succeed_slowly_then_it_gets_its_share_without_another_pause() {
+  void a_new_host_whose_starts_succeed_slowly_keeps_receiving_actors() {
     Queue<Runnable> held = new ArrayDeque<>();
-    ManualMember slow = slowBesideTwo(held);
+    ManualMember slow = startWithSlowHost(held);
 
     assertThat(releaseEvery(LEASE.dividedBy(2), held, () -> starts(slow) >= 30)).isLessThan(LEASE.multipliedBy(5));
   }
 
   @Test
-  void when_a_node_is_failing_then_no_actor_is_placed_at_it_moved_to_it_or_handed_to_it() {
-    ManualMember broken = failingBesideTwo();
+  void an_ejected_host_receives_no_actors_by_placement_move_or_handover() {
+    ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
-    Actors actors = sound.get(1).driver().actors();
+    Actors actors = healthy.get(1).driver().actors();
 
-    assertThat(place(sound.get(0), "new", 20)).doesNotContain("n3");
+    assertThat(place(healthy.get(0), "new", 20)).doesNotContain("n3");
     assertThatThrownBy(() -> actors.move(actors.running().firstKey(), broken.context().self()).join())
         .hasMessageContaining("TARGET_NOT_ACTIVE");
-    cluster.leave(sound.get(1));
-    cluster.until(() -> count(sound.get(0)) == 80);
+    cluster.leave(healthy.get(1));
+    cluster.until(() -> count(healthy.get(0)) == 80);
     assertThat(starts(broken)).isEqualTo(starts);
   }
 
   @Test
-  void when_the_primary_crashes_then_its_successor_gives_the_failing_node_only_a_trial() {
-    ManualMember broken = failingBesideTwo();
+  void an_ejected_host_receives_only_one_trial_actor_when_the_primary_crashes() {
+    ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
-    cluster.crash(sound.get(0));
-    cluster.until(() -> count(sound.get(1)) == 60);
+    cluster.crash(healthy.get(0));
+    cluster.until(() -> count(healthy.get(1)) == 60);
 
     assertThat(starts(broken)).isEqualTo(starts + 1);
   }
 
   @Test
-  void when_actors_are_placed_all_the_time_then_trials_become_rare_and_the_first_after_a_repair_ends_them() {
-    ManualMember broken = failingBesideTwo();
+  void trials_of_an_ejected_host_back_off_under_constant_placement_and_readmit_it_after_a_repair() {
+    ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     long stops = cluster.stops();
     for (int poll = 0; poll < 4 * 60; poll++) {
-      place(sound.get(0), "new" + poll + "-", 2);
+      place(healthy.get(0), "new" + poll + "-", 2);
       cluster.pass(POLL);
     }
     assertThat(starts(broken) - starts).as("after 1, 3, 7, 15 and 31 leases").isEqualTo(5);
@@ -161,8 +161,8 @@ class FailingHostTest {
   }
 
   @Test
-  void when_no_actor_needs_a_node_for_long_then_single_running_ones_are_the_trials_and_a_repaired_node_returns() {
-    ManualMember broken = failingBesideTwo();
+  void an_idle_cluster_moves_single_running_actors_to_an_ejected_host_until_it_is_repaired() {
+    ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.multipliedBy(120));
     assertThat(cluster.stops() - stops).as("after about 1, 3, 7, 15, 31, 63 and 95 leases").isEqualTo(7);
@@ -173,7 +173,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_a_node_with_running_actors_begins_to_fail_then_it_keeps_them() {
+  void an_ejected_host_keeps_the_actors_that_it_already_runs() {
     ManualMember n1 = cluster.join("n1");
     ManualMember n2 = cluster.join("n2");
     place(n1, "old", 20);
@@ -189,7 +189,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_a_strategy_prefers_two_broken_nodes_whatever_has_failed_then_all_actors_run_and_both_are_failing() {
+  void broken_hosts_are_ejected_and_all_actors_run_even_if_the_strategy_prefers_those_hosts() {
     cluster.strategy = Hosts.HIGHEST;
     ManualMember n1 = cluster.join("n1");
     cluster.joinBroken("n2");
@@ -202,7 +202,7 @@ class FailingHostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 30})
-  void when_some_actors_fail_everywhere_then_no_node_is_failing(int poisoned) {
+  void actors_that_fail_on_every_host_cause_no_host_to_be_ejected(int poisoned) {
     List<ManualMember> hosts = List.of(cluster.join("n1"), cluster.join("n2"), cluster.join("n3"));
     hosts.forEach(host -> fails(host, "poison"));
     place(hosts.get(0), "poison", poisoned);
@@ -215,9 +215,9 @@ class FailingHostTest {
   }
 
   @Test
-  void when_the_only_hosts_left_are_failing_then_they_take_all_actors_and_run_them_once_they_are_repaired() {
-    ManualMember broken = failingBesideTwo();
-    sound.forEach(cluster::leave);
+  void an_ejected_host_receives_all_actors_if_no_other_host_remains() {
+    ManualMember broken = startWithEjectedHost();
+    healthy.forEach(cluster::leave);
     assertThat(place(broken, "new", 5)).containsOnly("n3");
     cluster.pass(LEASE);
     repair(broken);
@@ -228,7 +228,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_actors_have_earned_long_waits_at_a_broken_node_then_they_start_as_soon_as_another_host_joins() {
+  void actors_in_restart_backoff_start_as_soon_as_another_host_joins() {
     ManualMember broken = cluster.joinBroken("n1");
     place(broken, "shard", 20);
     cluster.pass(Duration.ofMinutes(6));
@@ -238,7 +238,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_the_node_that_failed_last_leaves_then_its_actors_wait_no_longer() {
+  void the_restart_backoff_of_an_actor_ends_when_the_host_of_its_last_failure_leaves() {
     ManualMember n1 = cluster.joinBroken("n1");
     ManualMember n2 = cluster.joinBroken("n2");
     place(n1, "shard", 1);
@@ -252,7 +252,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_an_actor_has_started_after_many_failures_then_its_next_failure_is_a_first_one() {
+  void a_successful_start_resets_the_restart_backoff_of_an_actor() {
     ManualMember n1 = cluster.joinBroken("n1");
     ActorId actor = ActorId.of("a");
     n1.driver().actors().activate(actor).join();
@@ -268,7 +268,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_there_are_ten_times_the_actors_then_a_broken_node_costs_at_most_ten_times_the_calls_of_the_store() {
+  void store_calls_grow_at_most_linearly_with_the_number_of_actors_when_a_host_is_broken() {
     assertThat(callsUntilAllRun(10_000)).isLessThanOrEqualTo(10 * callsUntilAllRun(1_000));
   }
 
@@ -277,7 +277,7 @@ class FailingHostTest {
     IntStream.range(1, 10).forEach(i -> ten.join("n" + i));
     ManualMember broken = ten.joinBroken("n10");
     AtomicLong calls = new AtomicLong();
-    ten.way.onCall(call -> calls.incrementAndGet());
+    ten.link.onCall(call -> calls.incrementAndGet());
     place(broken, "shard", actors);
     ten.until(() -> ten.running() == actors && broken.complainsOf(Code.HOST_FAILING));
     return calls.get();

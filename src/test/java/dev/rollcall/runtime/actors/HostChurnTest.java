@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How members that come and go delay rebalancing. */
+/** Tests how members that join and leave delay rebalancing. */
 class HostChurnTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   private static final int ACTORS = 64;
@@ -44,7 +44,7 @@ class HostChurnTest {
     return member.driver().actors().count();
   }
 
-  /** Has the member leave or join once in each lease, for twice so many leases. */
+  /** Makes the member leave and rejoin repeatedly. Each round takes two lease durations. */
   private void flap(ManualMember member, int times) {
     for (int i = 0; i < times; i++) {
       member.driver().leave();
@@ -56,7 +56,7 @@ class HostChurnTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "LAST_RESORT"})
-  void when_a_member_that_is_no_host_comes_and_goes_then_rebalancing_is_not_delayed(Hosting hosting) {
+  void a_flapping_member_that_hosts_no_actors_does_not_delay_rebalancing(Hosting hosting) {
     join("n1", Hosting.ANY);
     ManualMember gateway = join("gateway", hosting);
     placeAll();
@@ -69,7 +69,7 @@ class HostChurnTest {
   }
 
   @Test
-  void when_a_host_comes_and_goes_then_others_have_their_share_after_the_limit_and_it_is_given_none() {
+  void a_flapping_host_delays_rebalancing_by_at_most_ten_leases_and_receives_no_actors() {
     join("n1", Hosting.ANY);
     placeAll();
     ManualMember fresh = join("n2", Hosting.ANY);
@@ -85,7 +85,7 @@ class HostChurnTest {
   }
 
   @Test
-  void when_hosts_keep_joining_then_rebalancing_begins_within_ten_leases() {
+  void rebalancing_begins_within_ten_leases_even_if_hosts_keep_joining() {
     join("n1", Hosting.ANY);
     placeAll();
 
@@ -99,7 +99,7 @@ class HostChurnTest {
   }
 
   @Test
-  void when_a_rolling_restart_takes_longer_than_the_limit_then_only_the_host_that_leaves_stops_actors() {
+  void only_the_restarting_host_stops_actors_during_a_long_rolling_restart() {
     IntStream.range(0, 10).forEach(i -> join("n" + i, Hosting.ANY));
     placeAll();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rule that ejects a host, on the pure machine. */
+/** Tests the state machine that decides when a host with failing actor starts is ejected. */
 class HostHealthTest {
   private static final long LEASE = 100;
   private static final ActorId A = ActorId.of("a");
@@ -46,7 +46,7 @@ class HostHealthTest {
   }
 
   @Test
-  void two_different_actors_eject_a_host_but_one_that_fails_twice_does_not() {
+  void a_host_is_ejected_when_two_different_actors_fail_but_not_when_one_fails_twice() {
     assertThat(failHereAndRunElsewhere(A, A)).isEqualTo(State.SUSPECT);
     assertThat(failHereAndRunElsewhere(B)).isEqualTo(State.EJECTED);
   }
@@ -60,7 +60,7 @@ class HostHealthTest {
   }
 
   @Test
-  void actors_that_fail_slowly_on_the_next_host_too_never_count() {
+  void actors_that_also_fail_slowly_on_the_next_host_do_not_count_towards_ejection() {
     fail(LEASE / 2, A, B);
     observe(2);
     after(LEASE / 2);
@@ -106,7 +106,7 @@ class HostHealthTest {
   }
 
   @Test
-  void two_hung_starts_eject_a_host_which_gets_no_trial_until_they_are_given_up() {
+  void two_hung_starts_eject_a_host_which_gets_no_trial_actor_until_they_time_out() {
     List.of(A, B).forEach(actor -> health.queued(actor, now));
     assertThat(after(LEASE - 1)).isEqualTo(State.UNPROVEN);
     assertThat(after(1)).isEqualTo(State.EJECTED);
@@ -122,7 +122,7 @@ class HostHealthTest {
   }
 
   @Test
-  void hung_starts_do_not_count_if_a_later_start_has_succeeded() {
+  void hung_starts_do_not_eject_a_host_if_a_later_start_has_succeeded() {
     List.of(A, B, C).forEach(actor -> health.queued(actor, now));
     health.succeeded(C, now);
 
@@ -131,7 +131,7 @@ class HostHealthTest {
 
   @ParameterizedTest
   @CsvSource({"99, EJECTED", "100, UNPROVEN"})
-  void a_start_does_not_reset_the_count_if_its_worker_dies_within_a_lease(long lifetime, State expected) {
+  void a_start_does_not_reset_the_failure_count_if_its_worker_dies_within_a_lease(long lifetime, State expected) {
     failHereAndRunElsewhere(A);
     health.succeeded(B, now);
     after(lifetime);

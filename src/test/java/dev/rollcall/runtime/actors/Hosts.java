@@ -20,18 +20,18 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A cluster in virtual time whose members can be made to fail starts, for tests of where actors go. */
+/** A cluster in virtual time for placement tests, whose members can be made to fail actor starts. */
 final class Hosts {
   static final MemberSettings SETTINGS = ManualMember.SETTINGS.withForgetAfter(Duration.ofMinutes(10));
   static final Duration POLL = SETTINGS.pollInterval();
   static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
-  /** Gives all actors to the node with the highest id, whatever has failed there. */
+  /** Assigns all actors to the node with the highest id, ignoring earlier start failures. */
   static final PlacementStrategy HIGHEST = (candidates, loads) -> loads.isEmpty() ? Map.of()
       : candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, candidate -> loads.lastKey()));
 
   final MemoryStore store = new MemoryStore();
-  final HookedLink way = new HookedLink(store);
+  final HookedLink link = new HookedLink(store);
   final List<ManualMember> members = new ArrayList<>();
   PlacementStrategy strategy = new LeastLoaded();
 
@@ -40,12 +40,12 @@ final class Hosts {
   }
 
   ManualMember join(String id, Hosting hosting) {
-    return join(new ManualMember(id, way, hosting, SETTINGS, strategy, Runnable::run));
+    return join(new ManualMember(id, link, hosting, SETTINGS, strategy, Runnable::run));
   }
 
-  /** Lets a host join at which every start throws. */
+  /** Adds a host on which every actor start throws. */
   ManualMember joinBroken(String id) {
-    ManualMember member = new ManualMember(id, way, Hosting.ANY, SETTINGS, strategy, Runnable::run);
+    ManualMember member = new ManualMember(id, link, Hosting.ANY, SETTINGS, strategy, Runnable::run);
     fails(member, "");
     return join(member);
   }
@@ -72,7 +72,7 @@ final class Hosts {
   static void fails(ManualMember member, String prefix) {
     member.listener().onEvent(event -> {
       if (event.startsWith("activated " + prefix)) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
   }
@@ -82,9 +82,9 @@ final class Hosts {
   }
 
   /** Places actors one after another, and returns their nodes. */
-  static List<String> place(ManualMember asker, String prefix, int count) {
+  static List<String> place(ManualMember requester, String prefix, int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> asker.driver().actors().place(ActorId.of(prefix + i)).join().host().node().value()).toList();
+        .mapToObj(i -> requester.driver().actors().place(ActorId.of(prefix + i)).join().host().node().value()).toList();
   }
 
   static long starts(ManualMember member) {

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A host that leaves takes no actors, and its actors wait for another host. */
+/** Tests that a leaving host accepts no actors, and that its actors wait for another host. */
 class LeavingHostTest {
   private final Hosts cluster = new Hosts();
   private final List<Runnable> heldCallbacks = new ArrayList<>();
   private boolean holdsCallbacks;
 
-  /** Lets a host with ten actors begin to leave; they do not stop. */
-  private ManualMember draining(ManualMember asker) {
+  /** Returns a host that has begun to leave, but is blocked in stopping its ten actors. */
+  private ManualMember draining(ManualMember requester) {
     Executor callbacks = call -> {
       if (holdsCallbacks) {
         heldCallbacks.add(call);
@@ -40,7 +40,7 @@ class LeavingHostTest {
     };
     ManualMember leaver = cluster.join(
         new ManualMember("leaver", cluster.store, Hosting.ANY, Hosts.SETTINGS, cluster.strategy, callbacks));
-    place(asker, "old", 20);
+    place(requester, "old", 20);
     cluster.until(() -> cluster.running() == 20);
     holdsCallbacks = true;
     leaver.driver().leave();
@@ -50,7 +50,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_leave_is_called_then_the_member_is_not_ready_before_its_thread_has_run_and_until_it_has_joined_again() {
+  void a_member_is_not_ready_from_the_call_of_leave_until_it_has_rejoined() {
     ManualMember n1 = cluster.join("n1");
     Supplier<CompletableFuture<Void>> onItsThread = n1.expectsLeave();
     assertThat(n1.driver().health().isReady()).isFalse();
@@ -63,7 +63,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_a_host_stops_its_actors_then_no_actor_is_placed_at_it_moved_to_it_or_handed_to_it() {
+  void a_draining_host_receives_no_actors_by_placement_move_or_handover() {
     ManualMember n1 = cluster.join("n1");
     ManualMember leaver = draining(n1);
     Actors actors = n1.driver().actors();
@@ -78,7 +78,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_all_other_hosts_are_at_their_limit_then_a_host_leaves_without_waiting_for_the_drain_timeout() {
+  void a_host_leaves_without_waiting_for_the_drain_timeout_if_all_other_hosts_are_full() {
     cluster.strategy = new LeastLoaded(5);
     ManualMember n1 = cluster.join("n1");
     ManualMember n2 = cluster.join("n2");
@@ -90,7 +90,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_a_host_has_left_and_joins_again_then_it_takes_actors() {
+  void a_host_that_has_left_and_rejoined_accepts_actors_again() {
     ManualMember n1 = cluster.join("n1");
     ManualMember leaver = draining(n1);
     holdsCallbacks = false;
@@ -103,7 +103,7 @@ class LeavingHostTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void when_the_only_worker_restarts_then_its_actors_visibly_wait_for_it(boolean crashes, boolean isCustom) {
+  void actors_wait_and_no_host_is_reported_while_the_only_host_restarts(boolean crashes, boolean isCustom) {
     cluster.strategy = isCustom ? Hosts.HIGHEST : cluster.strategy;
     ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
     ManualMember worker = cluster.join("worker");
@@ -126,7 +126,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_no_member_has_a_listener_then_they_all_take_actors() {
+  void all_members_accept_actors_if_none_has_an_actor_listener() {
     ManualMember n1 = cluster.join("n1", Hosting.LAST_RESORT);
     ManualMember n2 = cluster.join("n2", Hosting.LAST_RESORT);
     assertThat(place(n1, "shard", 10)).contains("n1", "n2");
@@ -137,7 +137,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void when_the_last_host_has_been_forgotten_then_members_without_a_listener_take_its_actors() {
+  void members_without_an_actor_listener_accept_actors_once_the_last_host_is_forgotten() {
     Duration forgetAfter = Hosts.SETTINGS.forgetAfter();
     ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
     ManualMember worker = cluster.join("worker");

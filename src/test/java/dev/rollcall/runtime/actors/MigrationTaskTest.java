@@ -28,35 +28,35 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** How the primary moves actors, whatever the application's strategy does. */
+/** Tests how the primary migrates actors, including when the placement strategy misbehaves. */
 class MigrationTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final ActorId A = ActorId.of("a");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
-  private static final Duration TOO_LONG = ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(2));
+  private static final Duration STUCK_AFTER = ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(2));
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final AtomicInteger calls = new AtomicInteger();
   private PlacementStrategy strategy = new LeastLoaded();
-  private final List<Runnable> kept = new ArrayList<>();
-  private boolean keeps;
+  private final List<Runnable> queued = new ArrayList<>();
+  private boolean workersBlocked;
   private final Executor workers = task -> {
-    if (keeps) {
-      kept.add(task);
+    if (workersBlocked) {
+      queued.add(task);
     } else {
       task.run();
     }
   };
   private final ManualMember n1 =
-      new ManualMember("n1", way, Runnable::run, workers, Runnable::run, (candidates, loads) -> {
+      new ManualMember("n1", link, Runnable::run, workers, Runnable::run, (candidates, loads) -> {
         calls.incrementAndGet();
         return strategy.choose(candidates, loads);
       });
 
-  /** The primary is alone with an actor of a node that was failed. */
-  private void losesTheHostOf(ActorId... actors) {
+  /** Activates the actors on n2, and then runs only the primary until it has marked n2 as failed. */
+  private void failHostOf(ActorId... actors) {
     n1.driver().join();
     n1.pass(POLL);
     ManualMember n2 = new ManualMember("n2", store);
@@ -77,18 +77,18 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_strategy_throws_then_the_primary_says_so_and_asks_again_at_each_poll() {
+  void a_placement_strategy_that_throws_is_reported_and_retried_at_each_poll() {
     strategy = (candidates, loads) -> {
       throw new IllegalStateException("no map");
     };
-    losesTheHostOf(A);
+    failHostOf(A);
     n1.pass(POLL);
     assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Code.PLACEMENT_FAILED,
         "the placement strategy failed to place an actor: java.lang.IllegalStateException: no map"));
     calls.set(0);
     n1.pass(POLL.multipliedBy(10));
     assertThat(calls.get()).isBetween(8, 12);
-    n1.pass(TOO_LONG);
+    n1.pass(STUCK_AFTER);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).anyMatch(text -> text.matches(
         "actors wait to be moved \\(1\\), the longest a for \\d+ s: the placement strategy has not chosen a node"));
     strategy = new LeastLoaded();
@@ -98,11 +98,11 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_strategy_throws_an_error_or_returns_null_then_the_primary_says_so_until_it_does_not() {
+  void a_placement_strategy_that_throws_an_error_or_returns_null_is_reported_until_it_recovers() {
     strategy = (candidates, loads) -> {
       throw new NoClassDefFoundError("no map");
     };
-    losesTheHostOf(A);
+    failHostOf(A);
     n1.pass(POLL);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).singleElement().asString()
         .endsWith("java.lang.NoClassDefFoundError: no map");
@@ -119,11 +119,11 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_strategy_does_not_return_then_the_primary_goes_on_and_its_late_answer_counts() {
+  void a_blocked_placement_strategy_does_not_block_the_primary_and_its_late_result_is_used() {
     n1.driver().join();
     n1.pass(POLL);
-    keeps = true;
-    losesTheHostOf(A, ActorId.of("b"));
+    workersBlocked = true;
+    failHostOf(A, ActorId.of("b"));
     n1.pass(LEASE.minus(POLL));
     assertThat(n1.complainsOf(Code.PLACEMENT_BLOCKED)).isFalse();
     n1.pass(POLL.multipliedBy(2));
@@ -131,8 +131,8 @@ class MigrationTaskTest {
         "the placement strategy has run for 1\\d{4} ms to place 2 actors"));
     assertThat(n1.driver().process().believesPrimary()).isTrue();
     assertThat(n1.listener().events()).doesNotContain("leaseLost", "primaryLost n1");
-    keeps = false;
-    List.copyOf(kept).forEach(Runnable::run);
+    workersBlocked = false;
+    List.copyOf(queued).forEach(Runnable::run);
     assertThat(calls).hasValue(1);
     assertThat(n1.wantsToRun()).isTrue();
     n1.pass(Duration.ofMillis(10));
@@ -141,10 +141,10 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_no_node_can_take_an_actor_then_it_waits_and_the_primary_says_so_after_a_while() {
+  void an_actor_that_no_node_can_accept_is_eventually_reported_as_a_stuck_migration() {
     strategy = (candidates, loads) -> Map.of();
-    losesTheHostOf(A);
-    n1.pass(TOO_LONG.minus(POLL));
+    failHostOf(A);
+    n1.pass(STUCK_AFTER.minus(POLL));
     assertThat(n1.driver().health().isHealthy()).isTrue();
     assertThat(n1.migration().orElseThrow().results()).singleElement()
         .isInstanceOf(MigrationResult.NoCapacity.class);
@@ -158,10 +158,10 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_strategy_names_a_node_that_is_not_active_then_it_is_asked_again() {
+  void the_placement_strategy_is_called_again_if_it_chooses_an_inactive_node() {
     strategy = (candidates, loads) -> Map.of(A, NodeId.of("n9"));
-    losesTheHostOf(A);
-    n1.pass(TOO_LONG.plus(POLL));
+    failHostOf(A);
+    n1.pass(STUCK_AFTER.plus(POLL));
     assertThat(n1.driver().health().complaints()).singleElement().asString().contains("MIGRATION_STUCK", "n9");
     strategy = new LeastLoaded();
     n1.pass(POLL.multipliedBy(2));
@@ -169,42 +169,42 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_a_placement_is_damaged_then_the_primary_moves_the_other_actors() {
+  void a_damaged_placement_does_not_block_the_migration_of_other_actors() {
     Bytes placement = KEYS.actors().placement(A);
     strategy = (candidates, loads) -> {
       StoreFixture.commit(store, transaction -> transaction.set(placement, Bytes.of((byte) 9)));
       return new LeastLoaded().choose(candidates, loads);
     };
-    losesTheHostOf(A, ActorId.of("b"));
+    failHostOf(A, ActorId.of("b"));
     n1.pass(POLL.multipliedBy(3));
     assertThat(runs(ActorId.of("b"))).isTrue();
     assertThat(n1.complainsOf(Code.DAMAGED_KEY)).isTrue();
   }
 
   @Test
-  void when_the_record_of_the_primary_is_damaged_then_actors_wait_until_it_is_repaired() {
-    AtomicReference<Bytes> sound = new AtomicReference<>();
+  void migration_waits_until_a_damaged_primary_record_is_repaired() {
+    AtomicReference<Bytes> original = new AtomicReference<>();
     strategy = (candidates, loads) -> {
-      if (sound.get() == null) {
-        sound.set(StoreFixture.read(store, KEYS.primary()));
+      if (original.get() == null) {
+        original.set(StoreFixture.read(store, KEYS.primary()));
         StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), Bytes.of((byte) 9)));
       }
       return new LeastLoaded().choose(candidates, loads);
     };
-    losesTheHostOf(A);
-    n1.pass(TOO_LONG.plus(POLL));
+    failHostOf(A);
+    n1.pass(STUCK_AFTER.plus(POLL));
     assertThat(runs(A)).isFalse();
     assertThat(n1.driver().health().complaints()).extracting(Complaint::toString)
         .anyMatch(
             text -> text.matches("MIGRATION_STUCK: .* the longest a for .*" + Keys.describe(KEYS.primary()) + ".*"));
-    StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), sound.get()));
+    StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), original.get()));
     n1.pass(POLL.multipliedBy(4));
     assertThat(runs(A)).isTrue();
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
 
   @Test
-  void when_a_batch_conflicts_then_it_is_tried_again_soon_after_pauses_that_begin_short_each_time() {
+  void a_conflicting_migration_is_retried_with_a_backoff_that_resets_after_success() {
     for (ActorId actor : List.of(A, ActorId.of("b"))) {
       Bytes placement = KEYS.actors().placement(actor);
       List<Duration> tries = new ArrayList<>();
@@ -212,12 +212,12 @@ class MigrationTaskTest {
         tries.add(Duration.ofNanos(n1.context().clock().getAsLong()));
         return new LeastLoaded().choose(candidates, loads);
       };
-      way.onCall(call -> {
+      link.onCall(call -> {
         if (call.isWriteOf(placement) && tries.size() <= 6) {
           StoreFixture.commit(store, transaction -> transaction.set(placement, transaction.get(placement)));
         }
       });
-      losesTheHostOf(actor);
+      failHostOf(actor);
       n1.pass(POLL);
       assertThat(runs(actor)).isTrue();
       assertThat(tries).hasSize(7);
@@ -227,13 +227,13 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_there_are_thousands_then_they_move_without_a_pause_between_batches() {
+  void a_thousand_actors_migrate_without_a_delay_between_batches() {
     ActorId[] actors = new ActorId[1_000];
     for (int i = 0; i < actors.length; i++) {
       actors[i] = ActorId.of("a" + i);
     }
-    losesTheHostOf(actors);
-    way.onCall(call -> n1.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 1 : 0)));
+    failHostOf(actors);
+    link.onCall(call -> n1.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 1 : 0)));
     n1.pass(POLL.plusMillis(100));
     assertThat(n1.measured()).filteredOn(line -> line.startsWith("MigrateActors")).hasSizeGreaterThan(1)
         .allMatch(line -> line.matches("MigrateActors performed \\d"));
@@ -243,14 +243,14 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_member_is_no_longer_primary_then_it_has_no_progress_and_no_complaint() {
+  void a_former_primary_reports_neither_migration_progress_nor_migration_issues() {
     strategy = (candidates, loads) -> {
       throw new IllegalStateException("no map");
     };
-    losesTheHostOf(A, ActorId.of("b"));
+    failHostOf(A, ActorId.of("b"));
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.complainsOf(Code.PLACEMENT_FAILED)).isTrue();
-    n1.pass(TOO_LONG);
+    n1.pass(STUCK_AFTER);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::toString)
         .anyMatch(text -> text.startsWith("MIGRATION_STUCK: actors wait to be moved (2)"));
     n1.driver().leave();
@@ -260,7 +260,7 @@ class MigrationTaskTest {
   }
 
   @Test
-  void when_the_store_is_away_then_the_log_says_that_the_number_of_actors_left_is_unknown() {
+  void the_number_of_actors_left_to_migrate_is_logged_as_unknown_during_an_outage() {
     List<Object> logged = new ArrayList<>();
     Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
         new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
@@ -271,7 +271,7 @@ class MigrationTaskTest {
       member.take(NodeJoin.class, outcome -> {});
       return new MigrationTask(member, actors);
     });
-    way.cut();
+    link.cut();
     task.run();
     assertThat(logged).containsExactly("cluster=test node=n1", 0L, "unknown", "store_unavailable");
   }

@@ -37,17 +37,17 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A member has actors placed where its strategy wants them. */
+/** Tests {@link Actors#place}, which assigns an actor to the host that the placement strategy chooses. */
 class PlaceRequestsTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");
 
   private final MemoryStore store = new MemoryStore();
-  /** What the next commits meet. */
+  /** The faults to inject into n1's next transactions. */
   private final Deque<Fault> faults = new ArrayDeque<>();
-  /** Happens before a transaction that meets no more of them. */
+  /** Runs before each transaction of n1 once {@link #faults} is empty. */
   private Runnable meanwhile = () -> {};
-  private final List<List<ActorId>> asked = new ArrayList<>();
+  private final List<List<ActorId>> strategyCalls = new ArrayList<>();
   private PlacementStrategy strategy = new LeastLoaded();
   private final ManualMember n1 = member("n1", new ScriptedStore(store, transaction -> {
     Fault next = faults.poll();
@@ -63,7 +63,7 @@ class PlaceRequestsTest {
   }
 
   private Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
-    asked.add(candidates.stream().map(MigrationCandidate::actor).toList());
+    strategyCalls.add(candidates.stream().map(MigrationCandidate::actor).toList());
     return strategy.choose(candidates, loads);
   }
 
@@ -75,12 +75,12 @@ class PlaceRequestsTest {
     return new ActorHost(member.context().self(), member.driver().process().incarnation());
   }
 
-  private void meets(Fault... next) {
+  private void inject(Fault... next) {
     faults.addAll(Arrays.asList(next));
   }
 
   @Test
-  void when_a_running_actor_is_placed_and_then_deactivated_then_it_stays_without_a_host() {
+  void a_deactivation_waits_for_an_earlier_place_request_for_the_same_actor() {
     Deque<Runnable> workers = new ArrayDeque<>();
     ManualMember host =
         new ManualMember("n1", new MemoryStore(), Runnable::run, workers::add, Runnable::run, new LeastLoaded());
@@ -102,7 +102,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_an_actor_is_placed_then_the_chosen_member_runs_it() {
+  void a_placed_actor_runs_on_the_member_that_the_strategy_chose() {
     ManualMember.join(n1, n2);
     n1.driver().actors().activate(B).join();
     assertThat(place(A).join()).isEqualTo(new Placement(host(n2), 1));
@@ -112,15 +112,15 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_an_actor_has_a_host_then_it_stays_there_and_no_strategy_is_asked() {
+  void placing_an_actor_that_already_has_a_host_does_not_call_the_strategy() {
     ManualMember.join(n1, n2);
     n2.driver().actors().activate(A).join();
     assertThat(place(A).join()).isEqualTo(new Placement(host(n2), 1));
-    assertThat(asked).isEmpty();
+    assertThat(strategyCalls).isEmpty();
   }
 
   @Test
-  void when_no_member_can_take_the_actor_then_the_request_is_refused() {
+  void a_place_request_is_refused_if_no_member_can_accept_the_actor() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> Map.of();
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
@@ -130,13 +130,13 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_the_member_has_not_joined_then_the_request_is_refused() {
+  void a_place_request_is_refused_before_the_member_has_joined() {
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
         .hasMessageContaining("NOT_IN_THIS_STATE");
   }
 
   @Test
-  void when_the_strategy_throws_then_the_caller_learns_of_it_and_the_next_call_works() {
+  void an_exception_from_the_strategy_fails_only_the_current_place_request() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
       throw new IllegalStateException("no idea");
@@ -147,25 +147,25 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_a_commit_meets_trouble_then_the_actor_is_placed_all_the_same_and_only_once() {
+  void an_actor_is_placed_exactly_once_despite_a_commit_failure() {
     ManualMember.join(n1);
     n1.triesAgain();
     for (Fault fault : new Fault[] {Fault.CONFLICT, Fault.UNAVAILABLE, Fault.UNKNOWN_NOT_COMMITTED,
         Fault.UNKNOWN_COMMITTED}) {
       ActorId actor = ActorId.of("meets-" + fault.kind());
-      // The first transaction reads.
-      meets(Fault.NONE, fault);
+      // The first transaction only reads, so inject the fault into the second.
+      inject(Fault.NONE, fault);
       assertThat(n1.awaits(place(actor))).as("%s", fault).isEqualTo(new Placement(host(n1), 1));
       assertThat(faults).isEmpty();
     }
   }
 
   @Test
-  void when_an_actor_is_deactivated_before_the_outcome_is_known_then_it_is_not_placed_again() {
+  void an_actor_deactivated_while_its_placement_has_an_unknown_outcome_is_not_placed_again() {
     ManualMember.join(n1, n2);
     n1.triesAgain();
     strategy = (candidates, loads) -> Map.of(A, n2.context().self());
-    meets(Fault.NONE, Fault.UNKNOWN_COMMITTED);
+    inject(Fault.NONE, Fault.UNKNOWN_COMMITTED);
     meanwhile = () -> {
       meanwhile = () -> {};
       n2.pass(ManualMember.SETTINGS.pollInterval());
@@ -177,15 +177,15 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_the_outcome_stays_unknown_then_the_request_does_not_end_as_refused() {
+  void a_place_request_with_an_unknown_outcome_is_not_reported_as_refused() {
     ManualMember.join(n1);
-    meets(Fault.NONE, Fault.UNKNOWN_COMMITTED);
+    inject(Fault.NONE, Fault.UNKNOWN_COMMITTED);
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(place(A).join().epoch()).isEqualTo(1);
   }
 
   @Test
-  void when_a_placement_is_damaged_then_only_its_request_fails() {
+  void a_damaged_placement_fails_only_the_request_for_that_actor() {
     ManualMember.join(n1);
     StoreFixture.commit(store,
         transaction -> transaction.set(new Keys("test").actors().placement(A), Bytes.of((byte) 9)));
@@ -194,14 +194,14 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_requests_come_while_others_are_placed_then_one_call_of_the_strategy_is_for_all_of_them() {
-    Deque<Runnable> orders = new ArrayDeque<>();
-    ManualMember n3 = member("n3", store, orders::add);
+  void queued_place_requests_are_batched_into_one_call_of_the_strategy() {
+    Deque<Runnable> tasks = new ArrayDeque<>();
+    ManualMember n3 = member("n3", store, tasks::add);
     ManualMember.join(n3);
     Actors actors = n3.driver().actors();
     List<CompletableFuture<Placement>> placed = new ArrayList<>();
     strategy = (candidates, loads) -> {
-      if (asked.size() == 1) {
+      if (strategyCalls.size() == 1) {
         placed.add(actors.place(B));
         placed.add(actors.place(ActorId.of("c")));
         actors.place(ActorId.of("given up")).cancel(false);
@@ -209,15 +209,15 @@ class PlaceRequestsTest {
       return new LeastLoaded().choose(candidates, loads);
     };
     placed.add(actors.place(A));
-    while (!orders.isEmpty()) {
-      orders.poll().run();
+    while (!tasks.isEmpty()) {
+      tasks.poll().run();
     }
     assertThat(placed).allMatch(CompletableFuture::isDone);
-    assertThat(asked).containsExactly(List.of(A), List.of(B, ActorId.of("c")));
+    assertThat(strategyCalls).containsExactly(List.of(A), List.of(B, ActorId.of("c")));
   }
 
   @Test
-  void when_an_actor_is_being_deactivated_here_then_it_is_placed_once_that_is_done() {
+  void a_place_request_waits_for_a_pending_deactivation_of_the_same_actor() {
     Deque<Runnable> calls = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, calls::add, Runnable::run, Runnable::run, this::choose);
     ManualMember.join(n3);
@@ -233,7 +233,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_the_member_is_closed_meanwhile_then_the_request_ends_as_closed() {
+  void closing_the_member_cancels_a_place_request_in_progress() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
       n1.claimsNothing();
@@ -243,16 +243,16 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void when_the_strategy_takes_long_for_a_request_then_the_member_says_so() {
+  void a_strategy_that_blocks_a_place_request_is_reported_as_a_health_issue() {
     ManualMember.join(n1, n2);
-    List<Boolean> complains = new ArrayList<>();
+    List<Boolean> reported = new ArrayList<>();
     strategy = (candidates, loads) -> {
       n1.pauses(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
-      complains.add(n1.complainsOf(Complaint.Code.PLACEMENT_BLOCKED));
+      reported.add(n1.complainsOf(Complaint.Code.PLACEMENT_BLOCKED));
       return new LeastLoaded().choose(candidates, loads);
     };
     place(A);
-    assertThat(complains).contains(true);
+    assertThat(reported).contains(true);
     assertThat(n1.complainsOf(Complaint.Code.PLACEMENT_BLOCKED)).isFalse();
   }
 }

@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A strategy's limit holds on each path on which it chooses, although others fill the node while it does. */
+/** Tests that a strategy's actor limit per node holds even if other members fill the node concurrently. */
 class PlacementLimitTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   private static final int LIMIT = 20;
 
   private final MemoryStore store = new MemoryStore();
-  /** Each happens in one call of the strategy of n1, after the loads were read. */
+  /** Each call of n1's strategy runs one of these actions, after the node loads have been read. */
   private final Deque<Runnable> meanwhile = new ArrayDeque<>();
   private final ManualMember n1 =
       member("n1", "n2", () -> Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run));
@@ -44,7 +44,7 @@ class PlacementLimitTest {
   private final ManualMember n3 = member("n3", "n2", () -> {});
   private int others;
 
-  /** Returns a member with a strategy of its own, which knows nothing of loads, and only states the limit. */
+  /** Returns a member whose strategy declares the limit, but ignores loads and always chooses {@code target}. */
   private ManualMember member(String id, String target, Runnable inCall) {
     return new ManualMember(id, store, Runnable::run, Runnable::run, Runnable::run, new PlacementStrategy() {
       @Override
@@ -75,7 +75,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_a_node_fills_while_an_actor_is_placed_then_the_request_is_refused() {
+  void a_place_request_is_refused_if_the_target_reaches_its_limit_concurrently() {
     ManualMember.join(n1, n2);
     n1.triesAgain();
     meanwhile.add(() -> placeOthers(LIMIT));
@@ -87,26 +87,27 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_a_request_often_loses_the_race_for_room_then_it_is_placed_all_the_same() {
-    HookedLink way = new HookedLink(store);
-    ManualMember asks =
-        new ManualMember("n1", way, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(LIMIT));
-    ManualMember.join(asks, n2);
-    activate(asks, LIMIT);
-    asks.triesAgain();
-    asks.draws(0.01);
-    way.onCall(call -> {
+  void a_place_request_succeeds_after_repeatedly_losing_the_race_for_capacity() {
+    HookedLink link = new HookedLink(store);
+    ManualMember requester =
+        new ManualMember("n1", link, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(LIMIT));
+    ManualMember.join(requester, n2);
+    activate(requester, LIMIT);
+    requester.triesAgain();
+    requester.draws(0.01);
+    link.onCall(call -> {
       if (call.name().equals("addWriteConflict") && others < LIMIT - 1) {
         placeOthers(1);
       }
     });
 
-    assertThat(asks.awaits(asks.driver().actors().place(ActorId.of("late"))).host().node().value()).isEqualTo("n2");
+    assertThat(requester.awaits(requester.driver().actors().place(ActorId.of("late"))).host().node().value())
+        .isEqualTo("n2");
     assertThat(others).isEqualTo(LIMIT - 1);
   }
 
   @Test
-  void when_a_node_fills_while_the_primary_chooses_then_the_rest_stay_due_until_there_is_room() {
+  void actors_wait_for_capacity_if_the_target_reaches_its_limit_during_a_migration() {
     ManualMember.join(n1, n2, n3);
     activate(n3, 10);
     meanwhile.add(() -> placeOthers(LIMIT - 4));
@@ -122,7 +123,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_a_node_fills_while_a_leaving_member_chooses_then_the_rest_are_left_to_the_primary() {
+  void remaining_actors_are_left_to_the_primary_if_the_target_reaches_its_limit_during_a_handover() {
     ManualMember.join(n2, n1);
     activate(n1, 10);
     meanwhile.add(() -> placeOthers(LIMIT - 4));
@@ -136,7 +137,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_a_node_fills_while_a_member_rebalances_then_the_primary_places_what_has_stopped() {
+  void the_primary_places_stopped_actors_again_if_the_target_reaches_its_limit_during_rebalancing() {
     ManualMember primary = member("n0", "n1", () -> {});
     ManualMember.join(primary, n1, n2);
     IntStream.range(0, 10).forEach(i -> primary.driver().actors().place(ActorId.of("a" + i)).join());
@@ -150,7 +151,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_the_application_names_the_node_itself_then_the_limit_does_not_apply() {
+  void the_actor_limit_does_not_apply_to_explicit_moves_and_activations() {
     ManualMember primary = member("n0", "n1", () -> {});
     ManualMember.join(primary, n1, n2);
     IntStream.range(0, LIMIT).forEach(i -> primary.driver().actors().place(ActorId.of("b" + i)).join());
@@ -165,7 +166,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void when_three_gateways_place_at_once_then_all_room_is_used_and_no_more() throws Exception {
+  void concurrent_place_requests_from_three_gateways_fill_each_host_exactly_to_its_limit() throws Exception {
     List<ClusterMember> members = new ArrayList<>();
     try {
       for (int i = 0; i < 6; i++) {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** How long an actor that nodes could not start waits for the next node. There are three nodes. */
+/** Tests the backoff before an actor that failed to start moves to the next of three nodes. */
 class RestartDelayTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");
@@ -38,7 +38,7 @@ class RestartDelayTest {
   /** The nodes that are known to have failed to start the actor that was moved last. */
   private Set<NodeId> failedAt;
 
-  /** Returns the actors that may be moved now, after this node has released these. */
+  /** Reports the actors as released by the node, and returns those that may be moved now. */
   private List<MigrationCandidate> ready(NodeId node, ActorId... actors) {
     TreeMap<NodeId, NodeLoad> loads = new TreeMap<>();
     Arrays.stream(NODES).forEach(each -> loads.put(each, new NodeLoad(each, 0, Tags.NONE)));
@@ -49,7 +49,7 @@ class RestartDelayTest {
     return ready;
   }
 
-  /** Has the next node fail to start it, and returns how long it then waits. */
+  /** Fails the actor's start on the next node, and returns the resulting restart delay. */
   private Duration failsAgain(ActorId actor) {
     NodeId node = NODES[failures++ % NODES.length];
     Duration waited = Duration.ZERO;
@@ -66,7 +66,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_nodes_fail_to_start_it_one_after_another_then_it_waits_twice_as_long_each_time_up_to_five_minutes() {
+  void the_restart_delay_doubles_with_each_failed_start_up_to_five_minutes() {
     assertThat(failsAgain(A)).isZero();
     for (int i = 0; i < 7; i++) {
       assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(1L << i));
@@ -76,7 +76,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_it_has_not_failed_for_long_then_it_moves_at_once_again() {
+  void the_restart_delay_resets_after_a_long_time_without_failures() {
     failsAgain(A);
     failsAgain(A);
     primary.pauses(RestartDelay.LONGEST);
@@ -88,7 +88,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_it_has_run_since_its_latest_move_then_it_moves_at_once_again() {
+  void the_restart_delay_resets_if_the_actor_has_run_since_its_last_move() {
     failsAgain(A);
     assertThat(failsAgain(A)).isEqualTo(POLL);
     epoch++;
@@ -97,7 +97,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_another_member_was_primary_meanwhile_then_it_moves_at_once_again() {
+  void the_restart_delay_resets_when_the_primary_changes() {
     failsAgain(A);
     failsAgain(A);
     assertThat(delay.complaint()).isPresent();
@@ -107,7 +107,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_actors_fail_repeatedly_then_the_complaint_names_the_worst_until_a_failure_timeout_later() {
+  void health_names_the_actor_with_the_most_failed_starts_for_one_failure_timeout() {
     failsAgain(A);
     failsAgain(B);
     assertThat(delay.complaint()).as("each failed once").isEmpty();
@@ -130,7 +130,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void when_a_node_could_not_start_it_then_the_next_choice_knows_that_until_all_nodes_have_failed() {
+  void the_nodes_on_which_an_actor_failed_are_remembered_until_it_has_failed_on_all() {
     failsAgain(A);
     assertThat(failedAt).containsExactly(NODES[0]);
     failsAgain(A);

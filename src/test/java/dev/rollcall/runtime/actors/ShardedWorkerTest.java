@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** Required actors, workers that fail or hang, and requests that need a worker, in virtual time. */
+/** Tests required actors, workers that fail or hang, and requests that need a worker, in virtual time. */
 class ShardedWorkerTest {
   private static final ActorId SHARD = ActorId.of("shard");
 
@@ -62,7 +62,7 @@ class ShardedWorkerTest {
       };
     };
     Executor opening = task -> (holdsOpens ? (Executor) heldOpens::add : (Executor) Runnable::run).execute(task);
-    return cluster.join(new ManualMember(id, cluster.way, NOPLogger.NOP_LOGGER,
+    return cluster.join(new ManualMember(id, cluster.link, NOPLogger.NOP_LOGGER,
         all -> all.withFactory(factory, opening, Runnable::run).withActors(required, startTimeout)));
   }
 
@@ -86,7 +86,7 @@ class ShardedWorkerTest {
     AtomicBoolean isBroken = new AtomicBoolean(true);
     required = IntStream.range(0, 600).mapToObj(i -> ActorId.of("shard" + i)).toList();
     Bytes first = new Keys("test").actors().placement(required.get(0));
-    cluster.way.onCall(call -> {
+    cluster.link.onCall(call -> {
       if (isBroken.get() && call.isWriteOf(first)) {
         throw new StoreUnavailableException("injected outage");
       }
@@ -181,7 +181,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_hung_start_moves_to_another_host_and_the_default_limit_then_adapts_to_slow_starts() {
+  void an_actor_whose_start_hangs_moves_to_another_host_and_the_default_start_timeout_grows() {
     ManualMember n1 = host("n1");
     ManualMember n2 = host("n2");
     Runnable slow = () -> cluster.pass(LEASE.multipliedBy(StartWatch.DEFAULT_LEASES + 2));
@@ -196,7 +196,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void by_default_the_only_host_never_gives_up_a_start() {
+  void by_default_an_actor_start_never_times_out_on_the_only_host() {
     openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(20)));
 
     assertThat(calls).containsExactly("n1 open");

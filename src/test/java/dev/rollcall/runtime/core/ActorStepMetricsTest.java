@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Metrics that are not thread-safe receive the steps on actors and elections from the member's driver. */
+/** Tests that metrics which are not thread-safe receive actor and election steps on the member's thread. */
 class ActorStepMetricsTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
@@ -30,7 +30,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void when_a_worker_takes_a_step_then_the_driver_is_woken_and_reports_it() {
+  void a_step_on_a_worker_thread_wakes_the_driver_which_reports_it_to_the_metrics() {
     assertThat(n1.driver().actors().activate(CART)).isCompleted();
     assertThat(actorSteps(n1)).isEmpty();
     assertThat(n1.wantsToRun()).isTrue();
@@ -39,7 +39,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void when_actors_and_elections_change_then_each_step_is_reported_once() {
+  void each_actor_and_election_step_is_reported_to_the_metrics_once() {
     n1.awaits(n1.driver().actors().place(CART));
     ManualMember.pass(POLL, n1, n2);
     assertThat(n2.driver().actors().activate(CART)).isCompletedExceptionally();
@@ -53,7 +53,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void when_many_steps_are_queued_then_a_run_reports_a_batch_and_closing_reports_the_rest() {
+  void a_driver_run_reports_one_batch_of_queued_steps_and_closing_reports_the_rest() {
     for (int i = 0; i < 3 * ActorStepMetrics.BATCH; i++) {
       assertThat(n1.driver().actors().activate(ActorId.of("a" + i))).isCompleted();
     }

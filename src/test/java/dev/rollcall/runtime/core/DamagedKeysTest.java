@@ -33,16 +33,16 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** However often damaged keys are met, and however many there are, the member tells little about them. */
+/** Tests that callbacks, log lines and health issues for damaged keys are deduplicated and bounded. */
 class DamagedKeysTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Bytes GARBAGE = Bytes.of((byte) 99);
 
   private final Keys keys = new Keys("test");
   private final MemoryStore store = new MemoryStore();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
   private final List<String> logged = new ArrayList<>();
-  private final List<Runnable> toTell = new ArrayList<>();
+  private final List<Runnable> callbacks = new ArrayList<>();
   private long nowNanos;
   private final NodeContext node = new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, keys, store, () -> nowNanos,
       () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
@@ -57,11 +57,11 @@ class DamagedKeysTest {
   private final MembershipListener listener = new MembershipListener() {
     @Override
     public void damaged(String key, String problem) {
-      told.add(key);
+      reported.add(key);
     }
   };
   private final Dispatcher.Threads threads = new Dispatcher.Threads(
-      toTell::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run,
+      callbacks::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run,
       Runnable::run, Runnable::run, Runnable::run);
   private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
       new Dispatcher(basics, listener, threads, node::reading, () -> {}), () -> {});
@@ -71,18 +71,18 @@ class DamagedKeysTest {
     return keys.actors().placement(ActorId.of("a" + number));
   }
 
-  private void tell() {
-    for (int i = 0; i < toTell.size(); i++) {
-      toTell.get(i).run();
+  private void runCallbacks() {
+    for (int i = 0; i < callbacks.size(); i++) {
+      callbacks.get(i).run();
     }
-    toTell.clear();
+    callbacks.clear();
   }
 
-  private void meets(int many) {
-    for (int i = 0; i < many; i++) {
+  private void findDamagedKeys(int count) {
+    for (int i = 0; i < count; i++) {
       damaged.found(Damage.of(placement(i), "garbage"));
     }
-    tell();
+    runCallbacks();
   }
 
   private void pass(Duration time) {
@@ -90,13 +90,13 @@ class DamagedKeysTest {
   }
 
   @Test
-  void when_many_keys_are_damaged_then_each_is_told_once_and_logged_once_a_lease_up_to_a_limit() {
+  void each_damaged_key_causes_one_callback_and_one_log_line_per_lease_up_to_a_limit() {
     int leases = 3;
     for (int i = 0; i <= 100 * leases; i++) {
-      meets(2 * DamagedKeys.MOST);
+      findDamagedKeys(2 * DamagedKeys.MOST);
       pass(CONFIG.leaseDuration().dividedBy(100));
     }
-    assertThat(told).hasSize(DamagedKeys.MOST).doesNotHaveDuplicates().contains(Keys.describe(placement(0)));
+    assertThat(reported).hasSize(DamagedKeys.MOST).doesNotHaveDuplicates().contains(Keys.describe(placement(0)));
     assertThat(logged).hasSize((leases + 1) * DamagedKeys.MOST).containsOnly("error");
     assertThat(damaged.complaints()).hasSize(DamagedKeys.MOST + 1);
     polls(1);
@@ -106,7 +106,7 @@ class DamagedKeysTest {
   }
 
   @Test
-  void when_an_entry_of_an_election_is_repaired_then_nothing_is_left_to_complain_of() {
+  void repairing_a_damaged_election_key_clears_its_health_issue() {
     ActorKeys elections = keys.elections().actors();
     for (Bytes key : List.of(elections.vacancies(3), elections.placement(ActorId.of("reports")))) {
       StoreFixture.commit(store, transaction -> transaction.set(key, GARBAGE));
@@ -120,13 +120,13 @@ class DamagedKeysTest {
   }
 
   @Test
-  void when_as_many_keys_are_damaged_as_are_remembered_then_there_are_no_more() {
+  void no_overflow_is_reported_if_the_number_of_damaged_keys_equals_the_limit() {
     StoreFixture.commit(store, transaction -> {
       for (int i = 0; i < DamagedKeys.MOST; i++) {
         transaction.set(placement(i), GARBAGE);
       }
     });
-    meets(DamagedKeys.MOST);
+    findDamagedKeys(DamagedKeys.MOST);
     polls(1);
     assertThat(damaged.complaints()).hasSize(DamagedKeys.MOST);
     assertThat(damaged.run()).as("until it reads them again")
@@ -142,10 +142,10 @@ class DamagedKeysTest {
   }
 
   @Test
-  void when_a_key_is_repaired_then_it_is_forgotten_and_told_again_if_it_is_damaged_again() {
+  void a_repaired_key_is_reported_again_if_it_is_damaged_again() {
     StoreFixture.commit(store, transaction -> transaction.set(placement(0), GARBAGE));
     pass(CONFIG.leaseDuration());
-    meets(2);
+    findDamagedKeys(2);
     polls(2);
     assertThat(damaged.complaints()).as("a step may refuse what can be decoded").hasSize(2);
     polls(1);
@@ -156,7 +156,7 @@ class DamagedKeysTest {
     damaged.run();
     assertThat(damaged.complaints()).isEmpty();
     assertThat(damaged.run()).isEqualTo(Deadline.NEVER);
-    meets(1);
-    assertThat(told).hasSize(3);
+    findDamagedKeys(1);
+    assertThat(reported).hasSize(3);
   }
 }

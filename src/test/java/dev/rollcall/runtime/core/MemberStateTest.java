@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every transition from every state. A row lists the next state for each source state; "-" means that it throws. */
+/** Tests every transition from every state. A row lists the next state for each source state, or "-" if it throws. */
 class MemberStateTest {
   private static final Complaint WHY = new Complaint(Complaint.Code.EVICTED, "evicted");
   private static final List<Lifecycle> LIFECYCLES = List.of(new Lifecycle.Out(), new Lifecycle.Joining(),
@@ -40,7 +40,7 @@ class MemberStateTest {
   }
 
   @Test
-  void when_a_step_has_an_outcome_then_the_lifecycle_follows_or_throws() {
+  void the_member_lifecycle_allows_only_its_legal_transitions() {
     assertThat(row(LIFECYCLES, state -> state.joined(false))).isEqualTo("Joining - - - -");
     assertThat(row(LIFECYCLES, state -> state.joined(true))).isEqualTo("Active - - - -");
     assertThat(row(LIFECYCLES, Lifecycle::admitted)).isEqualTo("- Active - - -");
@@ -55,14 +55,14 @@ class MemberStateTest {
   }
 
   @Test
-  void when_a_process_is_expelled_then_it_shows_the_state_that_it_last_knew() {
+  void an_expelled_member_shows_its_last_known_node_state() {
     assertThat(LIFECYCLES).map(Lifecycle::nodeState)
         .containsExactly(NodeState.LEFT, NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING, NodeState.ACTIVE);
     assertThat(new Lifecycle.Leaving().expelled().expelled().nodeState()).isEqualTo(NodeState.LEAVING);
   }
 
   @Test
-  void when_the_goal_changes_then_only_a_join_ends_a_terminal_state() {
+  void only_a_join_request_takes_a_member_out_of_a_terminal_state() {
     assertThat(row(GOALS, Goal::askedToJoin)).isEqualTo("Member Member Leave Leave Member");
     assertThat(row(GOALS, Goal::askedToLeave)).isEqualTo("Leave Leave Leave Leave/Terminal Leave/Terminal");
     assertThat(row(GOALS, goal -> goal.mustLeave(WHY))).isEqualTo("- Leave/Terminal Leave/Terminal Leave/Terminal -");
@@ -74,7 +74,7 @@ class MemberStateTest {
   }
 
   @Test
-  void when_the_role_changes_then_a_resignation_stays_open_until_it_is_complete() {
+  void a_pending_resignation_survives_role_changes_until_it_completes() {
     assertThat(row(ROLES, Role::campaigns)).isEqualTo("Candidate - - - -");
     assertThat(row(ROLES, Role::probes)).isEqualTo("- Probing - - -");
     assertThat(row(ROLES, Role::leads)).isEqualTo("Primary Primary Primary Primary Resigning/Follower");
@@ -86,7 +86,7 @@ class MemberStateTest {
   }
 
   @Test
-  void when_a_transition_is_illegal_then_the_message_names_both_states() {
+  void the_error_for_an_illegal_transition_names_both_states() {
     assertThatIllegalStateException().isThrownBy(() -> new Lifecycle.Out().admitted())
         .withMessage("illegal transition from Out[] to Active[]");
   }

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A part of a member that fails is tried again, and says why. */
+/** Tests that a member task that throws is retried, and that its failure is reported. */
 class MemberTaskTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration SHORT = Duration.ofMillis(5);
 
-  private final RuntimeException anyFailure = new IllegalStateException("a test's failure");
+  private final RuntimeException anyFailure = new IllegalStateException("injected failure");
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
   private final MemberContext context = n1.core();
   private final List<Throwable> reasons = new ArrayList<>();
@@ -50,7 +50,7 @@ class MemberTaskTest {
     }
   };
 
-  /** Fails once, and lets the time pass until the next try. */
+  /** Fails the task once, advances the clock to the retry, and returns the delay. */
   private Duration fails() {
     failure = anyFailure;
     Duration pause = Duration.ofNanos(task.runGuarded());
@@ -70,7 +70,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void when_a_task_fails_then_it_is_tried_again_ever_more_rarely_and_each_reason_is_told() {
+  void a_failing_task_is_retried_with_backoff_and_each_failure_is_reported() {
     assertThat(fails()).isPositive().isLessThan(SHORT);
     failsUntilPausesAreLong();
     assertThat(fails()).isLessThanOrEqualTo(POLL);
@@ -83,7 +83,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void when_a_task_has_succeeded_for_a_while_then_its_next_failure_is_the_first_again() {
+  void the_backoff_of_a_task_resets_after_it_has_succeeded_for_a_while() {
     failsUntilPausesAreLong();
     succeeds();
     assertThat(fails()).as("perhaps there was nothing to do").isGreaterThan(SHORT);
@@ -93,7 +93,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void when_a_value_is_damaged_then_the_member_says_so() {
+  void a_damaged_value_found_by_a_task_is_reported_as_a_health_issue() {
     failure = Damage.of(new Keys("test").primary(), "garbage");
     assertThat(task.runGuarded()).isPositive();
     assertThat(reasons).containsExactly(failure);
@@ -102,15 +102,15 @@ class MemberTaskTest {
   }
 
   @Test
-  void when_the_store_cannot_be_reached_then_the_task_has_not_failed() {
-    failure = StoreUnavailableException.withoutStackTrace("a test's failure");
+  void an_unavailable_store_does_not_count_as_a_task_failure() {
+    failure = StoreUnavailableException.withoutStackTrace("injected failure");
     assertThat(task.runGuarded()).isZero();
     assertThat(reasons).isEmpty();
     assertThat(context.steps.isStoreReachable()).isFalse();
   }
 
   @Test
-  void when_a_shared_poll_fails_then_the_others_go_on_and_the_task_reports_the_failure_by_itself() {
+  void a_failure_in_a_shared_poll_does_not_propagate_and_schedules_the_task_to_run_alone() {
     task.deadline.in(POLL);
 
     task.sharedPollGuarded().orElseThrow().check().accept(new MemoryStore().snapshot());
@@ -122,13 +122,13 @@ class MemberTaskTest {
   }
 
   @Test
-  void when_a_call_of_the_store_takes_longer_than_a_step_may_then_health_says_so_before_it_returns() {
-    HookedLink way = new HookedLink(new MemoryStore());
-    ManualMember n2 = new ManualMember("n2", way);
+  void health_reports_an_unreachable_store_as_soon_as_a_call_exceeds_the_step_timeout() {
+    HookedLink link = new HookedLink(new MemoryStore());
+    ManualMember n2 = new ManualMember("n2", link);
     ManualMember.join(n2);
     List<Boolean> reachable = new ArrayList<>();
-    way.onCall(call -> {
-      way.onCall(next -> {});
+    link.onCall(call -> {
+      link.onCall(next -> {});
       n2.pauses(ManualMember.CONFIG.stepTimeout());
       reachable.add(n2.driver().health().storeReachable());
       n2.pauses(Duration.ofMillis(1));

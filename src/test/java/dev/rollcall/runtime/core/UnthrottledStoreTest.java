@@ -29,14 +29,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** While read versions are slow, a transaction takes its version from an empty commit, and is as fresh as any. */
+/** Tests that a transaction gets a current version from an empty commit while read versions are throttled. */
 class UnthrottledStoreTest {
   private static final Duration TRIP = Duration.ofMillis(10);
   private static final Duration THROTTLE = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ManualTimer timer = new ManualTimer();
-  /** How far the store's versions have advanced at once, as they do in a recovery. */
+  /** A sudden advance of the store's versions, as happens in a FoundationDB recovery. */
   private long jumpNanos;
   private final MemoryStore shared = new MemoryStore(MemorySnapshot.EMPTY, () -> timer.nanos() + jumpNanos);
   private final NodeContext node = new NodeContext(NodeId.of("n"), "address", new Keys("test"),
@@ -89,14 +89,14 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void without_a_recent_version_it_still_needs_no_read_version() {
+  void a_transaction_avoids_the_throttled_read_version_even_if_the_cached_version_is_old() {
     store.wasSlow();
     timer.sleep(StoreLimits.SPECULATION_AGE.toNanos());
     assertThat(timeToBegin()).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test
-  void when_the_empty_commit_fails_then_it_waits_for_a_read_version() {
+  void a_transaction_falls_back_to_a_read_version_if_the_empty_commit_fails() {
     store.wasSlow();
     jumpNanos = StoreLimits.TRANSACTION_AGE.toNanos();
     assertThat(timeToBegin()).isEqualTo(TRIP.multipliedBy(2).plus(THROTTLE));

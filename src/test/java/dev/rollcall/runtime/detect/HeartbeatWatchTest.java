@@ -28,27 +28,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many of the other 200 nodes a member watches, where some of them die. */
+/** Tests how many of the other 200 nodes' heartbeats a member watches as some of them die. */
 class HeartbeatWatchTest {
   private static final Keys KEYS = new Keys("test");
-  private static final int FEW = ManualMember.CONFIG.successors();
+  private static final int SUCCESSORS = ManualMember.CONFIG.successors();
   private static final Duration SECOND = Duration.ofSeconds(1);
-  /** It watches many nodes for so long. */
-  private static final int RECENT = 21;
+  /** The number of seconds for which a member keeps its heartbeat watch widened. */
+  private static final int WIDENED_SECONDS = 21;
 
   private final MemoryStore store = new MemoryStore();
   private final Map<NodeId, Long> living = new TreeMap<>();
   private final List<NodeId> others = IntStream.range(100, 300).mapToObj(i -> NodeId.of("n" + i)).toList();
   private final Map<NodeId, Long> incarnations = new TreeMap<>();
-  private final HookedLink way = new HookedLink(store);
-  private ManualMember member = new ManualMember("m", way);
+  private final HookedLink link = new HookedLink(store);
+  private ManualMember member = new ManualMember("m", link);
   private long beat;
 
-  private void joins(int dead) {
+  private void joinWithDeadNodes(int dead) {
     othersStart();
-    dies(0, dead);
+    kill(0, dead);
     member.driver().join();
-    passes(2);
+    passSeconds(2);
   }
 
   private void othersStart() {
@@ -70,21 +70,21 @@ class HeartbeatWatchTest {
     registry.installView();
   }
 
-  private void dies(int from, int to) {
+  private void kill(int from, int to) {
     others.subList(from, to).forEach(living::remove);
   }
 
-  /** Returns the most nodes that it watched meanwhile. */
-  private int passes(int seconds) {
-    int most = 0;
+  /** Advances time while live nodes send heartbeats, and returns the peak number of watched nodes. */
+  private int passSeconds(int seconds) {
+    int peak = 0;
     for (int i = 0; i < seconds; i++) {
       beat++;
       StoreFixture.commit(store, transaction -> living.forEach((node, incarnation) -> Registry
           .writable(transaction, KEYS).putHeartbeat(node, new Heartbeat(incarnation, 1 + beat))));
       member.pass(SECOND);
-      most = Math.max(most, watched());
+      peak = Math.max(peak, watched());
     }
-    return most;
+    return peak;
   }
 
   private int watched() {
@@ -94,131 +94,131 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void when_it_has_just_joined_then_it_watches_many_for_a_while_and_then_few() {
-    joins(0);
+  void a_new_member_watches_many_heartbeats_at_first_and_later_only_its_successors() {
+    joinWithDeadNodes(0);
     assertThat(watched()).isEqualTo(MemberSettings.MANY_WATCHED);
-    passes(RECENT - 5);
+    passSeconds(WIDENED_SECONDS - 5);
     assertThat(watched()).isEqualTo(MemberSettings.MANY_WATCHED);
-    passes(8);
-    assertThat(watched()).isEqualTo(FEW);
-    assertThat(passes(60)).isEqualTo(FEW);
+    passSeconds(8);
+    assertThat(watched()).isEqualTo(SUCCESSORS);
+    assertThat(passSeconds(60)).isEqualTo(SUCCESSORS);
   }
 
   @Test
-  void when_most_of_many_send_no_heartbeats_then_it_soon_watches_all_but_next_time_only_many() {
-    joins(60);
-    passes(5);
+  void a_member_temporarily_watches_all_nodes_if_most_watched_nodes_are_silent() {
+    joinWithDeadNodes(60);
+    passSeconds(5);
     assertThat(watched()).isEqualTo(others.size());
-    passes(60);
-    assertThat(watched()).isEqualTo(FEW);
-    dies(60, 62);
-    assertThat(passes(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
+    passSeconds(60);
+    assertThat(watched()).isEqualTo(SUCCESSORS);
+    kill(60, 62);
+    assertThat(passSeconds(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
   }
 
   @Test
-  void when_three_quarters_of_many_send_no_heartbeats_then_it_watches_no_more() {
-    joins(MemberSettings.MANY_WATCHED * 3 / 4);
-    assertThat(passes(10)).isEqualTo(MemberSettings.MANY_WATCHED);
+  void the_heartbeat_watch_does_not_widen_further_if_only_three_quarters_of_its_nodes_are_silent() {
+    joinWithDeadNodes(MemberSettings.MANY_WATCHED * 3 / 4);
+    assertThat(passSeconds(10)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
   @Test
-  void when_nodes_join_next_to_it_then_it_watches_few() {
-    joins(0);
-    passes(40);
+  void the_heartbeat_watch_does_not_widen_when_new_successors_join() {
+    joinWithDeadNodes(0);
+    passSeconds(40);
     StoreFixture.commit(store, transaction -> starts(Registry.writable(transaction, KEYS),
-        IntStream.range(0, FEW).mapToObj(i -> NodeId.of("m" + i)).toList()));
-    assertThat(passes(10)).isEqualTo(FEW);
+        IntStream.range(0, SUCCESSORS).mapToObj(i -> NodeId.of("m" + i)).toList()));
+    assertThat(passSeconds(10)).isEqualTo(SUCCESSORS);
   }
 
   @Test
-  void when_one_dies_after_another_then_it_watches_few() {
-    joins(0);
-    passes(40);
-    dies(0, 1);
-    assertThat(passes(60)).isLessThanOrEqualTo(FEW + 1);
-    dies(1, 2);
-    assertThat(passes(60)).isLessThanOrEqualTo(FEW + 1);
+  void the_heartbeat_watch_does_not_widen_when_nodes_die_one_at_a_time() {
+    joinWithDeadNodes(0);
+    passSeconds(40);
+    kill(0, 1);
+    assertThat(passSeconds(60)).isLessThanOrEqualTo(SUCCESSORS + 1);
+    kill(1, 2);
+    assertThat(passSeconds(60)).isLessThanOrEqualTo(SUCCESSORS + 1);
     assertThat(member.listener().events()).contains("failed n100", "failed n101");
   }
 
   @Test
-  void when_half_of_its_window_dies_together_then_it_watches_many_for_a_while() {
-    joins(0);
-    passes(40);
-    dies(0, 2);
+  void the_heartbeat_watch_widens_temporarily_when_half_of_the_successors_die_together() {
+    joinWithDeadNodes(0);
+    passSeconds(40);
+    kill(0, 2);
     for (int i = 0; i < 25 && !member.listener().events().contains("suspected n100"); i++) {
-      passes(1);
+      passSeconds(1);
     }
     assertThat(watched()).as("besides the dead, and at once").isEqualTo(MemberSettings.MANY_WATCHED + 2);
-    passes(RECENT + 5);
-    assertThat(watched()).isEqualTo(FEW);
+    passSeconds(WIDENED_SECONDS + 5);
+    assertThat(watched()).isEqualTo(SUCCESSORS);
   }
 
-  /** Others have failed them before this member found them silent. */
   @Test
-  void when_half_of_its_window_is_failed_by_others_then_it_watches_many_for_a_while() {
-    joins(0);
-    passes(40);
-    dies(0, 2);
+  void the_heartbeat_watch_widens_when_other_members_mark_half_of_the_successors_failed() {
+    joinWithDeadNodes(0);
+    passSeconds(40);
+    kill(0, 2);
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, KEYS);
       others.subList(0, 2).forEach(registry::fail);
       registry.installView();
     });
-    assertThat(passes(5)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(5)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
   @Test
-  void when_it_polls_again_at_once_then_it_does_not_take_the_living_for_dead() {
-    joins(0);
-    passes(40);
+  void rapid_polls_after_conflicts_do_not_make_live_nodes_look_silent() {
+    joinWithDeadNodes(0);
+    passSeconds(40);
     AtomicInteger conflicts = new AtomicInteger();
     Bytes record = KEYS.node(others.get(0));
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(record) && conflicts.getAndIncrement() < 5) {
         StoreFixture.commit(store, transaction -> transaction.set(record, transaction.get(record)));
       }
     });
-    dies(0, 2);
-    assertThat(passes(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
+    kill(0, 2);
+    assertThat(passSeconds(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
     assertThat(conflicts).hasValueGreaterThan(5);
   }
 
   @ParameterizedTest
   @CsvSource({"4,64", "3,4"})
-  void when_a_node_has_died_then_the_votes_decide_how_many_nodes_it_watches(int votes, int watched) {
+  void the_required_number_of_failure_votes_decides_whether_one_death_widens_the_heartbeat_watch(
+      int votes, int watched) {
     member = new ManualMember("m", store, ManualMember.CONFIG.withVotes(votes));
-    joins(0);
-    passes(40);
-    dies(0, 1);
-    assertThat(passes(25)).isEqualTo(watched + 1);
+    joinWithDeadNodes(0);
+    passSeconds(40);
+    kill(0, 1);
+    assertThat(passSeconds(25)).isEqualTo(watched + 1);
   }
 
   @Test
-  void when_it_reaches_too_few_for_a_quorum_then_it_watches_many() {
-    SwitchedProbes links = new SwitchedProbes();
-    member = new ManualMember("m", store, ManualMember.SETTINGS, links);
-    joins(0);
-    assertThat(passes(60)).isEqualTo(MemberSettings.MANY_WATCHED);
-    assertThat(watched()).isEqualTo(FEW);
-    links.cutFrom(others.stream().map(NodeId::value).toArray(String[]::new));
-    assertThat(passes(8)).isEqualTo(MemberSettings.MANY_WATCHED);
+  void the_heartbeat_watch_widens_when_a_member_cannot_reach_a_quorum() {
+    SwitchedProbes probes = new SwitchedProbes();
+    member = new ManualMember("m", store, ManualMember.SETTINGS, probes);
+    joinWithDeadNodes(0);
+    assertThat(passSeconds(60)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(watched()).isEqualTo(SUCCESSORS);
+    probes.cutFrom(others.stream().map(NodeId::value).toArray(String[]::new));
+    assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
-  /** Nodes that do not answer may be dead, and no member may watch them. */
+  /** Nodes that do not answer probes may be dead without any member watching their heartbeats. */
   @Test
-  void when_it_is_a_candidate_then_it_watches_many_before_it_knows_who_answers() {
-    SwitchedProbes links = new SwitchedProbes();
-    links.knowOnlyTheProbed();
-    member = new ManualMember("m", store, ManualMember.SETTINGS, links);
+  void a_candidate_for_primary_widens_its_heartbeat_watch_before_its_probes_are_answered() {
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.knowOnlyTheProbed();
+    member = new ManualMember("m", store, ManualMember.SETTINGS, probes);
     othersStart();
     primary(record -> record.elect(new PrimaryRecord.Holder(others.get(0), incarnations.get(others.get(0)), 0)));
     member.driver().join();
-    passes(42);
-    assertThat(watched()).isEqualTo(FEW);
-    links.holdAnswers();
+    passSeconds(42);
+    assertThat(watched()).isEqualTo(SUCCESSORS);
+    probes.holdAnswers();
     primary(PrimaryRecord::vacated);
-    assertThat(passes(8)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
   private void primary(UnaryOperator<PrimaryRecord> change) {

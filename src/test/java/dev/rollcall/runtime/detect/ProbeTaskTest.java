@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which peers a member probes. */
+/** Tests which peers a member probes. */
 class ProbeTaskTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final int COUNT = 8;
@@ -29,7 +29,7 @@ class ProbeTaskTest {
   private final ManualMember[] members = new ManualMember[COUNT];
 
   @BeforeEach
-  void all_join() {
+  void joinMembers() {
     for (int i = 0; i < COUNT; i++) {
       probes[i] = new SwitchedProbes();
       members[i] = new ManualMember("n" + (i + 1), i == 2 ? link : store, ManualMember.SETTINGS, probes[i]);
@@ -47,14 +47,14 @@ class ProbeTaskTest {
   }
 
   @Test
-  void the_primary_probes_all_and_a_member_those_that_it_watches() {
+  void the_primary_probes_all_peers_and_other_members_probe_only_the_peers_they_watch() {
     assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 5, 6, 7, 8));
     assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
     assertThat(probes[2].incarnation()).isEqualTo(members[2].driver().process().incarnation());
   }
 
   @Test
-  void when_a_member_leaves_then_it_probes_none_and_is_not_probed() {
+  void a_member_that_has_left_neither_probes_nor_is_probed() {
     members[2].driver().leave();
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(probes[2].probed()).isEmpty();
@@ -64,14 +64,14 @@ class ProbeTaskTest {
   }
 
   @Test
-  void when_the_store_is_away_then_a_member_probes_the_same_peers() {
+  void a_member_keeps_probing_the_same_peers_during_a_store_outage() {
     link.cutOff();
     members[2].pass(POLL.multipliedBy(10));
     assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
   }
 
   @Test
-  void when_a_record_is_damaged_then_its_node_is_probed_again_once_it_is_repaired() {
+  void a_node_with_a_damaged_record_is_probed_again_after_the_repair() {
     Bytes key = new Keys("test").node(NodeId.of("n5"));
     Bytes record = StoreFixture.read(store, key);
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
@@ -84,7 +84,7 @@ class ProbeTaskTest {
   }
 
   @Test
-  void when_a_member_is_elected_then_it_probes_all_at_once_until_it_resigns() {
+  void a_new_primary_probes_all_peers_from_its_election_until_it_resigns() {
     ManualMember.pass(POLL.dividedBy(3), members);
     members[0].driver().leave();
     members[0].pass(Duration.ofMillis(1));

@@ -9,7 +9,7 @@ import dev.rollcall.runtime.ManualMember;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** When a member may judge others. */
+/** Tests when a member considers itself healthy enough to mark other nodes as failed. */
 class SelfCheckTest {
   private static final MemberSettings SETTINGS = ManualMember.SETTINGS;
   private static final Duration INTERVAL = SETTINGS.heartbeatInterval();
@@ -24,14 +24,14 @@ class SelfCheckTest {
   }
 
   @Test
-  void when_all_is_in_time_then_it_may() {
+  void the_self_check_passes_while_wakeups_and_heartbeats_are_on_time() {
     assertThat(check.woke(SETTINGS.pollInterval())).isFalse();
     beatsInTime(10);
     assertThat(check.isFit()).isTrue();
   }
 
   @Test
-  void when_something_was_late_then_it_may_not_until_several_heartbeats_were_in_time() {
+  void the_self_check_fails_after_a_delay_until_several_heartbeats_are_on_time() {
     assertThat(check.woke(SETTINGS.pollInterval().plus(LITTLE))).isTrue();
     check.beat(INTERVAL.multipliedBy(2).plus(LITTLE), Duration.ZERO);
     check.beat(INTERVAL, INTERVAL.plus(LITTLE));
@@ -45,7 +45,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void when_the_same_goes_wrong_again_then_it_says_so_once_and_the_count_starts_again() {
+  void a_repeated_pause_is_reported_once_and_restarts_the_count_of_timely_heartbeats() {
     for (int i = 0; i < 2; i++) {
       check.woke(Duration.ofSeconds(5));
       check.woke(Duration.ofSeconds(5));
@@ -59,7 +59,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void when_the_process_joins_again_then_it_may() {
+  void the_self_check_passes_again_after_a_reset() {
     check.woke(Duration.ofSeconds(5));
     check.reset();
     assertThat(check.isFit()).isTrue();

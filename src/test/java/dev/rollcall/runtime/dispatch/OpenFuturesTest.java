@@ -12,16 +12,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What happens to a future of the application that nothing has completed. */
+/** Tests deadlock detection and cancellation for the futures that a member returns to the application. */
 class OpenFuturesTest {
-  private final AtomicBoolean telling = new AtomicBoolean();
+  private final AtomicBoolean inCallback = new AtomicBoolean();
   private final OpenFutures futures = new OpenFutures("n1", new Supervisor(failure -> {}));
 
   @Test
-  void when_a_listener_waits_for_what_completes_after_it_then_that_fails_at_once() throws Exception {
-    CompletableFuture<Integer> future = futures.completedAfter(telling::get);
+  void a_listener_that_waits_for_a_future_queued_behind_it_fails_instead_of_deadlocking() throws Exception {
+    CompletableFuture<Integer> future = futures.completedAfter(inCallback::get);
     CompletableFuture<Integer> dependent = future.thenApply(value -> value + 1);
-    telling.set(true);
+    inCallback.set(true);
     for (CompletableFuture<Integer> waited : List.of(future, dependent)) {
       List<ThrowingCallable> waits =
           List.of(waited::get, waited::join, () -> waited.get(1, TimeUnit.HOURS));
@@ -35,18 +35,19 @@ class OpenFuturesTest {
   }
 
   @Test
-  void when_the_member_is_closed_then_all_futures_end_and_so_do_later_ones() {
+  void closing_a_member_cancels_its_pending_futures_and_all_later_ones() {
     CompletableFuture<Integer> done = futures.completedAnywhere();
     done.complete(1);
-    List<CompletableFuture<Integer>> open = List.of(futures.completedAnywhere(), futures.completedAfter(telling::get));
+    List<CompletableFuture<Integer>> open =
+        List.of(futures.completedAnywhere(), futures.completedAfter(inCallback::get));
     futures.close();
     assertThat(done.join()).isEqualTo(1);
-    assertThat(open).allSatisfy(OpenFuturesTest::wasCancelled);
-    wasCancelled(futures.completedAnywhere());
-    wasCancelled(futures.completedAfter(telling::get));
+    assertThat(open).allSatisfy(OpenFuturesTest::assertCancelled);
+    assertCancelled(futures.completedAnywhere());
+    assertCancelled(futures.completedAfter(inCallback::get));
   }
 
-  private static void wasCancelled(CompletableFuture<?> future) {
+  private static void assertCancelled(CompletableFuture<?> future) {
     assertThatThrownBy(() -> future.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was closed");
   }

@@ -13,23 +13,20 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Test;
 
-/**
- * Two threads add tasks while an executor runs them, interleaved at each access to shared data. Each task runs once, and
- * no two at the same time.
- */
+/** Uses Lincheck to interleave threads that submit tasks with threads that run them. */
 public class ReliableExecutorSchedulesTest {
   private static final MemberContext MEMBER = new ManualMember("n1", new MemoryStore()).core();
 
-  private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger asked = new AtomicInteger();
-  private final AtomicInteger inside = new AtomicInteger();
-  private final AtomicInteger told = new AtomicInteger();
-  private volatile boolean together;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger submitted = new AtomicInteger();
+  private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger completed = new AtomicInteger();
+  private volatile boolean overlapped;
   private final Events events = new Events(MEMBER, MembershipListener.SILENT,
-      new ReliableExecutor(MEMBER, "test's executor", orders::add, Runnable::run), () -> 0);
+      new ReliableExecutor(MEMBER, "test's executor", tasks::add, Runnable::run), () -> 0);
 
   @Test
-  void when_threads_meet_then_each_task_runs_once_and_one_at_a_time() {
+  void each_task_runs_exactly_once_and_tasks_never_overlap_in_any_interleaving() {
     new ModelCheckingOptions()
         .addGuarantee(
             ManagedStrategyGuaranteeKt.forClasses(ReliableExecutorSchedulesTest::isNotTested).allMethods().ignore())
@@ -43,40 +40,40 @@ public class ReliableExecutorSchedulesTest {
   }
 
   @Operation
-  public void tell() {
-    asked.getAndIncrement();
-    events.then("test", this::hear);
+  public void submit() {
+    submitted.getAndIncrement();
+    events.then("test", this::runTask);
   }
 
-  private void hear() {
-    together |= inside.getAndIncrement() > 0;
-    told.getAndIncrement();
-    inside.getAndDecrement();
+  private void runTask() {
+    overlapped |= running.getAndIncrement() > 0;
+    completed.getAndIncrement();
+    running.getAndDecrement();
   }
 
-  /** A thread of the executor. */
+  /** Runs one queued task, as a thread of the executor would. */
   @Operation
   public void work() {
-    Runnable order = orders.poll();
-    if (order != null) {
-      order.run();
+    Runnable task = tasks.poll();
+    if (task != null) {
+      task.run();
     }
   }
 
-  /** At the end, when the executor has done all that it was given. */
+  /** Drains the executor, and checks that every task ran once and that no two overlapped. */
   @Validate
-  public void allIsTold() {
-    for (Runnable order = orders.poll(); order != null; order = orders.poll()) {
-      order.run();
+  public void checkAllTasksRan() {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
     }
-    if (together || told.get() != asked.get()) {
-      throw new IllegalStateException("told " + told + " of " + asked + (together ? ", two at once" : ""));
+    if (overlapped || completed.get() != submitted.get()) {
+      throw new IllegalStateException("ran " + completed + " of " + submitted + (overlapped ? ", two at once" : ""));
     }
   }
 
-  /** What the operations return, which is nothing. */
+  /** The sequential specification for Lincheck. It is empty because the operations return nothing. */
   public static final class Nothing {
-    public void tell() {}
+    public void submit() {}
 
     public void work() {}
   }

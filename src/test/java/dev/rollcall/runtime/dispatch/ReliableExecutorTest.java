@@ -24,22 +24,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** Executors that refuse tasks, or take them and lose them, in a time of the test's. */
+/** Tests a member with executors that reject or silently drop tasks, in virtual time. */
 class ReliableExecutorTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final MemoryStore store = new MemoryStore();
 
-  /** Refuses, loses or does what it is given. */
-  private static final class Moody implements Executor {
+  /** An executor that can be set to reject, drop or run its tasks. */
+  private static final class FaultyExecutor implements Executor {
     private final List<Runnable> lost = new ArrayList<>();
     private Throwable refusal;
     private boolean loses;
-    private int given;
+    private int submissions;
 
     @Override
     public void execute(Runnable task) {
-      given++;
+      submissions++;
       if (refusal instanceof Error error) {
         throw error;
       } else if (refusal instanceof RuntimeException exception) {
@@ -57,21 +57,21 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_all_executors_refuse_a_task_then_they_get_it_again_until_one_takes_it() {
-    Moody moody = new Moody();
-    ManualMember n1 = member(moody, moody, moody);
-    moody.refusal = new OutOfMemoryError("unable to create native thread: a test's failure");
+  void a_task_that_all_executors_reject_is_resubmitted_until_one_accepts_it() {
+    FaultyExecutor faulty = new FaultyExecutor();
+    ManualMember n1 = member(faulty, faulty, faulty);
+    faulty.refusal = new OutOfMemoryError("unable to create native thread: injected failure");
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(LEASE.multipliedBy(3));
     assertThat(joined).isNotDone();
-    assertThat(n1.driver().health().leaseLeft()).as("it is a member all the same").isPositive();
+    assertThat(n1.driver().health().leaseLeft()).as("the member has still joined").isPositive();
     assertThat(n1.driver().health().complaints()).extracting(Complaint::code).contains(Code.EXECUTOR_REFUSING);
-    assertThat(moody.given).as("tried ever more slowly").isLessThan(300);
+    assertThat(faulty.submissions).as("retried with backoff").isLessThan(300);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text)
-        .anyMatch(text -> text.endsWith("a test's failure; so do the member's own threads"));
+        .anyMatch(text -> text.endsWith("injected failure; so do the member's own threads"));
     n1.driver().actors().locate(ActorId.of("a"));
-    assertThat(n1.wantsToRun()).as("to give it again").isTrue();
-    moody.refusal = null;
+    assertThat(n1.wantsToRun()).as("to resubmit the task").isTrue();
+    faulty.refusal = null;
     n1.pass(LEASE);
     assertThat(joined).isCompleted();
     assertThat(n1.listener().events()).containsOnlyOnce("joined n1");
@@ -81,9 +81,9 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_an_executor_refuses_a_task_then_the_member_runs_it_on_its_own_threads() {
-    Moody refusing = new Moody();
-    refusing.refusal = new RejectedExecutionException("a test's failure");
+  void a_task_that_the_executor_rejects_runs_on_the_members_own_threads() {
+    FaultyExecutor refusing = new FaultyExecutor();
+    refusing.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(refusing, refusing, Runnable::run);
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(LEASE);
@@ -92,19 +92,19 @@ class ReliableExecutorTest {
     assertThat(n1.driver().actors().runs(ActorId.of("a"))).isTrue();
     assertThat(n1.driver().health().complaints()).hasSize(2)
         .allMatch(complaint -> complaint.code() == Code.EXECUTOR_REFUSING
-            && complaint.text().endsWith("a test's failure; the member's own threads run them"));
-    int given = refusing.given;
+            && complaint.text().endsWith("injected failure; the member's own threads run them"));
+    int submissions = refusing.submissions;
     n1.pass(LEASE.multipliedBy(2));
-    assertThat(refusing.given - given).as("asked once a poll, for both").isBetween(14, 16);
+    assertThat(refusing.submissions - submissions).as("asked once a poll, for both").isBetween(14, 16);
     refusing.refusal = null;
     n1.pass(ManualMember.SETTINGS.pollInterval());
     assertThat(n1.driver().health().complaints()).as("nothing had to be done meanwhile").isEmpty();
   }
 
   @Test
-  void when_a_member_has_several_problems_then_health_names_the_worst_first() {
-    Moody refusing = new Moody();
-    refusing.refusal = new RejectedExecutionException("a test's failure");
+  void health_issues_are_sorted_by_severity() {
+    FaultyExecutor refusing = new FaultyExecutor();
+    refusing.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(refusing, refusing, Runnable::run);
     n1.driver().join();
     n1.pass(LEASE);
@@ -115,8 +115,8 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_an_executor_loses_a_task_then_it_gets_the_task_again_and_runs_it_once() {
-    Moody losing = new Moody();
+  void a_task_that_the_executor_drops_is_resubmitted_and_runs_once() {
+    FaultyExecutor losing = new FaultyExecutor();
     losing.loses = true;
     ManualMember n1 = member(losing, losing, Runnable::run);
     CompletableFuture<MembershipView> joined = n1.driver().join();
@@ -127,7 +127,7 @@ class ReliableExecutorTest {
     assertThat(activated).isNotDone();
     assertThat(n1.driver().health().complaints()).filteredOn(complaint -> complaint.code() == Code.EXECUTOR_STALLED)
         .isNotEmpty().allMatch(complaint -> complaint.text().endsWith("has started none for more than 2500 ms"));
-    assertThat(losing.given).as("tried ever more slowly").isLessThan(20);
+    assertThat(losing.submissions).as("retried with backoff").isLessThan(20);
     losing.loses = false;
     n1.pass(LEASE.multipliedBy(8));
     assertThat(joined).isCompleted();
@@ -139,12 +139,12 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_all_executors_refuse_again_later_then_the_first_pause_is_short_again() {
-    Moody moody = new Moody();
-    ManualMember n1 = member(moody, moody, moody);
-    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", moody, n1.environment().spare());
+  void the_resubmission_backoff_resets_after_an_executor_accepts_a_task() {
+    FaultyExecutor faulty = new FaultyExecutor();
+    ManualMember n1 = member(faulty, faulty, faulty);
+    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", faulty, n1.environment().spare());
     for (int i = 0; i < 2; i++) {
-      moody.refusal = new RejectedExecutionException("a test's failure");
+      faulty.refusal = new RejectedExecutionException("injected failure");
       executor.add(() -> {});
       Duration pause = Duration.ofNanos(executor.run());
       assertThat(pause).isPositive().isLessThan(Duration.ofMillis(5));
@@ -153,7 +153,7 @@ class ReliableExecutorTest {
         pause = Duration.ofNanos(executor.run());
       }
       assertThat(pause).isGreaterThan(Duration.ofMillis(100));
-      moody.refusal = null;
+      faulty.refusal = null;
       n1.pauses(pause);
       executor.run();
       executor.run();
@@ -162,8 +162,8 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_an_executor_has_stalled_then_a_later_task_is_given_as_much_time_as_the_first() {
-    Moody losing = new Moody();
+  void an_executor_that_recovered_from_a_stall_is_not_reported_as_stalled_for_a_new_task() {
+    FaultyExecutor losing = new FaultyExecutor();
     losing.loses = true;
     ManualMember n1 = member(losing, losing, losing);
     ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", losing, n1.environment().spare());
@@ -180,10 +180,10 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_a_member_is_closed_and_all_executors_refuse_then_the_closing_thread_runs_pending_tasks() {
-    Moody moody = new Moody();
-    moody.refusal = new RejectedExecutionException("a test's failure");
-    ManualMember n1 = member(moody, moody, moody);
+  void the_closing_thread_runs_pending_tasks_if_all_executors_reject_them() {
+    FaultyExecutor faulty = new FaultyExecutor();
+    faulty.refusal = new RejectedExecutionException("injected failure");
+    ManualMember n1 = member(faulty, faulty, faulty);
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(LEASE);
     CompletableFuture<?> activated = n1.driver().actors().activate(ActorId.of("a"));
@@ -197,9 +197,9 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_a_listener_is_far_behind_then_it_misses_events_and_is_told_how_many() {
-    List<Runnable> orders = new ArrayList<>();
-    ManualMember n1 = member(orders::add, Runnable::run, Runnable::run);
+  void a_listener_whose_queue_overflows_is_notified_of_the_number_of_missed_events() {
+    List<Runnable> tasks = new ArrayList<>();
+    ManualMember n1 = member(tasks::add, Runnable::run, Runnable::run);
     Events events = n1.core().events;
     for (int i = 0; i < Events.MAX_PENDING + 2; i++) {
       events.publish("evicted", MembershipListener::evicted);
@@ -208,18 +208,18 @@ class ReliableExecutorTest {
       n1.listener().onEvent(any -> {});
       events.publish("superseded", MembershipListener::superseded);
     }));
-    List.copyOf(orders).forEach(Runnable::run);
+    List.copyOf(tasks).forEach(Runnable::run);
     assertThat(n1.listener().events()).hasSize(Events.MAX_PENDING + 1).endsWith("evicted", "missed 3")
         .doesNotContain("superseded");
     n1.listener().clear();
     events.publish("superseded", MembershipListener::superseded);
     events.publish("evicted", MembershipListener::evicted);
-    List.copyOf(orders).forEach(Runnable::run);
-    assertThat(n1.listener().events()).as("it hears all again").containsExactly("superseded", "evicted");
+    List.copyOf(tasks).forEach(Runnable::run);
+    assertThat(n1.listener().events()).as("delivery has resumed").containsExactly("superseded", "evicted");
   }
 
   @Test
-  void when_a_listener_does_not_return_for_a_lease_then_health_names_the_call() {
+  void health_names_a_listener_callback_that_blocks_for_longer_than_a_lease() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Complaint> complaints = new ArrayList<>();
     n1.listener().onEvent(event -> {
@@ -240,7 +240,7 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void when_another_thread_waits_for_a_future_that_completes_after_the_listener_then_it_may() {
+  void waiting_for_a_members_future_is_rejected_only_inside_a_listener_callback() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Throwable> thrown = new ArrayList<>();
     n1.listener().onEvent(event -> {

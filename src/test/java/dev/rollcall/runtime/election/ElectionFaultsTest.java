@@ -33,28 +33,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Elections while the store cannot be reached, keeps its answers, or has damaged values. */
+/** Tests elections under store outages, unknown commit outcomes and damaged values. */
 class ElectionFaultsTest {
   private static final Bytes RECORD = new Keys("test").elections().actors().placement(ActorId.of("reports"));
   private static final Bytes WOKEN = new Keys("test").elections().actors().woken(NodeId.of("n1"));
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
-  private final ManualMember n1 = new ManualMember("n1", way);
-  private final List<String> heard = new ArrayList<>();
-  /** What late workers have yet to do. */
+  private final HookedLink link = new HookedLink(store);
+  private final ManualMember n1 = new ManualMember("n1", link);
+  private final List<String> events = new ArrayList<>();
+  /** The worker tasks of members created by {@link #withQueuedWorkers}, which the test runs explicitly. */
   private final Deque<Runnable> work = new ArrayDeque<>();
 
-  private ManualMember withLateWorkers(String id, Store its) {
-    return new ManualMember(id, its, Runnable::run, work::add, Runnable::run, new LeastLoaded());
+  private ManualMember withQueuedWorkers(String id, Store memberStore) {
+    return new ManualMember(id, memberStore, Runnable::run, work::add, Runnable::run, new LeastLoaded());
   }
 
   @Test
-  void when_the_lease_of_a_member_that_resigned_is_over_then_it_need_not_wait_for_the_store() {
+  void a_resignation_during_an_outage_completes_when_the_lease_expires() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.pass(SOON);
-    way.cut();
+    link.cut();
     CompletableFuture<Void> resigned = reports(n1).resign();
     n1.pass(LEASE.dividedBy(2));
     assertThat(resigned).isNotDone();
@@ -63,31 +63,31 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_lease_was_over_for_a_while_then_its_holder_leads_again_in_the_next_term() {
+  void a_leader_that_regains_an_expired_lease_leads_again_in_the_next_term() {
     ManualMember.join(n1);
-    reports(n1).listen(listener("n1", heard));
+    reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
     n1.pass(SOON);
-    way.cut();
+    link.cut();
     n1.pass(LEASE.multipliedBy(2));
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
-    way.heal();
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
+    link.heal();
     n1.pass(LEASE);
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
   @Test
-  void when_a_heartbeat_succeeds_after_the_lease_was_over_then_the_member_leads_nothing_that_another_took() {
+  void a_late_heartbeat_does_not_restore_leadership_that_another_member_has_taken() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
-    reports(n1).listen(listener("n1", heard));
+    reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
     ManualMember.pass(LEASE, n1, n2);
     reports(n2).campaign();
     ManualMember.pass(LEASE, n1, n2);
     long incarnation = n1.driver().process().incarnation();
     AtomicBoolean isPaused = new AtomicBoolean();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals(HookedLink.BEGIN) && !isPaused.getAndSet(true)) {
         n1.pauses(timeUntilLeads(n2, n2));
       }
@@ -97,37 +97,37 @@ class ElectionFaultsTest {
     ManualMember.passInSteps(STEP, SOON, n1, n2);
     assertThat(n1.driver().process().incarnation()).as("it was not failed").isEqualTo(incarnation);
     assertThat(n1.driver().process().lapses()).isPositive();
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
     assertThat(reports(n2).isLeader()).isTrue();
   }
 
   @Test
-  void when_a_member_resigned_without_the_store_then_others_lead_once_the_store_is_back() {
+  void another_member_leads_after_an_outage_during_which_the_leader_resigned() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n1).campaign();
     ManualMember.pass(LEASE, n1, n2);
     reports(n2).campaign();
     ManualMember.pass(LEASE, n1, n2);
-    way.cut();
+    link.cut();
     CompletableFuture<Void> resigned = reports(n1).resign();
     ManualMember.pass(LEASE.dividedBy(2), n1, n2);
     assertThat(reports(n1).isLeader()).isFalse();
-    way.heal();
+    link.heal();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(reports(n2).isLeader()).isTrue();
   }
 
   @Test
-  void when_a_member_resigns_after_a_lapse_before_it_leads_again_then_the_store_has_no_leader() {
+  void resigning_between_a_lease_expiry_and_reelection_clears_the_stored_leader() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.pass(SOON);
     AtomicBoolean fails = new AtomicBoolean(true);
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (fails.get() && call.name().equals("get") && call.arguments().contains(RECORD)) {
-        throw new StoreUnavailableException("a test's failure");
+        throw new StoreUnavailableException("injected failure");
       }
     });
     n1.pauses(LEASE.multipliedBy(2));
@@ -141,12 +141,12 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_member_learns_only_under_its_next_lease_that_it_was_elected_then_it_leads() {
-    ManualMember slow = withLateWorkers("n1", way);
+  void a_member_whose_lease_expires_before_it_learns_of_its_election_leads_in_the_next_term() {
+    ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     CompletableFuture<Long> campaign = reports(slow).campaign();
     AtomicBoolean isPaused = new AtomicBoolean();
-    way.tells(outcome -> {
+    link.tells(outcome -> {
       if (store.snapshot().get(RECORD) != null && !isPaused.getAndSet(true)) {
         slow.pauses(LEASE.multipliedBy(2));
         passWithWork(LEASE, slow);
@@ -158,7 +158,7 @@ class ElectionFaultsTest {
     assertThat(campaign).as("the first term ended with that lease").isCompletedWithValue(2L);
   }
 
-  /** Lets time pass, and does the work of the members' workers between their runs. */
+  /** Advances time, and runs the queued worker tasks after each clock step. */
   private void passWithWork(Duration time, ManualMember... members) {
     for (long steps = time.dividedBy(STEP); steps > 0; steps--) {
       ManualMember.passInSteps(STEP, STEP, members);
@@ -169,77 +169,77 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_member_resigns_without_the_store_and_stands_again_then_it_leads_again() {
+  void a_member_that_resigns_and_campaigns_during_an_outage_leads_again_afterwards() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.pass(SOON);
-    way.cut();
+    link.cut();
     reports(n1).resign();
     CompletableFuture<Long> campaign = reports(n1).campaign();
     n1.pass(SOON);
-    way.heal();
+    link.heal();
     n1.pass(LEASE);
     assertThat(campaign).isCompletedWithValue(2L);
   }
 
   @Test
-  void when_it_is_not_known_whether_a_member_was_elected_then_it_finds_out() {
+  void a_campaign_with_an_unknown_commit_outcome_completes_once_the_outcome_is_resolved() {
     ManualMember.join(n1);
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     CompletableFuture<Long> campaign = reports(n1).campaign();
     n1.pass(STEP);
     assertThat(campaign).isNotDone();
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     n1.pass(LEASE);
     assertThat(campaign).isCompletedWithValue(1L);
   }
 
   @Test
-  void when_a_member_resigns_from_what_it_may_have_won_then_it_never_leads_and_another_can() {
+  void a_member_that_resigns_while_its_campaign_has_an_unknown_outcome_never_leads() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
-    reports(n1).listen(listener("n1", heard));
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    reports(n1).listen(listener("n1", events));
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     reports(n1).campaign();
     ManualMember.timeUntil(() -> reports(n2).leader().join().isPresent(), STEP, n1);
     CompletableFuture<Void> resigned = reports(n1).resign();
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     ManualMember.pass(LEASE, n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(reports(n2).leader().join()).isEmpty();
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
     reports(n2).campaign();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(reports(n2).isLeader()).isTrue();
   }
 
   @Test
-  void when_the_outcome_of_a_resignation_is_unknown_then_the_member_leaves_once_it_is_settled() {
+  void a_member_can_leave_once_the_unknown_outcome_of_its_resignation_is_resolved() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.pass(SOON);
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     CompletableFuture<Void> resigned = reports(n1).resign();
     CompletableFuture<Void> left = n1.driver().leave();
     n1.pass(STEP);
     assertThat(resigned).isNotDone();
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     n1.pass(LEASE);
     assertThat(resigned).isCompleted();
     assertThat(left).isCompleted();
   }
 
   @Test
-  void when_a_candidate_hears_of_a_vacancy_while_it_still_reads_who_led_then_it_leads_soon() {
+  void a_candidate_does_not_miss_a_resignation_that_happens_while_it_reads_the_leader() {
     ManualMember leader = new ManualMember("n1", store);
-    ManualMember candidate = withLateWorkers("n2", way);
+    ManualMember candidate = withQueuedWorkers("n2", link);
     ManualMember.join(leader, candidate);
     reports(leader).campaign();
     ManualMember.pass(LEASE, leader, candidate);
     CompletableFuture<Long> campaign = reports(candidate).campaign();
     ManualMember.passInSteps(STEP, STEP, leader, candidate);
     AtomicInteger reads = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("close") && reads.getAndIncrement() == 0) {
         reports(leader).resign();
         ManualMember.passInSteps(STEP, SOON, leader, candidate);
@@ -257,10 +257,10 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_member_begins_to_leave_before_it_could_resign_then_it_leaves_its_election_to_others() {
+  void a_delayed_resignation_is_not_written_once_the_member_is_leaving() {
     Queue<Runnable> held = new ArrayDeque<>();
     AtomicBoolean holds = new AtomicBoolean();
-    ManualMember leader = new ManualMember("n1", way, Runnable::run, work -> {
+    ManualMember leader = new ManualMember("n1", link, Runnable::run, work -> {
       if (holds.get()) {
         held.add(work);
       } else {
@@ -273,7 +273,7 @@ class ElectionFaultsTest {
     Bytes led = store.snapshot().get(RECORD);
     assertThat(led).isNotNull();
     holds.set(true);
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (leader.driver().state() == NodeState.LEAVING && holds.getAndSet(false)) {
         held.forEach(Runnable::run);
       }
@@ -286,7 +286,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_the_store_fails_just_after_a_candidate_has_read_of_a_vacancy_then_it_leads_later() {
+  void a_candidate_is_still_elected_if_the_store_fails_right_after_it_sees_the_vacancy() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n2).campaign();
@@ -294,9 +294,9 @@ class ElectionFaultsTest {
     CompletableFuture<Long> campaign = reports(n1).campaign();
     ManualMember.pass(LEASE, n1, n2);
     AtomicBoolean hasFailed = new AtomicBoolean();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch") && call.arguments().contains(WOKEN) && !hasFailed.getAndSet(true)) {
-        throw new StoreUnavailableException("a test's failure");
+        throw new StoreUnavailableException("injected failure");
       }
     });
     reports(n2).resign();
@@ -306,15 +306,15 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_member_resigns_stands_and_resigns_with_unknown_outcomes_then_the_store_has_no_leader() {
+  void resigning_campaigning_and_resigning_with_unknown_outcomes_leaves_no_stored_leader() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.pass(SOON);
     hideWritesOfRecord();
     reports(n1).resign();
-    way.cut();
+    link.cut();
     n1.pass(Duration.ofNanos(1));
-    way.heal();
+    link.heal();
     reports(n1).campaign();
     ManualMember.timeUntil(() -> reports(n1).leader().join().isPresent(), STEP, n1);
     CompletableFuture<Void> resigned = reports(n1).resign();
@@ -324,48 +324,48 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_service_fails_while_an_earlier_resignation_is_under_way_then_it_is_opened_again() {
-    ManualMember slow = withLateWorkers("n1", way);
+  void a_leader_service_that_fails_to_open_during_a_pending_resignation_is_opened_again() {
+    ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     hideWritesOfRecord();
     reports(slow).campaign();
     while (store.snapshot().get(RECORD) == null) {
       passWithWork(STEP, slow);
     }
-    way.tells(outcome -> outcome);
+    link.tells(outcome -> outcome);
     reports(slow).resign();
     AtomicInteger opened = new AtomicInteger();
     reports(slow).openWhileLeading(() -> {
       if (opened.incrementAndGet() == 1) {
-        way.cut();
-        throw new StoreUnavailableException("a test's failure");
+        link.cut();
+        throw new StoreUnavailableException("injected failure");
       }
       return () -> {};
     });
     passWithWork(SOON, slow);
     assertThat(opened).hasValue(1);
-    way.heal();
+    link.heal();
     passWithWork(LEASE.multipliedBy(4), slow);
     assertThat(reports(slow).isLeader()).isTrue();
     assertThat(opened).hasValue(2);
   }
 
-  /** The member does not learn the outcome of commits that write the record of the election. */
+  /** Reports an unknown outcome for every commit that writes the election record. */
   private void hideWritesOfRecord() {
     AtomicBoolean writes = new AtomicBoolean();
-    way.onCall(call -> writes.compareAndSet(false, call.isWriteOf(RECORD)));
-    way.tells(outcome -> writes.getAndSet(false) ? CommitOutcome.Unknown.INSTANCE : outcome);
+    link.onCall(call -> writes.compareAndSet(false, call.isWriteOf(RECORD)));
+    link.tells(outcome -> writes.getAndSet(false) ? CommitOutcome.Unknown.INSTANCE : outcome);
   }
 
   @Test
-  void when_a_service_does_not_close_after_a_lapse_then_another_member_leads_after_the_drain_timeout() {
-    ManualMember stuck = withLateWorkers("n1", way);
+  void leadership_fails_over_after_the_drain_timeout_if_a_service_hangs_in_close_after_lease_expiry() {
+    ManualMember stuck = withQueuedWorkers("n1", link);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(stuck, n2);
     reports(stuck).openWhileLeading(() -> () -> {
       for (Duration time : List.of(ManualMember.SETTINGS.drainTimeout().minus(LEASE), LEASE.multipliedBy(3))) {
         passWithWork(time, stuck, n2);
-        heard.add("n1 " + reports(stuck).isLeader() + ", n2 " + reports(n2).isLeader());
+        events.add("n1 " + reports(stuck).isLeader() + ", n2 " + reports(n2).isLeader());
       }
     });
     passWithWork(LEASE, stuck, n2);
@@ -373,44 +373,44 @@ class ElectionFaultsTest {
     passWithWork(LEASE, stuck, n2);
     stuck.isSuspended(LEASE);
     passWithWork(LEASE, stuck, n2);
-    assertThat(heard).containsExactly("n1 false, n2 false", "n1 false, n2 true");
+    assertThat(events).containsExactly("n1 false, n2 false", "n1 false, n2 true");
   }
 
   @Test
-  void when_a_service_is_still_being_opened_after_a_lapse_then_another_member_leads_after_the_drain_timeout() {
-    ManualMember stuck = withLateWorkers("n1", way);
+  void leadership_fails_over_after_the_drain_timeout_if_a_service_hangs_in_open_after_lease_expiry() {
+    ManualMember stuck = withQueuedWorkers("n1", link);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(stuck, n2);
     reports(stuck).openWhileLeading(() -> {
       reports(n2).campaign();
       stuck.isSuspended(LEASE);
       passWithWork(ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(3)), stuck, n2);
-      heard.add("n1 " + reports(stuck).isLeader() + ", n2 " + reports(n2).isLeader());
+      events.add("n1 " + reports(stuck).isLeader() + ", n2 " + reports(n2).isLeader());
       reports(stuck).resign();
       return () -> {};
     });
     passWithWork(LEASE, stuck, n2);
-    assertThat(heard).containsExactly("n1 false, n2 true");
+    assertThat(events).containsExactly("n1 false, n2 true");
   }
 
   @Test
-  void when_a_member_stands_again_before_its_resignation_has_begun_then_its_campaign_ends_with_the_next_term() {
-    ManualMember slow = withLateWorkers("n1", way);
+  void a_campaign_that_overtakes_a_pending_resignation_completes_with_the_next_term() {
+    ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     reports(slow).campaign();
     passWithWork(LEASE, slow);
     reports(slow).resign();
     CompletableFuture<Long> campaign = reports(slow).campaign();
-    // The threads of elections are faster than the workers.
+    // Run the newest task first, as if the election thread had overtaken the worker.
     work.removeLast().run();
     passWithWork(LEASE, slow);
     assertThat(campaign).isCompletedWithValue(2L);
   }
 
   @Test
-  void when_a_candidate_missed_that_the_lead_was_taken_and_the_new_leader_dies_then_it_leads() {
+  void a_candidate_that_missed_a_leader_change_takes_over_when_the_new_leader_dies() {
     ManualMember n2 = new ManualMember("n2", store);
-    ManualMember slow = withLateWorkers("n3", store);
+    ManualMember slow = withQueuedWorkers("n3", store);
     ManualMember.join(n1, n2, slow);
     reports(n1).campaign();
     passWithWork(LEASE, n1, n2, slow);
@@ -428,27 +428,27 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_only_the_application_saw_that_the_lease_was_over_then_it_is_told_that_it_leads_again() {
+  void a_lease_expiry_that_only_the_application_observed_still_starts_a_new_term() {
     ManualMember.join(n1);
-    reports(n1).listen(listener("n1", heard));
+    reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
     n1.pass(SOON);
     n1.isSuspended(LEASE);
     assertThat(reports(n1).isLeader()).as("a job returns now").isFalse();
-    // The wall clock is set right again.
+    // Undo the jump of the wall clock.
     n1.isSuspended(LEASE.negated());
     n1.pass(LEASE);
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
   @Test
-  void when_the_record_of_one_election_is_damaged_then_the_others_have_leaders() {
+  void a_damaged_election_record_does_not_block_other_elections() {
     ManualMember.join(n1);
     StoreFixture.commit(store, transaction -> transaction.set(RECORD, Bytes.of((byte) 9)));
     CompletableFuture<Long> damaged = reports(n1).campaign();
-    CompletableFuture<Long> sound = n1.driver().election("bills").campaign();
+    CompletableFuture<Long> intact = n1.driver().election("bills").campaign();
     n1.pass(LEASE);
-    assertThat(sound).isCompletedWithValue(1L);
+    assertThat(intact).isCompletedWithValue(1L);
     assertThat(damaged).isNotDone();
     assertThat(n1.complainsOf(Complaint.Code.DAMAGED_KEY)).isTrue();
     StoreFixture.commit(store, transaction -> transaction.clear(RECORD));
@@ -457,16 +457,16 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_member_is_failed_and_joins_again_then_it_stands_again() {
+  void a_member_that_rejoins_after_a_failure_resumes_its_campaign() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n1).campaign();
     ManualMember.pass(SOON, n1, n2);
     reports(n2).campaign();
-    way.cut();
+    link.cut();
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().multipliedBy(2), n1, n2);
     assertThat(reports(n2).isLeader()).isTrue();
-    way.heal();
+    link.heal();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(reports(n1).isLeader()).isFalse();
     reports(n2).resign();

@@ -31,23 +31,23 @@ class ElectionsTest {
   static final Duration STEP = ManualMember.SETTINGS.electionSlot().dividedBy(4);
 
   private final MemoryStore store = new MemoryStore();
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
 
   static Election reports(ManualMember member) {
     return member.driver().election("reports");
   }
 
-  /** @param heard gets what it is told */
-  static ElectionListener listener(String name, List<String> heard) {
+  /** Returns a listener that appends its callbacks to {@code events}. */
+  static ElectionListener listener(String name, List<String> events) {
     return new ElectionListener() {
       @Override
       public void gained(long term) {
-        heard.add(name + " gained " + term);
+        events.add(name + " gained " + term);
       }
 
       @Override
       public void lost(long term) {
-        heard.add(name + " lost " + term);
+        events.add(name + " lost " + term);
       }
     };
   }
@@ -59,11 +59,11 @@ class ElectionsTest {
     return members;
   }
 
-  /** The first of these leads, and the others stand, too. */
-  private ManualMember[] standing(int count) {
+  /** Returns members that all campaign for one election. The first is the leader. */
+  private ManualMember[] campaigning(int count) {
     ManualMember[] members = joined(count);
     for (ManualMember member : members) {
-      reports(member).listen(listener(member.context().self().value(), heard));
+      reports(member).listen(listener(member.context().self().value(), events));
       reports(member).campaign();
       ManualMember.passInSteps(STEP, SOON, members);
     }
@@ -76,9 +76,9 @@ class ElectionsTest {
   }
 
   @Test
-  void when_a_member_campaigns_then_it_leads_and_has_a_fence() {
+  void the_only_candidate_becomes_leader_and_gets_a_fence() {
     ManualMember n1 = joined(1)[0];
-    reports(n1).listen(listener("n1", heard));
+    reports(n1).listen(listener("n1", events));
     CompletableFuture<Long> campaign = reports(n1).campaign();
     assertThat(campaign).isNotDone();
     n1.pass(SOON);
@@ -86,12 +86,12 @@ class ElectionsTest {
     assertThat(reports(n1).campaign()).as("it leads already").isCompletedWithValue(1L);
     assertThat(reports(n1).fence().orElseThrow().token()).isEqualTo(1);
     assertThat(reports(n1).leader().join()).map(LeaderInfo::term).contains(1L);
-    reports(n1).listen(listener("late", heard));
-    assertThat(heard).containsExactly("n1 gained 1", "late gained 1");
+    reports(n1).listen(listener("late", events));
+    assertThat(events).containsExactly("n1 gained 1", "late gained 1");
   }
 
   @Test
-  void when_a_member_stands_before_it_has_joined_then_it_leads_once_it_has() {
+  void a_campaign_started_before_the_join_succeeds_after_it() {
     ManualMember n1 = new ManualMember("n1", store);
     CompletableFuture<Long> campaign = reports(n1).campaign();
     n1.pass(SOON);
@@ -102,14 +102,14 @@ class ElectionsTest {
   }
 
   @Test
-  void when_the_leader_resigns_then_another_leads_at_once_and_the_old_fence_is_refused() {
-    ManualMember[] members = standing(3);
+  void a_resignation_passes_leadership_on_immediately_and_invalidates_the_old_fence() {
+    ManualMember[] members = campaigning(3);
     Fence old = reports(members[0]).fence().orElseThrow();
     CompletableFuture<Void> resigned = reports(members[0]).resign();
     ManualMember.passInSteps(STEP, SOON, members);
     assertThat(resigned).isCompleted();
-    assertThat(heard.subList(0, 2)).containsExactly("n1 gained 1", "n1 lost 1");
-    assertThat(heard).hasSize(3);
+    assertThat(events.subList(0, 2)).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(events).hasSize(3);
     assertThat(List.of(members).stream().filter(member -> reports(member).isLeader())).hasSize(1);
     assertThat(reports(members[0]).isLeader()).isFalse();
     try (Transaction transaction = store.begin()) {
@@ -119,21 +119,21 @@ class ElectionsTest {
   }
 
   @Test
-  void when_the_leader_leaves_then_another_leads_before_it_has_left() {
-    ManualMember[] members = standing(2);
-    members[0].listener().onEvent(event -> heard.add("n1 heard " + event));
+  void a_leaving_leader_loses_leadership_before_it_has_left_and_campaigns_again_after_rejoining() {
+    ManualMember[] members = campaigning(2);
+    members[0].listener().onEvent(event -> events.add("n1 received " + event));
     members[0].driver().leave();
     ManualMember.passInSteps(STEP, LEASE, members);
-    assertThat(heard).containsSubsequence("n1 lost 1", "n1 heard left n1");
+    assertThat(events).containsSubsequence("n1 lost 1", "n1 received left n1");
     assertThat(reports(members[1]).isLeader()).isTrue();
     members[0].driver().join();
     members[1].driver().leave();
     ManualMember.passInSteps(STEP, LEASE, members);
-    assertThat(reports(members[0]).isLeader()).as("it still stands").isTrue();
+    assertThat(reports(members[0]).isLeader()).as("it is still a candidate").isTrue();
   }
 
   @Test
-  void when_the_leader_dies_then_all_its_elections_are_led_again_within_the_failover_bound_and_a_second() {
+  void a_thousand_elections_of_a_dead_leader_fail_over_within_the_bound_plus_one_second() {
     ManualMember[] members = joined(4);
     List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();
     for (ManualMember member : members) {
@@ -154,9 +154,9 @@ class ElectionsTest {
   void many_simultaneous_campaigns_share_their_transactions_and_none_is_refused() {
     AtomicInteger commits = new AtomicInteger();
     ManualMember[] members = IntStream.rangeClosed(1, 4).mapToObj(i -> {
-      HookedLink way = new HookedLink(store);
-      way.onCall(call -> commits.addAndGet(call.name().equals("tryCommit") ? 1 : 0));
-      return new ManualMember("n" + i, way);
+      HookedLink link = new HookedLink(store);
+      link.onCall(call -> commits.addAndGet(call.name().equals("tryCommit") ? 1 : 0));
+      return new ManualMember("n" + i, link);
     }).toArray(ManualMember[]::new);
     ManualMember.join(members);
     List<String> names = IntStream.range(0, 400).mapToObj(i -> "job-" + i).toList();
@@ -172,8 +172,8 @@ class ElectionsTest {
   }
 
   @Test
-  void when_a_campaign_is_cancelled_then_the_member_does_not_lead_later() {
-    ManualMember[] members = standing(1);
+  void a_member_stays_a_candidate_if_only_one_of_its_two_campaigns_is_cancelled() {
+    ManualMember[] members = campaigning(1);
     ManualMember n2 = new ManualMember("n2", store);
     n2.driver().join();
     CompletableFuture<Long> campaign = reports(n2).campaign();
@@ -182,7 +182,7 @@ class ElectionsTest {
     campaign.cancel(false);
     reports(members[0]).resign();
     ManualMember.pass(LEASE, members[0], n2);
-    assertThat(other).as("another reason to stand").isCompletedWithValue(2L);
+    assertThat(other).as("the second campaign is still open").isCompletedWithValue(2L);
     reports(members[0]).campaign();
     CompletableFuture<Long> third = reports(members[0]).campaign();
     ManualMember.pass(LEASE, members[0], n2);
@@ -193,7 +193,7 @@ class ElectionsTest {
   }
 
   @Test
-  void when_the_only_campaign_is_cancelled_or_times_out_then_nobody_stands() {
+  void a_member_stops_being_a_candidate_when_its_only_campaign_is_cancelled_or_times_out() {
     ManualMember[] members = joined(2);
     reports(members[0]).campaign();
     ManualMember.pass(LEASE, members);
@@ -206,7 +206,7 @@ class ElectionsTest {
   }
 
   @Test
-  void when_a_member_resigns_while_it_waits_then_its_campaign_is_cancelled() {
+  void resigning_cancels_a_pending_campaign() {
     ManualMember[] members = joined(2);
     reports(members[0]).campaign();
     ManualMember.pass(LEASE, members);
@@ -217,47 +217,47 @@ class ElectionsTest {
   }
 
   @Test
-  void when_a_member_resigns_and_stands_again_then_it_leads_again() {
-    ManualMember n1 = standing(1)[0];
+  void a_leader_that_resigns_and_campaigns_again_leads_in_the_next_term() {
+    ManualMember n1 = campaigning(1)[0];
     CompletableFuture<Void> resigned = reports(n1).resign();
     CompletableFuture<Long> again = reports(n1).campaign();
     n1.pass(SOON);
     assertThat(resigned).isCompleted();
     assertThat(again).isCompletedWithValue(2L);
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
   @Test
-  void when_a_listener_throws_then_the_others_hear_it_and_the_member_leads() {
+  void an_election_listener_that_throws_affects_neither_leadership_nor_other_listeners() {
     ManualMember n1 = joined(1)[0];
     reports(n1).listen(new ElectionListener() {
       @Override
       public void gained(long term) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
 
       @Override
       public void lost(long term) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
-    reports(n1).listen(listener("n1", heard));
+    reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
     n1.pass(SOON);
     assertThat(reports(n1).isLeader()).isTrue();
     reports(n1).resign();
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
   }
 
   @Test
-  void when_a_service_cannot_start_then_another_member_leads_and_this_one_stands_again_later() {
+  void a_leader_whose_service_fails_to_open_steps_down_and_campaigns_again_later() {
     ManualMember[] members = joined(2);
     AtomicBoolean isBroken = new AtomicBoolean(true);
     reports(members[0]).openWhileLeading(() -> {
       if (isBroken.get()) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
-      return () -> heard.add("closed");
+      return () -> events.add("closed");
     });
     ManualMember.pass(SOON, members);
     assertThat(reports(members[0]).isLeader()).isFalse();
@@ -269,11 +269,11 @@ class ElectionsTest {
     reports(members[1]).resign();
     assertThat(timeUntilLeads(members[0], members)).isLessThan(SOON);
     reports(members[0]).resign();
-    assertThat(heard).containsExactly("closed");
+    assertThat(events).containsExactly("closed");
   }
 
   @Test
-  void when_a_service_never_starts_then_its_member_complains_all_the_time_and_no_longer_once_it_does() {
+  void a_leader_service_that_keeps_failing_to_open_is_a_health_issue_until_it_opens() {
     ManualMember n1 = joined(1)[0];
     AtomicBoolean isBroken = new AtomicBoolean(true);
     reports(n1).openWhileLeading(() -> {
@@ -295,30 +295,30 @@ class ElectionsTest {
   }
 
   @Test
-  void when_a_member_resigns_then_its_services_end_and_only_new_ones_start_later() {
+  void resigning_closes_leader_services_and_they_do_not_reopen_in_later_terms() {
     ManualMember n1 = joined(1)[0];
     for (int i = 1; i <= 3; i++) {
       String service = "service " + i;
       reports(n1).openWhileLeading(() -> {
-        heard.add(service);
-        return () -> heard.add(service + " closed");
+        events.add(service);
+        return () -> events.add(service + " closed");
       });
       n1.pass(SOON);
       reports(n1).resign();
       n1.pass(SOON);
     }
-    assertThat(heard).containsExactly("service 1", "service 1 closed", "service 2", "service 2 closed", "service 3",
+    assertThat(events).containsExactly("service 1", "service 1 closed", "service 2", "service 2 closed", "service 3",
         "service 3 closed");
   }
 
   @Test
-  void when_the_driver_is_closed_then_open_campaigns_are_cancelled_and_the_listener_hears_the_end() {
-    ManualMember[] members = standing(2);
+  void closing_a_member_cancels_its_campaigns_and_notifies_listeners_of_lost_leadership() {
+    ManualMember[] members = campaigning(2);
     CompletableFuture<Long> campaign = reports(members[1]).campaign();
     members[1].driver().close();
     members[0].driver().close();
     assertThat(campaign).isCancelled();
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
     assertThat(reports(members[0]).isLeader()).isFalse();
     assertThat(reports(members[0]).campaign()).isCancelled();
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that ask again as soon as they are done, in virtual time. */
+/** Tests the fairness of locks and elections when members request them again right after each release. */
 class FairTurnsTest {
   private static final Duration TICK = Duration.ofMillis(1);
   private static final int TURNS = 100;
@@ -31,7 +31,7 @@ class FairTurnsTest {
   private final MemoryStore store = new MemoryStore();
   private final AtomicInteger transactions = new AtomicInteger();
   private final List<Contender> contenders = new ArrayList<>();
-  /** The transactions of the first member that have not begun, each with its tick. */
+  /** The first member's delayed transactions, each with the tick at which it runs. */
   private final Queue<Map.Entry<Integer, Runnable>> delayed = new ArrayDeque<>();
   private ManualMember[] members = {};
   /** How many ticks each transaction of the first member's elections takes. */
@@ -39,15 +39,15 @@ class FairTurnsTest {
   private int now;
 
   private static final class Contender {
-    private final Supplier<CompletableFuture<Runnable>> ask;
-    /** Completes with what releases. */
+    private final Supplier<CompletableFuture<Runnable>> acquire;
+    /** Completes with the action that releases the lock or resigns the leadership. */
     private CompletableFuture<Runnable> request;
     private int heldFor;
     private int turns;
 
-    Contender(Supplier<CompletableFuture<Runnable>> ask) {
-      this.ask = ask;
-      this.request = ask.get();
+    Contender(Supplier<CompletableFuture<Runnable>> acquire) {
+      this.acquire = acquire;
+      this.request = acquire.get();
     }
 
     void tick(int holdTicks) {
@@ -55,15 +55,15 @@ class FairTurnsTest {
         request.join().run();
         turns++;
         heldFor = 0;
-        request = ask.get();
+        request = acquire.get();
       }
     }
   }
 
   private void join(int count) {
-    HookedLink way = new HookedLink(store);
-    way.onCall(call -> transactions.addAndGet(call.name().equals("begin") ? 1 : 0));
-    members = IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, way, Runnable::run,
+    HookedLink link = new HookedLink(store);
+    link.onCall(call -> transactions.addAndGet(call.name().equals("begin") ? 1 : 0));
+    members = IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, link, Runnable::run,
         i == 1 ? this::delay : Runnable::run, Runnable::run, new LeastLoaded())).toArray(ManualMember[]::new);
     ManualMember.join(members);
   }
@@ -86,7 +86,7 @@ class FairTurnsTest {
     contenders.add(new Contender(() -> election.campaign().thenApply(term -> election::resign)));
   }
 
-  /** Returns the mean number of ticks from one turn to the next. */
+  /** Runs the given number of acquisitions, and returns the mean number of ticks between two of them. */
   private double run(int turns, int holdTicks) {
     int ticks = 0;
     int done = 0;
@@ -108,7 +108,7 @@ class FairTurnsTest {
 
   @ParameterizedTest
   @CsvSource({"4, 0", "4, 40", "10, 0", "10, 40"})
-  void when_four_members_contend_for_a_lock_then_each_gets_its_share_within_milliseconds(int size, int holdTicks) {
+  void four_members_share_a_contended_lock_equally_and_hand_it_over_within_milliseconds(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
     assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a hand-over").isLessThan(3);
@@ -117,7 +117,7 @@ class FairTurnsTest {
 
   @ParameterizedTest
   @CsvSource({"4, 0", "4, 40", "10, 0", "10, 40"})
-  void when_four_members_campaign_again_at_once_then_each_gets_its_share(int size, int holdTicks) {
+  void four_members_that_campaign_again_after_each_resignation_lead_equally_often(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> campaign(i, "stock"));
     run(TURNS, holdTicks);
@@ -125,7 +125,7 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_a_member_is_slower_than_the_others_then_it_gets_its_share() {
+  void a_slow_member_gets_an_equal_share_of_a_contended_lock() {
     join(4);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
     lag = 8;
@@ -134,7 +134,7 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_one_member_has_many_waiters_then_another_member_still_gets_every_other_turn() {
+  void a_member_with_many_lock_waiters_does_not_starve_a_member_with_one() {
     join(4);
     lock(0, "stock");
     IntStream.range(0, 8).forEach(i -> lock(1, "stock"));
@@ -143,7 +143,7 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_only_one_member_uses_a_lock_then_it_never_waits_and_a_newcomer_is_served() {
+  void the_only_user_of_a_lock_reacquires_it_without_delay_but_does_not_starve_a_newcomer() {
     join(10);
     lock(1, "stock");
     assertThat(run(TURNS, 0)).isLessThan(5);
@@ -154,7 +154,7 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_a_member_is_slower_by_most_of_a_slot_then_it_gets_its_share() {
+  void a_member_with_35_ms_of_extra_latency_gets_an_equal_share_of_a_contended_lock() {
     join(4);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
     lag = 35;
@@ -164,7 +164,7 @@ class FairTurnsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10, 100})
-  void when_ten_members_contend_for_more_locks_then_a_turn_takes_no_more_transactions(int locks) {
+  void transactions_per_acquisition_do_not_grow_with_the_number_of_contended_locks(int locks) {
     join(10);
     IntStream.range(0, 10 * locks).forEach(i -> lock(i % 10, "stock-" + i / 10));
     transactions.set(0);

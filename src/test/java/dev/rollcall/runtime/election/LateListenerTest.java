@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An election listener whose turn comes late, because another one has taken long. */
+/** Tests an election listener whose callback is delayed by a slow listener before it. */
 class LateListenerTest {
   private static final Duration SOON = Duration.ofSeconds(1);
 
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
   private final Election reports = n1.driver().election("reports");
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
 
   private void leadWhileTheFirstListener(Runnable inFirstTerm) {
     reports.listen(new ElectionListener() {
@@ -38,46 +38,46 @@ class LateListenerTest {
     return new ElectionListener() {
       @Override
       public void gained(long term) {
-        heard.add("gained " + term);
+        events.add("gained " + term);
       }
 
       @Override
       public void lost(long term) {
-        heard.add("lost " + term);
+        events.add("lost " + term);
       }
     };
   }
 
   @Test
-  void when_the_lease_expires_before_its_turn_then_it_hears_nothing_of_that_term() {
+  void a_delayed_election_listener_is_not_notified_of_a_term_whose_lease_has_expired() {
     leadWhileTheFirstListener(() -> n1.pauses(ManualMember.CONFIG.leaseDuration()));
     ManualMember.pass(SOON, n1);
 
-    assertThat(heard).containsExactly("gained 2");
+    assertThat(events).containsExactly("gained 2");
   }
 
   @Test
-  void when_it_is_added_after_the_lease_has_expired_then_it_hears_nothing_of_that_term() {
+  void an_election_listener_added_after_the_lease_has_expired_is_not_notified_of_that_term() {
     leadWhileTheFirstListener(() -> {
       n1.pauses(ManualMember.CONFIG.leaseDuration());
       reports.listen(recorder());
     });
     ManualMember.pass(SOON, n1);
 
-    assertThat(heard).containsExactly("gained 2", "gained 2");
+    assertThat(events).containsExactly("gained 2", "gained 2");
   }
 
   @Test
-  void when_the_member_is_closed_before_its_turn_then_it_hears_nothing() {
+  void a_delayed_election_listener_is_not_notified_after_the_member_is_closed() {
     leadWhileTheFirstListener(n1.driver()::close);
 
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
   }
 
   @Test
-  void when_the_member_only_resigns_before_its_turn_then_it_hears_what_the_first_one_hears() {
+  void a_delayed_election_listener_is_still_notified_of_a_term_that_ended_by_resignation() {
     leadWhileTheFirstListener(reports::resign);
 
-    assertThat(heard).containsExactly("gained 1", "lost 1");
+    assertThat(events).containsExactly("gained 1", "lost 1");
   }
 }

@@ -31,13 +31,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Locks in virtual time. */
+/** Tests cluster locks in virtual time. */
 class LocksTest {
   private static final Duration DRAIN = ManualMember.SETTINGS.drainTimeout();
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
-  private final ManualMember n1 = new ManualMember("n1", way);
+  private final HookedLink link = new HookedLink(store);
+  private final ManualMember n1 = new ManualMember("n1", link);
   private final ManualMember n2 = new ManualMember("n2", store);
 
   LocksTest() {
@@ -70,7 +70,7 @@ class LocksTest {
   }
 
   @Test
-  void when_threads_of_one_member_wait_then_each_holds_alone_in_their_order_with_a_fence_of_its_own() {
+  void waiters_on_one_member_get_the_lock_in_order_and_each_gets_a_new_fence() {
     List<CompletableFuture<Held>> requests = List.of(request(n1), request(n1), request(n1));
     for (int i = 0; i < requests.size(); i++) {
       Held held = granted(requests.get(i));
@@ -92,7 +92,7 @@ class LocksTest {
   }
 
   @Test
-  void when_a_lock_is_closed_twice_then_the_next_holder_keeps_it() {
+  void releasing_a_lock_twice_does_not_affect_the_next_holder() {
     Held first = granted(request(n1));
     first.close();
     Held second = granted(request(n1));
@@ -102,7 +102,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_only_waiter_gives_up_then_its_member_does_not_take_the_lock_later() {
+  void a_member_does_not_acquire_a_lock_after_its_only_waiter_has_cancelled() {
     Held held = granted(request(n1));
     request(n2).cancel(false);
     held.close();
@@ -112,9 +112,9 @@ class LocksTest {
   }
 
   @Test
-  void when_a_waiter_gives_up_while_the_lock_is_taken_in_the_store_then_it_is_released() {
+  void a_lock_is_released_if_its_waiter_cancels_during_the_acquiring_transaction() {
     CompletableFuture<Held> request = n1.driver().lock("stock").acquireAsync();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(new Keys("test").elections().actors().placement(ActorId.of("lock-stock")))) {
         request.cancel(false);
       }
@@ -125,7 +125,7 @@ class LocksTest {
   }
 
   @Test
-  void when_one_of_two_waiters_gives_up_then_the_other_is_served() {
+  void the_second_waiter_gets_the_lock_if_the_first_cancels() {
     Held held = granted(request(n1));
     CompletableFuture<Held> first = request(n2);
     CompletableFuture<Held> second = request(n2);
@@ -136,7 +136,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_lease_expires_then_the_holder_is_told_and_its_member_waits_for_it_but_no_other() {
+  void a_lock_lost_by_lease_expiry_passes_to_other_members_but_local_waiters_wait_for_its_release() {
     Held held = granted(request(n1));
     CompletableFuture<Held> neighbour = request(n1);
     CompletableFuture<Held> other = request(n2);
@@ -158,7 +158,7 @@ class LocksTest {
   }
 
   @Test
-  void when_a_member_leaves_then_it_tells_the_holder_and_waits_until_that_closes() {
+  void a_leaving_member_notifies_the_lock_holder_and_waits_for_the_release() {
     Held held = granted(request(n1));
     CompletableFuture<Held> other = request(n2);
     CompletableFuture<Void> left = n1.driver().leave();
@@ -175,7 +175,7 @@ class LocksTest {
   }
 
   @Test
-  void when_a_member_is_leaving_then_its_waiters_fail_and_so_do_new_ones() {
+  void pending_and_new_lock_requests_fail_on_a_leaving_member() {
     granted(request(n1));
     CompletableFuture<Held> waiter = request(n1);
 
@@ -188,7 +188,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_holder_never_closes_then_its_member_leaves_after_the_drain_timeout() {
+  void a_member_leaves_after_the_drain_timeout_if_a_lock_is_never_released() {
     Held held = granted(request(n1));
     CompletableFuture<Held> other = request(n2);
     CompletableFuture<Void> left = n1.driver().leave();
@@ -198,7 +198,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_member_is_closed_then_waiters_fail_and_the_holder_is_told() {
+  void closing_a_member_fails_its_lock_waiters_and_notifies_the_holder() {
     Held held = granted(request(n1));
     CompletableFuture<Held> waiter = request(n1);
     n1.driver().close();
@@ -208,7 +208,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_member_is_evicted_then_its_waiters_fail() {
+  void lock_waiters_fail_when_their_member_is_evicted() {
     granted(request(n2));
     CompletableFuture<Held> waiter = request(n1);
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, n1.context().keys())
@@ -219,7 +219,7 @@ class LocksTest {
   }
 
   @Test
-  void when_elections_have_similar_names_then_only_the_one_with_the_prefix_is_the_lock() {
+  void a_lock_conflicts_only_with_the_election_that_has_its_name_with_the_lock_prefix() {
     n2.driver().election("stock").campaign();
     n2.driver().election("lock-stock").campaign();
     settle();
@@ -232,7 +232,7 @@ class LocksTest {
   }
 
   @Test
-  void when_the_election_of_a_lock_is_resigned_then_the_holder_loses_it_and_waiters_go_on() {
+  void resigning_the_election_behind_a_lock_revokes_the_lock_but_keeps_its_waiters() {
     Held held = granted(request(n1));
     CompletableFuture<Held> waiter = request(n1);
     n1.driver().election("lock-stock").resign();
@@ -243,7 +243,7 @@ class LocksTest {
   }
 
   @Test
-  void when_locks_are_no_longer_used_then_the_member_keeps_nothing_of_them() {
+  void unused_locks_are_garbage_collected() {
     List<WeakReference<String>> names = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       names.add(useOnce("order-" + i, i % 2 == 0));
@@ -255,7 +255,7 @@ class LocksTest {
     });
   }
 
-  /** Returns the name that the member uses. */
+  /** Contends for a lock once, and returns a weak reference to the member's internal name for it. */
   private WeakReference<String> useOnce(String name, boolean givesUp) {
     Held other = n2.awaits(n2.driver().lock(name).acquireAsync());
     CompletableFuture<Held> request = n1.driver().lock(name).acquireAsync();
@@ -271,7 +271,7 @@ class LocksTest {
   }
 
   @Test
-  void an_empty_or_overlong_name_is_refused() {
+  void an_empty_or_overlong_lock_name_is_rejected() {
     for (String name : List.of("", "x".repeat(1025))) {
       assertThatThrownBy(() -> n1.driver().lock(name)).isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("1 to 1024");
@@ -279,7 +279,7 @@ class LocksTest {
   }
 
   @Test
-  void any_other_string_names_a_lock_of_its_own() {
+  void long_names_and_names_with_special_characters_identify_distinct_locks() {
     for (String name : List.of("a@example.org", "/var/a b", "YQ+/==", "\0", "?", "\ud800", "\udc00", "x".repeat(123),
         "x".repeat(124), "x".repeat(1024))) {
       assertThat(n1.awaits(n1.driver().lock(name).tryAcquireAsync())).isPresent();
@@ -291,7 +291,7 @@ class LocksTest {
   }
 
   @Test
-  void an_election_with_the_prefix_of_locks_is_listed_but_no_lock() {
+  void led_elections_exclude_locks_but_include_an_election_named_with_the_lock_prefix() {
     n1.driver().election("lock-cleanup").campaign();
     n1.driver().lock("a b").acquireAsync();
     granted(request(n1));
@@ -300,7 +300,7 @@ class LocksTest {
   }
 
   @Test
-  void of_simultaneous_tries_one_succeeds_and_none_stays_queued() {
+  void exactly_one_concurrent_try_acquire_succeeds_and_none_stays_queued() {
     List<CompletableFuture<Optional<Held>>> tries =
         Stream.of(n1, n1, n2, n2).map(member -> member.driver().lock("stock").tryAcquireAsync()).toList();
     settle();
@@ -313,29 +313,29 @@ class LocksTest {
   }
 
   @Test
-  void a_try_tells_a_holder_from_an_outage_and_leaves_other_waiters_alone() {
+  void try_acquire_distinguishes_a_held_lock_from_an_outage_and_does_not_affect_waiters() {
     Held held = granted(request(n2));
     CompletableFuture<Held> waiter = request(n1);
     MemberLock lock = n1.driver().lock("stock");
     assertThat(n1.awaits(lock.tryAcquireAsync())).isEmpty();
 
-    way.cut();
+    link.cut();
     assertThatThrownBy(() -> n1.awaits(lock.tryAcquireAsync())).hasCauseInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("the store did not answer");
-    way.heal();
+    link.heal();
     held.close();
     settle();
     granted(waiter);
   }
 
   @Test
-  void a_try_before_the_join_fails_at_once() {
+  void try_acquire_fails_immediately_before_the_member_has_joined() {
     assertThatThrownBy(new ManualMember("n3", store).driver().lock("stock")::tryAcquire)
         .isInstanceOf(StoreUnavailableException.class).hasMessageContaining("n3 has not joined");
   }
 
   @Test
-  void a_timeout_names_the_node_of_the_holder() {
+  void a_lock_timeout_names_the_node_that_holds_the_lock() {
     granted(request(n1));
     request(n2);
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** A failure that repeats does not fill the log. */
+/** Tests that a repeated failure does not flood the log. */
 class FailureLogTest {
   private final List<String> lines = new ArrayList<>();
   private long nowNanos = Long.MAX_VALUE - 1;
@@ -38,7 +38,7 @@ class FailureLogTest {
   }
 
   @Test
-  void when_a_failure_repeats_then_it_is_logged_at_once_and_then_rarely_with_the_number_in_between() {
+  void a_repeated_failure_is_logged_once_per_interval_with_the_number_of_suppressed_repeats() {
     for (int i = 0; i < 100; i++) {
       log.error("run failed", "; will retry", thrownHere());
     }
@@ -52,7 +52,7 @@ class FailureLogTest {
   }
 
   @Test
-  void when_another_failure_comes_meanwhile_then_it_is_logged_at_once() {
+  void a_different_failure_is_logged_immediately() {
     log.warn("listener failed", " event=left", thrownHere());
     log.warn("listener failed", " event=left", new IllegalStateException("from another line"));
     log.warn("listener failed", " event=left", new AssertionError("of another class"));
@@ -63,24 +63,24 @@ class FailureLogTest {
   }
 
   @Test
-  void when_the_wall_clock_throws_at_each_run_then_the_member_reports_one_pause() {
+  void a_pause_is_reported_only_once_if_every_driver_run_throws() {
     ManualMember n1 = new ManualMember("n1", new MemoryStore());
     AtomicBoolean fails = new AtomicBoolean();
-    NodeContext sound = n1.context();
+    NodeContext base = n1.context();
     InstantSource wallClock = () -> {
       if (fails.get()) {
         throw thrownHere();
       }
-      return sound.wallClock().instant();
+      return base.wallClock().instant();
     };
-    MemberDriver driver = new MemberDriver(new NodeContext(sound.self(), sound.address(), sound.keys(), sound.store(),
-        sound.clock(), wallClock, sound.reachability(), sound.config(), sound.tokens(), sound.journal()),
+    MemberDriver driver = new MemberDriver(new NodeContext(base.self(), base.address(), base.keys(), base.store(),
+        base.clock(), wallClock, base.reachability(), base.config(), base.tokens(), base.journal()),
         Protocol.standard(), ManualMember.SETTINGS, n1.environment());
     driver.join();
     while (driver.state() != NodeState.ACTIVE) {
       driver.run();
     }
-    // An open join makes each run read the lease outside any task, so that the whole run fails.
+    // A pending join makes each run read the lease outside any task, so that the whole run fails.
     driver.join();
     fails.set(true);
     for (int i = 0; i < 10; i++) {

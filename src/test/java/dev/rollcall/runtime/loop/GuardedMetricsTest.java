@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** Metrics of the application's that fail. */
+/** Tests a member whose {@link MemberMetrics} implementation throws. */
 class GuardedMetricsTest {
   private final Set<String> called = ConcurrentHashMap.newKeySet();
   private final MemberMetrics failing = new MemberMetrics() {
@@ -69,7 +69,7 @@ class GuardedMetricsTest {
   };
 
   @Test
-  void when_metrics_throw_then_the_member_joins_leaves_and_closes() throws Exception {
+  void a_member_joins_leaves_and_closes_even_if_its_metrics_throw() throws Exception {
     try (MemoryStore store = new MemoryStore();
         ClusterMember member = ClusterMember.builder("c", NodeId.of("n1"), store).metrics(failing).start()) {
       assertThat(member.join().get(30, TimeUnit.SECONDS).contains(NodeId.of("n1"))).isTrue();
@@ -80,7 +80,7 @@ class GuardedMetricsTest {
   }
 
   @Test
-  void when_metrics_throw_then_the_caller_does_not_notice() {
+  void exceptions_from_metrics_do_not_reach_the_caller() {
     MemberMetrics guarded = new MemberBasics.GuardedMetrics(failing, new FailureLog(NOPLogger.NOP_LOGGER, "node=n1"),
         new Supervisor(failure -> {}));
     guarded.step("NodeJoin", "performed", Duration.ZERO);
@@ -96,7 +96,7 @@ class GuardedMetricsTest {
   }
 
   @Test
-  void when_metrics_refuse_a_member_then_it_does_not_start() {
+  void a_member_does_not_start_if_its_metrics_throw_on_start() {
     MemberMetrics refusing = new MemberMetrics() {
       @Override
       public void started(ClusterMember member) {

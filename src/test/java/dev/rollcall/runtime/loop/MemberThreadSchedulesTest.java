@@ -6,38 +6,38 @@ import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** A member's thread and those that ask something of it or end it, interleaved at each access to what they share. */
+/** Uses Lincheck to interleave a member's thread with threads that submit requests to it or stop it. */
 class MemberThreadSchedulesTest {
   private static final int SCHEDULES = 500;
 
-  /** When the driver wants to be run again. */
+  /** The delay returned by a driver that has no scheduled work. */
   private static final long NEVER = Long.MAX_VALUE;
 
   @Test
-  void whatItHasHeardItDoesBeforeItEnds() {
+  void every_accepted_request_runs_before_the_member_thread_ends() {
     Lincheck.runConcurrentTest(SCHEDULES, () -> {
       AtomicInteger done = new AtomicInteger();
       AtomicInteger atEnd = new AtomicInteger();
-      AtomicReference<Boolean> heard = new AtomicReference<>();
+      AtomicReference<Boolean> accepted = new AtomicReference<>();
       AtomicReference<Thread> thread = new AtomicReference<>();
       MemberThread member = start(thread, () -> atEnd.set(done.get()));
-      Thread asking = new Thread(() -> heard.set(member.request(done::incrementAndGet)));
-      asking.start();
+      Thread requester = new Thread(() -> accepted.set(member.request(done::incrementAndGet)));
+      requester.start();
       member.end();
-      join(asking);
+      join(requester);
       join(thread.get());
-      must(atEnd.get() == (heard.get() ? 1 : 0), "what was heard was not done");
-      must(!member.request(done::incrementAndGet), "heard after the end");
+      check(atEnd.get() == (accepted.get() ? 1 : 0), "a request must run if and only if it was accepted");
+      check(!member.request(done::incrementAndGet), "a request was accepted after the end");
     });
   }
 
-  /** If it did, the last join would never end, and Lincheck would say so. */
+  /** A lost wakeup would block the final {@code join} forever, which Lincheck reports. */
   @Test
-  void itDoesNotSleepOverARequest() {
+  void a_request_always_wakes_the_member_thread() {
     Lincheck.runConcurrentTest(SCHEDULES, () -> {
       AtomicReference<Thread> thread = new AtomicReference<>();
       MemberThread member = start(thread, () -> {});
-      must(member.request(member::end), "not heard");
+      check(member.request(member::end), "the request was rejected");
       join(thread.get());
     });
   }
@@ -59,10 +59,10 @@ class MemberThreadSchedulesTest {
     }
   }
 
-  /** AssertJ does not run under Lincheck. */
-  private static void must(boolean condition, String otherwise) {
+  /** Asserts the condition without AssertJ, which does not run under Lincheck. */
+  private static void check(boolean condition, String message) {
     if (!condition) {
-      throw new AssertionError(otherwise);
+      throw new AssertionError(message);
     }
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** The thread of a member runs the driver and does what others ask, until it is told to end. */
+/** Tests that a member's thread runs the driver and submitted requests until it is stopped. */
 class MemberThreadTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 
@@ -44,7 +44,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_the_driver_is_due_or_woken_then_it_runs() {
+  void the_driver_runs_when_it_is_due_or_woken() {
     start();
     pause.set(1);
     member.wake();
@@ -54,7 +54,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_it_ends_then_it_has_done_all_that_it_accepted_and_accepts_nothing_more() throws Exception {
+  void a_stopping_member_thread_runs_all_accepted_requests_and_then_rejects_new_ones() throws Exception {
     start();
     assertThat(member.isDead()).isFalse();
     CountDownLatch begun = new CountDownLatch(1);
@@ -77,10 +77,10 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_a_run_has_failed_then_it_can_end_soon() throws Exception {
+  void the_member_thread_can_be_stopped_after_a_failed_run() throws Exception {
     member.start(() -> {
       if (runs.incrementAndGet() == 1) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
       return Deadline.NEVER;
     }, () -> done.add("end"));
@@ -91,10 +91,10 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_there_are_errors_or_interrupts_then_it_does_not_end() {
+  void the_member_thread_survives_errors_and_interrupts() {
     start();
     member.request(() -> {
-      throw new AssertionError("a test's failure");
+      throw new AssertionError("injected failure");
     });
     member.request(() -> done.add("next"));
     Await.until("it goes on after a pause", () -> runs.get() > 1 && done.contains("next"));
@@ -105,7 +105,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_requests_come_without_end_then_the_driver_runs_all_the_same() {
+  void an_endless_stream_of_requests_does_not_starve_the_driver() {
     start();
     AtomicBoolean enough = new AtomicBoolean();
     AtomicReference<Runnable> again = new AtomicReference<>();
@@ -121,7 +121,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void when_it_waits_for_its_own_end_then_it_returns_at_once() throws Exception {
+  void awaiting_the_end_of_the_member_thread_from_that_thread_returns_immediately() throws Exception {
     start();
     CompletableFuture<Void> waited = new CompletableFuture<>();
     member.request(() -> {

@@ -9,21 +9,21 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** When a task polls again whose watches fire or fail at once. */
+/** Tests the polling backoff of a task whose watches fire immediately. */
 class WatchSignalTest {
   private final MemberContext context = new ManualMember("n1", new MemoryStore()).core();
   private final WatchSignal signal = new WatchSignal(context);
   private final Deadline deadline = context.clock.deadline();
 
-  /** Until the next poll. */
-  private Duration pauseAfterPoll(boolean news) {
-    signal.polled(news, CompletableFuture.completedFuture(null));
+  /** Simulates a poll whose watch has already fired, and returns the delay until the next poll. */
+  private Duration pauseAfterPoll(boolean changed) {
+    signal.polled(changed, CompletableFuture.completedFuture(null));
     signal.set(deadline);
     return Duration.ofNanos(deadline.left());
   }
 
   @Test
-  void when_watches_tell_nothing_new_then_pauses_grow_until_there_is_news() {
+  void polls_back_off_while_watches_fire_without_a_change() {
     Duration poll = context.settings.pollInterval();
     assertThat(pauseAfterPoll(true)).isZero();
     Duration first = pauseAfterPoll(false);

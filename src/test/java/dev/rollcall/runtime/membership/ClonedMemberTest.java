@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a member does when a clone of its machine runs, and that it never believes so without reason. */
+/** Tests that a member on a cloned machine detects the original, and that there are no false detections. */
 class ClonedMemberTest {
   private final MemoryStore store = new MemoryStore();
 
   @Test
-  void when_the_original_sends_heartbeats_then_the_clone_gives_up_and_stays_out() {
+  void a_cloned_member_stops_permanently_when_the_original_sends_a_heartbeat() {
     ManualMember original = new ManualMember("n1", store);
     ManualMember.join(original);
     ManualMember machine = new ManualMember("n1", store);
@@ -52,7 +52,7 @@ class ClonedMemberTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void when_there_is_no_clone_then_no_lost_reply_makes_a_member_give_up(long seed) {
+  void store_faults_never_make_a_member_mistake_itself_for_a_clone(long seed) {
     String repeat = Seeds.announce("ClonedMemberTest", seed);
     SplittableRandom random = new SplittableRandom(seed);
     ManualMember member = new ManualMember("n1", new ScriptedStore(store, transaction -> switch (random.nextInt(6)) {

@@ -13,7 +13,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A member that somebody asks to leave does so, and stays out. */
+/** Tests that an evicted member leaves and does not rejoin automatically. */
 class EvictionTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Keys KEYS = new Keys("test");
@@ -30,7 +30,7 @@ class EvictionTest {
   }
 
   @Test
-  void it_leaves_within_a_refresh_and_joins_again_only_when_its_application_says_so() {
+  void an_evicted_member_leaves_within_a_refresh_interval_and_rejoins_only_on_request() {
     joins();
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 2)).isTrue();
     n1.pass(REFRESH);
@@ -40,18 +40,18 @@ class EvictionTest {
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     joins();
     n1.pass(REFRESH.multipliedBy(10));
-    assertThat(n1.driver().state()).as("another incarnation was asked").isEqualTo(NodeState.ACTIVE);
+    assertThat(n1.driver().state()).as("the eviction was for an earlier incarnation").isEqualTo(NodeState.ACTIVE);
   }
 
   @Test
-  void only_an_incarnation_that_is_there_is_asked() {
+  void only_an_existing_incarnation_can_be_evicted() {
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 1)).as("there is no record").isFalse();
     joins();
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 3)).as("there is no such incarnation").isFalse();
   }
 
   @Test
-  void it_stays_out_though_it_was_failed_before_it_could_leave() {
+  void an_evicted_member_does_not_rejoin_even_if_it_was_marked_failed_before_it_could_leave() {
     joins();
     ManualMember n2 = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded());
     n2.driver().join();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** How often the log says what a join waits for. */
+/** Tests how often the reason for a waiting join is logged. */
 class JoinStatusTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
@@ -32,7 +32,7 @@ class JoinStatusTest {
   }
 
   @Test
-  void when_a_wait_begins_then_the_log_says_so_once() {
+  void the_reason_for_a_waiting_join_is_logged_once_per_wait() {
     status.waitsForStore();
     n1.pauses(LEASE);
     status.waitsForStore();
@@ -43,7 +43,7 @@ class JoinStatusTest {
   }
 
   @Test
-  void when_the_reason_changes_all_the_time_then_the_log_says_so_once_a_lease() {
+  void a_constantly_changing_reason_for_a_waiting_join_is_logged_once_per_lease() {
     for (int i = 0; i < 40; i++) {
       status.waitsForStore();
       waitsForIncarnation(i);
@@ -53,7 +53,7 @@ class JoinStatusTest {
   }
 
   @Test
-  void when_another_process_takes_the_place_of_the_first_then_the_log_says_so() {
+  void a_waiting_join_is_logged_again_when_a_different_incarnation_blocks_it() {
     waitsForIncarnation(1);
     n1.pauses(LEASE);
     waitsForIncarnation(2);

@@ -32,16 +32,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How soon a process becomes a member, whatever an earlier process of its node left in the store. */
+/** Tests how soon a process joins, depending on what an earlier process of its node left in the store. */
 class JoinTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
-  /** When the lease of an earlier process is over on any clock. */
+  /** The time after which an earlier process's lease has expired on every clock. */
   private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
   private static final Duration BACKOFF = ManualMember.CONFIG.longestBackoff();
-  private static final Duration GRAIN = Duration.ofMillis(50);
-  /** Less than the first pause between two tries. */
+  private static final Duration TICK = Duration.ofMillis(50);
+  /** Shorter than the first retry delay. */
   private static final Duration AT_ONCE = Duration.ofMillis(1);
 
   private final MemoryStore store = new MemoryStore();
@@ -60,8 +60,8 @@ class JoinTaskTest {
     joined.thenRun(() -> ended.set(member.context().clock().getAsLong()));
     while (!joined.isDone()) {
       assertThat(Duration.ofNanos(member.context().clock().getAsLong() - began)).isLessThan(TIMEOUT.multipliedBy(4));
-      member.pass(GRAIN);
-      ManualMember.passInSteps(GRAIN, GRAIN, others);
+      member.pass(TICK);
+      ManualMember.passInSteps(TICK, TICK, others);
     }
     assertThat(joined.join().contains(member.context().self())).isTrue();
     assertThat(member.driver().state()).isEqualTo(NodeState.ACTIVE);
@@ -73,13 +73,13 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_the_node_is_new_then_it_joins_at_once() {
+  void a_new_node_joins_immediately() {
     assertThat(timeToJoin(new ManualMember("n1", store))).isLessThan(AT_ONCE);
     assertThat(timeToJoin(new ManualMember("n2", store))).isLessThan(AT_ONCE);
   }
 
   @Test
-  void when_the_process_of_a_lone_node_is_restarted_then_it_takes_over_once_the_old_lease_is_over() {
+  void a_restarted_single_node_takes_over_its_record_once_the_old_lease_has_expired() {
     joined("n1");
     ManualMember next = new ManualMember("n1", store);
     next.pass(POLL);
@@ -95,7 +95,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_the_node_was_failed_then_its_next_process_joins_at_once() {
+  void a_new_process_of_a_failed_node_joins_immediately() {
     joined("n1");
     ManualMember n2 = joined("n2");
     n2.pass(TIMEOUT.plus(POLL));
@@ -105,7 +105,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_the_other_process_of_the_node_leaves_then_this_one_joins_within_a_poll() {
+  void a_second_process_with_the_same_node_id_joins_within_a_poll_after_the_first_leaves() {
     ManualMember other = joined("n1");
     ManualMember second = new ManualMember("n1", store);
     second.driver().join();
@@ -120,24 +120,24 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_a_node_has_no_quorum_then_it_joins_soon_after_it_has_one() {
+  void a_joining_node_waits_until_it_can_reach_a_quorum() {
     joined("n1");
     joined("n2");
-    SwitchedProbes links = new SwitchedProbes();
-    links.cutFrom("n1", "n2");
-    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, links);
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.cutFrom("n1", "n2");
+    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     n3.driver().join();
     n3.pass(POLL.multipliedBy(3));
     assertThat(n3.driver().state()).isEqualTo(NodeState.JOINING);
     assertThat(n3.driver().health().waitingFor().orElseThrow()).contains("needs 2; no answer from n1 n2");
     assertThat(n3.triedInVain()).as("once a poll").hasSizeBetween(3, 4);
-    links.heal();
+    probes.heal();
     assertThat(timeToJoin(n3)).isLessThanOrEqualTo(POLL.multipliedBy(3).dividedBy(2));
     assertThat(n3.driver().health().waitingFor()).isEmpty();
   }
 
   @Test
-  void when_steps_of_the_join_conflict_then_they_are_tried_again_with_growing_pauses() {
+  void a_conflicting_join_is_retried_with_backoff() {
     joined("n1");
     AtomicInteger conflicts = new AtomicInteger(8);
     ScriptedStore scripted = new ScriptedStore(store,
@@ -145,29 +145,29 @@ class JoinTaskTest {
     ManualMember n2 = new ManualMember("n2", scripted);
     assertThat(timeToJoin(n2)).isBetween(Duration.ofMillis(20), POLL);
     n2.driver().leave();
-    n2.pass(GRAIN);
+    n2.pass(TICK);
     conflicts.set(3);
     assertThat(timeToJoin(n2)).as("the first pause is short again").isLessThan(Duration.ofMillis(10));
   }
 
   @Test
-  void when_the_store_is_away_then_the_join_says_so_and_ends_soon_after_it_is_back() {
+  void a_join_reports_a_store_outage_and_completes_soon_after_it_ends() {
     joined("n1");
-    HookedLink way = new HookedLink(store);
-    way.cut();
-    ManualMember n2 = new ManualMember("n2", way);
+    HookedLink link = new HookedLink(store);
+    link.cut();
+    ManualMember n2 = new ManualMember("n2", link);
     n2.driver().join();
     n2.pass(TIMEOUT);
     assertThat(n2.driver().health().waitingFor()).contains("the store, which cannot be reached");
     assertThat(n2.driver().health().storeReachable()).isFalse();
-    way.heal();
-    assertThat(timeToJoin(n2)).isLessThanOrEqualTo(BACKOFF.plus(GRAIN));
+    link.heal();
+    assertThat(timeToJoin(n2)).isLessThanOrEqualTo(BACKOFF.plus(TICK));
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource({"JOINING,true", "ACTIVE,true", "LEAVING,true", "JOINING,false", "ACTIVE,false", "LEAVING,false"})
-  void a_second_process_of_a_node_says_so_whatever_the_record_of_the_first_is(NodeState state, boolean beats) {
+  void a_second_process_with_the_same_node_id_reports_that_it_waits_for_the_first(NodeState state, boolean beats) {
     ManualMember second = new ManualMember("n1", store);
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, second.context().keys());
@@ -188,29 +188,29 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_a_node_that_does_not_answer_leaves_then_a_join_for_which_it_counted_goes_on_at_once() {
+  void a_join_without_a_quorum_completes_as_soon_as_an_unreachable_node_leaves() {
     ManualMember n1 = joined("n1");
     joined("n2");
     joined("n3");
-    SwitchedProbes links = new SwitchedProbes();
-    links.cutFrom("n1", "n2");
-    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, links);
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.cutFrom("n1", "n2");
+    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     n4.driver().join();
     n4.pass(POLL.dividedBy(2));
     assertThat(n4.driver().health().waitingFor().orElseThrow()).contains("reaches 2 of 4");
     n1.driver().leave();
-    n1.pass(GRAIN);
-    assertThat(timeToJoin(n4)).isLessThan(GRAIN);
+    n1.pass(TICK);
+    assertThat(timeToJoin(n4)).isLessThan(TICK);
   }
 
   @Test
-  void when_a_takeover_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
+  void a_conflicting_takeover_of_a_node_record_is_retried_before_the_next_poll() {
     joined("n1");
-    HookedLink way = new HookedLink(store);
-    ManualMember next = new ManualMember("n1", way);
+    HookedLink link = new HookedLink(store);
+    ManualMember next = new ManualMember("n1", link);
     Bytes record = KEYS.node(NodeId.of("n1"));
     AtomicInteger conflicts = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("tryCommit") && conflicts.get() < 2
           && next.driver().process().history().silent().contains(NodeId.of("n1"))) {
         conflicts.incrementAndGet();
@@ -222,39 +222,39 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_a_join_waits_for_another_process_then_it_says_the_same_until_the_store_is_away() {
+  void the_status_of_a_join_blocked_by_another_process_changes_only_during_a_store_outage() {
     joined("n1");
-    HookedLink way = new HookedLink(store);
-    ManualMember second = new ManualMember("n1", way);
+    HookedLink link = new HookedLink(store);
+    ManualMember second = new ManualMember("n1", link);
     second.driver().join();
     second.pass(POLL.dividedBy(2));
-    Optional<String> said = second.driver().health().waitingFor();
+    Optional<String> status = second.driver().health().waitingFor();
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
+    link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     second.isSuspended(Duration.ofMillis(5));
     second.pass(POLL.multipliedBy(2));
-    assertThat(second.driver().health().waitingFor()).isEqualTo(said);
+    assertThat(second.driver().health().waitingFor()).isEqualTo(status);
     assertThat(begun.get()).as("twice a poll").isLessThanOrEqualTo(5);
-    way.cut();
+    link.cut();
     second.pass(POLL);
     assertThat(second.driver().health().waitingFor()).contains("the store, which cannot be reached");
     assertThat(second.driver().health().storeReachable()).isFalse();
-    way.heal();
+    link.heal();
     second.pass(BACKOFF);
     assertThat(second.driver().health().waitingFor().orElseThrow()).startsWith("another process of n1");
     assertThat(second.driver().health().storeReachable()).isTrue();
   }
 
-  /** A step that was taken for lost may have been applied. */
+  /** A commit that the member considered lost may have been applied. */
   @Test
-  void when_its_record_is_active_already_then_the_join_is_over() {
+  void a_join_completes_if_the_node_record_is_already_active() {
     joined("n1");
     joined("n2");
-    SwitchedProbes links = new SwitchedProbes();
-    links.cutFrom("n1", "n2");
-    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, links);
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.cutFrom("n1", "n2");
+    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     n3.driver().join();
-    n3.pass(GRAIN);
+    n3.pass(TICK);
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, KEYS);
       registry.putRecord(NodeId.of("n3"), registry.existingRecord(NodeId.of("n3")).to(NodeState.ACTIVE));
@@ -265,13 +265,13 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_a_member_was_failed_while_it_was_paused_then_it_joins_again_and_all_is_well() {
+  void a_member_marked_failed_during_a_pause_rejoins_without_health_issues() {
     ManualMember n1 = joined("n1");
     ManualMember n2 = joined("n2");
     n1.pass(TIMEOUT.plus(POLL));
     assertThat(registry().state(NodeId.of("n2"))).isEqualTo(NodeState.FAILED);
     n2.pauses(TIMEOUT.plus(POLL));
-    n2.pass(GRAIN);
+    n2.pass(TICK);
     assertThat(n2.listener().events()).contains("failed n2");
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     for (int i = 0; i < 10; i++) {
@@ -282,9 +282,9 @@ class JoinTaskTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void when_a_primary_was_failed_while_it_was_paused_or_had_no_store_then_it_joins_again_as_a_member(boolean paused) {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = new ManualMember("n1", way);
+  void a_primary_marked_failed_during_a_pause_or_outage_rejoins_as_an_ordinary_member(boolean paused) {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = new ManualMember("n1", link);
     timeToJoin(n1);
     n1.pass(POLL);
     ManualMember n2 = joined("n2");
@@ -296,14 +296,15 @@ class JoinTaskTest {
     if (paused) {
       n1.pauses(enough);
     } else {
-      way.cut();
+      link.cut();
       n1.pass(enough);
-      way.heal();
+      link.heal();
     }
     assertThat(n1.driver().process().isPrimary(n1.context().reading())).isFalse();
     assertThat(n1.driver().state()).as("it cannot know").isEqualTo(NodeState.ACTIVE);
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
-    assertThat(n1.listener().events()).containsSubsequence("leaseLost", "failed n1", "leaseRegained").contains("joined n1")
+    assertThat(n1.listener().events()).containsSubsequence("leaseLost", "failed n1", "leaseRegained")
+        .contains("joined n1")
         .doesNotContain("viewChanged []").noneMatch(event -> event.startsWith("left"));
     assertThat(n1.driver().process().incarnation()).isGreaterThan(incarnation);
     assertThat(n1.driver().process().believesPrimary()).isFalse();
@@ -312,14 +313,14 @@ class JoinTaskTest {
   }
 
   @Test
-  void when_data_is_damaged_while_a_node_waits_for_a_quorum_then_the_join_fails_and_the_node_is_gone() {
+  void a_join_that_finds_damaged_data_while_waiting_for_a_quorum_fails_and_removes_its_record() {
     joined("n1");
     joined("n2");
-    SwitchedProbes links = new SwitchedProbes();
-    links.cutFrom("n1", "n2");
-    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, links);
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.cutFrom("n1", "n2");
+    ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     CompletableFuture<MembershipView> joined = n3.driver().join();
-    n3.pass(GRAIN);
+    n3.pass(TICK);
     assertThat(n3.driver().state()).isEqualTo(NodeState.JOINING);
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.node(NodeId.of("n2")), Bytes.of((byte) 99)));
     n3.pass(POLL.multipliedBy(2));
@@ -330,22 +331,22 @@ class JoinTaskTest {
 
   @ParameterizedTest
   @CsvSource({"10,n10 n11 n12 n13 n14 n15 n16 n17 n18 n19", "12,n10 n11 n12 n13 n14 n15 n16 n17 n18 n19 and 2 more"})
-  void when_many_nodes_do_not_answer_then_a_join_that_waits_for_them_names_ten(int count, String names) {
-    SwitchedProbes links = new SwitchedProbes();
+  void the_status_of_a_waiting_join_names_at_most_ten_unreachable_nodes(int count, String names) {
+    SwitchedProbes probes = new SwitchedProbes();
     String[] others = IntStream.range(10, 10 + count).mapToObj(i -> "n" + i).toArray(String[]::new);
     Arrays.stream(others).forEach(this::joined);
-    links.cutFrom(others);
-    ManualMember last = new ManualMember("n9", store, ManualMember.SETTINGS, links);
+    probes.cutFrom(others);
+    ManualMember last = new ManualMember("n9", store, ManualMember.SETTINGS, probes);
     last.driver().join();
-    last.pass(GRAIN);
+    last.pass(TICK);
     assertThat(last.driver().health().waitingFor().orElseThrow()).endsWith("; no answer from " + names);
   }
 
   @Test
-  void when_the_end_of_an_incarnation_conflicts_with_other_steps_then_it_is_tried_again_with_growing_pauses() {
-    HookedLink way = new HookedLink(store);
+  void the_recovery_of_a_failed_member_is_retried_with_backoff_after_conflicts() {
+    HookedLink link = new HookedLink(store);
     joined("n1");
-    ManualMember n3 = new ManualMember("n3", way);
+    ManualMember n3 = new ManualMember("n3", link);
     timeToJoin(n3);
     Bytes record = KEYS.node(n3.context().self());
     StoreFixture.commit(store, transaction -> {
@@ -353,7 +354,7 @@ class JoinTaskTest {
       registry.fail(n3.context().self());
       registry.installView();
     });
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
         StoreFixture.commit(store, transaction -> transaction.set(record, transaction.get(record)));
       }
@@ -362,7 +363,7 @@ class JoinTaskTest {
     n3.pass(POLL.multipliedBy(4));
     assertThat(n3.measured()).filteredOn(line -> line.startsWith("NodeRecover conflict")).hasSizeBetween(8, 30);
     assertThat(n3.runs() - before).isLessThan(100);
-    way.onCall(call -> {});
+    link.onCall(call -> {});
     n3.pass(BACKOFF);
     assertThat(n3.listener().events()).contains("failed n3");
     assertThat(n3.driver().state()).isEqualTo(NodeState.ACTIVE);

@@ -30,20 +30,20 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member waits for before it is gone, and for how long. */
+/** Tests what a leaving member waits for, and for how long. */
 class LeaveTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final ActorId A = ActorId.of("a");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration DRAIN = ManualMember.SETTINGS.drainTimeout();
-  private static final Duration GRAIN = Duration.ofMillis(50);
+  private static final Duration TICK = Duration.ofMillis(50);
 
   private final MemoryStore store = new MemoryStore();
-  /** Stays. */
+  /** The initial primary. */
   private final ManualMember n1 = new ManualMember("n1", store);
 
   @BeforeEach
-  void one_is_primary() {
+  void startPrimary() {
     n1.driver().join();
     n1.pass(POLL);
   }
@@ -64,17 +64,17 @@ class LeaveTaskTest {
     AtomicLong ended = new AtomicLong();
     CompletableFuture<Void> left = member.driver().leave();
     left.thenRun(() -> ended.set(member.context().clock().getAsLong()));
-    for (Duration passed = Duration.ZERO; !left.isDone(); passed = passed.plus(GRAIN)) {
+    for (Duration passed = Duration.ZERO; !left.isDone(); passed = passed.plus(TICK)) {
       assertThat(passed).isLessThan(DRAIN.multipliedBy(2));
-      member.pass(GRAIN);
-      ManualMember.passInSteps(GRAIN, GRAIN, others);
+      member.pass(TICK);
+      ManualMember.passInSteps(TICK, TICK, others);
     }
     assertThat(member.driver().state()).isEqualTo(NodeState.LEFT);
     return Duration.ofNanos(ended.get() - began);
   }
 
   @Test
-  void when_a_member_has_nothing_to_do_then_it_is_gone_at_once() {
+  void an_idle_member_leaves_immediately() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     assertThat(timeToLeave(n2, n1)).isLessThan(Duration.ofMillis(1));
     assertThat(new Registry(store.snapshot(), KEYS).record(NodeId.of("n2"))).isNull();
@@ -85,21 +85,21 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_a_primary_leaves_then_its_successor_has_a_slot_to_be_elected_and_to_begin_its_work() {
+  void a_leaving_primary_waits_one_election_slot_for_its_successor_to_start() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Void> left = n1.driver().leave();
-    n1.pass(GRAIN);
+    n1.pass(TICK);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEAVING);
-    n2.pass(GRAIN);
+    n2.pass(TICK);
     assertThat(n2.driver().process().believesPrimary()).isTrue();
     n1.pass(Duration.ofMillis(1));
     assertThat(left).isNotDone();
-    n1.pass(ManualMember.SETTINGS.electionSlot().minus(GRAIN));
+    n1.pass(ManualMember.SETTINGS.electionSlot().minus(TICK));
     assertThat(left).isCompleted();
   }
 
   @Test
-  void when_the_leader_of_an_election_leaves_then_it_is_gone_after_an_election_slot() {
+  void the_leader_of_an_election_leaves_after_one_election_slot() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Long> campaign = n2.driver().election("reports").campaign();
     ManualMember.pass(POLL, n1, n2);
@@ -109,13 +109,13 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_nobody_succeeds_a_primary_that_leaves_then_it_is_gone_after_an_election_slot() {
+  void a_primary_leaves_after_one_election_slot_even_without_a_successor() {
     joined(() -> CompletableFuture.completedFuture(null));
     assertThat(timeToLeave(n1)).isEqualTo(ManualMember.SETTINGS.electionSlot());
   }
 
   @Test
-  void when_the_application_drains_then_the_member_is_leaving_until_that_is_done() {
+  void a_member_stays_in_the_leaving_state_until_the_application_has_drained() {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ManualMember n2 = joined(() -> drained);
     CompletableFuture<Void> left = n2.driver().leave();
@@ -126,54 +126,54 @@ class LeaveTaskTest {
     assertThat(n2.driver().health().leaseLeft()).isPositive();
     drained.complete(null);
     assertThat(n2.wantsToRun()).isTrue();
-    n2.pass(GRAIN);
+    n2.pass(TICK);
     assertThat(left).isCompleted();
   }
 
   @Test
-  void when_the_listener_is_slow_then_the_member_goes_on_as_soon_as_its_actors_have_stopped() {
-    List<Runnable> kept = new ArrayList<>();
+  void a_leave_proceeds_as_soon_as_a_slow_listener_has_stopped_the_actors() {
+    List<Runnable> queued = new ArrayList<>();
     ManualMember n2 =
-        joined(new ManualMember("n2", store, kept::add, Runnable::run, Runnable::run, new LeastLoaded()));
+        joined(new ManualMember("n2", store, queued::add, Runnable::run, Runnable::run, new LeastLoaded()));
     n2.driver().actors().activate(A).join();
     n2.driver().leave();
     ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
-    List.copyOf(kept).forEach(Runnable::run);
+    List.copyOf(queued).forEach(Runnable::run);
     assertThat(n2.listener().events()).endsWith("deactivated a 1");
     assertThat(n2.wantsToRun()).isTrue();
-    n2.pass(GRAIN);
+    n2.pass(TICK);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
   }
 
   @Test
-  void when_the_application_never_drains_then_the_member_leaves_at_the_time_limit() {
+  void a_member_leaves_at_the_drain_timeout_if_the_application_never_drains() {
     ManualMember n2 = joined(CompletableFuture::new);
-    assertThat(timeToLeave(n2, n1)).isBetween(DRAIN, DRAIN.plus(GRAIN));
+    assertThat(timeToLeave(n2, n1)).isBetween(DRAIN, DRAIN.plus(TICK));
   }
 
   @Test
-  void when_the_drain_fails_or_throws_or_is_none_then_the_member_leaves_at_once() {
-    assertThat(timeToLeave(joined(() -> CompletableFuture.failedFuture(new IllegalStateException("a test's failure"))),
-        n1)).isLessThanOrEqualTo(GRAIN);
+  void a_member_leaves_immediately_if_the_drain_hook_fails_throws_or_returns_null() {
+    assertThat(timeToLeave(joined(() -> CompletableFuture.failedFuture(new IllegalStateException("injected failure"))),
+        n1)).isLessThanOrEqualTo(TICK);
     assertThat(timeToLeave(joined(() -> {
-      throw new IllegalStateException("a test's failure");
-    }), n1)).isLessThanOrEqualTo(GRAIN);
-    assertThat(timeToLeave(joined(() -> null), n1)).isLessThanOrEqualTo(GRAIN);
+      throw new IllegalStateException("injected failure");
+    }), n1)).isLessThanOrEqualTo(TICK);
+    assertThat(timeToLeave(joined(() -> null), n1)).isLessThanOrEqualTo(TICK);
   }
 
   @Test
-  void when_it_has_actors_then_the_member_hands_them_over_and_leaves_without_a_primary() {
+  void a_leaving_member_hands_over_its_actors_without_help_from_the_primary() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     n2.driver().actors().activate(A).join();
-    assertThat(timeToLeave(n2)).isLessThanOrEqualTo(GRAIN);
+    assertThat(timeToLeave(n2)).isLessThanOrEqualTo(TICK);
     assertThat(n2.listener().events()).containsSubsequence("deactivated a 1", "left n2");
-    n1.pass(GRAIN);
+    n1.pass(TICK);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
   @Test
-  void when_two_members_leave_together_then_they_do_not_pass_their_actors_to_each_other_for_long() {
+  void the_actors_of_two_members_that_leave_together_soon_reach_the_remaining_member() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     ManualMember n3 = joined(new ManualMember("n3", store));
     n2.driver().actors().activate(A).join();
@@ -185,47 +185,47 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_the_strategy_does_not_return_then_the_member_leaves_its_actors_to_the_primary() {
-    List<Runnable> kept = new ArrayList<>();
+  void the_primary_moves_the_actors_of_a_leaving_member_whose_placement_strategy_blocks() {
+    List<Runnable> queued = new ArrayList<>();
     ManualMember n2 = joined(
-        new ManualMember("n2", store, Runnable::run, kept::add, Runnable::run, new LeastLoaded()));
+        new ManualMember("n2", store, Runnable::run, queued::add, Runnable::run, new LeastLoaded()));
     CompletableFuture<Long> activated = n2.driver().actors().activate(A);
-    kept.remove(0).run();
+    queued.remove(0).run();
     assertThat(activated).isCompleted();
     assertThat(timeToLeave(n2, n1)).isBetween(POLL, POLL.multipliedBy(3));
-    n1.pass(GRAIN);
+    n1.pass(TICK);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
   @Test
-  void when_its_actors_cannot_be_moved_then_the_member_leaves_at_the_time_limit() {
+  void a_member_leaves_at_the_drain_timeout_if_its_actors_cannot_be_moved() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     n2.driver().actors().activate(A).join();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.actors().placement(A), Bytes.of((byte) 9)));
-    assertThat(timeToLeave(n2, n1)).isBetween(DRAIN, DRAIN.plus(GRAIN));
+    assertThat(timeToLeave(n2, n1)).isBetween(DRAIN, DRAIN.plus(TICK));
   }
 
   @Test
-  void when_its_counter_of_actors_is_damaged_then_the_member_says_so_and_leaves_once_the_primary_has_removed_it() {
+  void a_member_with_a_damaged_actor_counter_reports_it_and_leaves_within_two_polls() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     n2.driver().actors().activate(A).join();
     Bytes counter = KEYS.actors().host(new ActorHost(n2.context().self(), n2.driver().process().incarnation()));
     StoreFixture.commit(store, transaction -> transaction.set(counter, Bytes.of((byte) 9)));
-    assertThat(timeToLeave(n2, n1)).isBetween(GRAIN, POLL.multipliedBy(2));
+    assertThat(timeToLeave(n2, n1)).isBetween(TICK, POLL.multipliedBy(2));
     assertThat(n2.listener().events()).contains("damaged " + Keys.describe(counter));
   }
 
   @Test
-  void when_a_member_could_not_hand_its_actors_over_then_it_waits_for_the_primary_also_after_an_outage() {
-    HookedLink way = new HookedLink(store);
+  void a_leaving_member_keeps_waiting_for_the_primary_to_move_its_actors_after_an_outage() {
+    HookedLink link = new HookedLink(store);
     ManualMember n2 = joined(new ManualMember(
-        "n2", way, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> Map.of()));
+        "n2", link, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> Map.of()));
     n2.driver().actors().activate(A).join();
     n2.driver().leave();
     n2.pass(Duration.ofMillis(1));
-    way.cut();
+    link.cut();
     n2.pass(POLL);
-    way.heal();
+    link.heal();
     n2.pass(POLL);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
@@ -234,32 +234,31 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_the_store_is_away_then_a_primary_claims_nothing_after_its_lease_and_leaves_soon_after_it_is_back() {
-    HookedLink way = new HookedLink(store);
-    assertThat(timeToLeave(n1)).isLessThanOrEqualTo(GRAIN);
-    ManualMember n2 = joined(new ManualMember("n2", way));
+  void a_primary_that_leaves_during_an_outage_steps_down_at_lease_expiry_and_finishes_after_the_outage() {
+    HookedLink link = new HookedLink(store);
+    assertThat(timeToLeave(n1)).isLessThanOrEqualTo(TICK);
+    ManualMember n2 = joined(new ManualMember("n2", link));
     assertThat(n2.driver().process().believesPrimary()).isTrue();
-    way.cut();
+    link.cut();
     CompletableFuture<Void> left = n2.driver().leave();
     n2.pass(ManualMember.CONFIG.leaseDuration().plus(POLL));
     assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(n2.driver().process().isPrimary(n2.context().reading())).isFalse();
     assertThat(left).isNotDone();
-    way.heal();
+    link.heal();
     n2.pass(ManualMember.CONFIG.longestBackoff());
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(left).isCompleted();
   }
 
-  /** It was taken all the same. */
   @Test
-  void when_the_last_step_ends_with_an_exception_then_the_member_has_left() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n2 = joined(new ManualMember("n2", way));
-    way.tells(outcome -> {
+  void a_leave_completes_if_its_last_commit_is_applied_but_throws() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n2 = joined(new ManualMember("n2", link));
+    link.tells(outcome -> {
       if (new Registry(store.snapshot(), KEYS).record(n2.context().self()) == null) {
-        way.tells(any -> any);
-        throw new IllegalStateException("a test's failure");
+        link.tells(any -> any);
+        throw new IllegalStateException("injected failure");
       }
       return outcome;
     });
@@ -267,9 +266,9 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_no_member_can_take_its_actors_then_the_last_member_leaves_at_once() {
+  void the_last_member_leaves_immediately_even_if_it_has_actors() {
     n1.driver().actors().activate(A).join();
-    assertThat(timeToLeave(n1)).isLessThanOrEqualTo(GRAIN.multipliedBy(2));
+    assertThat(timeToLeave(n1)).isLessThanOrEqualTo(TICK.multipliedBy(2));
     assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     n1.driver().join();
     n1.pass(POLL.multipliedBy(2));
@@ -277,7 +276,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void when_its_steps_conflict_then_the_member_leaves_after_growing_pauses() {
+  void a_conflicting_leave_is_retried_with_backoff() {
     AtomicInteger conflicts = new AtomicInteger();
     ScriptedStore scripted = new ScriptedStore(store,
         transaction -> conflicts.getAndDecrement() > 0 ? Fault.CONFLICT : Fault.NONE);
@@ -289,9 +288,9 @@ class LeaveTaskTest {
     assertThat(timeToLeave(n2, n1)).as("the first pauses are short again").isLessThan(Duration.ofMillis(50));
   }
 
-  /** A step that was taken for lost may have been applied. */
+  /** A commit that the member considered lost may have been applied. */
   @Test
-  void when_its_record_is_leaving_already_then_the_member_goes_on_from_there() {
+  void a_leave_completes_if_the_node_record_is_already_in_the_leaving_state() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     NodeId node = n2.context().self();
     StoreFixture.commit(store, transaction -> {
@@ -304,7 +303,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void an_actor_whose_start_outlasts_the_drain_timeout_is_deactivated_before_left() {
+  void an_actor_whose_start_outlasts_the_drain_timeout_is_deactivated_before_the_left_callback() {
     ManualMember slow = new ManualMember("n9", new MemoryStore());
     ManualMember.join(slow);
     List<String> events = new ArrayList<>();

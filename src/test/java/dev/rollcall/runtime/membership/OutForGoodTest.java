@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the probes of an orchestrator see: whether a member is ready, and whether only a restart can make it so. */
+/** Tests what an orchestrator's probes see: whether a member is ready, and whether it needs a restart. */
 class OutForGoodTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration REFRESH = ManualMember.SETTINGS.refreshInterval();
@@ -46,8 +46,8 @@ class OutForGoodTest {
     assertThat(health.complaints()).isEmpty();
   }
 
-  /** Also checks that another call of join ends it. */
-  private void assertOut(ManualMember member, Code code) {
+  /** Asserts that the member is in a terminal state for the given reason, and that {@code join} clears it. */
+  private void assertTerminal(ManualMember member, Code code) {
     member.pass(LONG);
     MemberHealth health = member.driver().health();
     assertThat(health.state()).isEqualTo(NodeState.LEFT);
@@ -63,7 +63,7 @@ class OutForGoodTest {
   }
 
   @Test
-  void when_the_application_asks_a_member_to_leave_then_it_is_not_ready_and_needs_no_restart() {
+  void a_member_that_left_on_request_is_not_ready_and_needs_no_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     n1.driver().leave();
     n1.pass(LONG);
@@ -71,7 +71,7 @@ class OutForGoodTest {
   }
 
   @Test
-  void when_a_member_is_evicted_then_it_needs_a_restart_once_it_has_left() {
+  void an_evicted_member_needs_a_restart_once_it_has_left() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     assertThat(Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation())).isTrue();
     List<Boolean> whileLeaving = new ArrayList<>();
@@ -79,36 +79,36 @@ class OutForGoodTest {
     n1.pass(REFRESH);
     assertThat(n1.listener().events()).contains("evicted");
     assertThat(whileLeaving.get(0)).isFalse();
-    assertOut(n1, Code.EVICTED);
+    assertTerminal(n1, Code.EVICTED);
   }
 
   @Test
-  void when_a_member_is_failed_after_it_was_evicted_then_it_needs_a_restart() {
+  void a_member_marked_failed_after_its_eviction_needs_a_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation());
     fail(n1.context().self());
-    assertOut(n1, Code.EVICTED);
+    assertTerminal(n1, Code.EVICTED);
   }
 
   @Test
-  void when_another_process_runs_as_the_node_then_the_older_one_needs_a_restart() {
+  void a_member_superseded_by_another_process_needs_a_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     ManualMember twin = new ManualMember("n1", store);
     twin.driver().join();
     twin.pass(LONG);
     assertThat(twin.driver().health().isReady()).isTrue();
-    assertOut(n1, Code.SUPERSEDED);
+    assertTerminal(n1, Code.SUPERSEDED);
   }
 
   @Test
-  void when_a_member_is_failed_and_may_not_rejoin_then_it_needs_a_restart() {
+  void a_failed_member_needs_a_restart_if_rejoining_is_disabled() {
     ManualMember n1 = joined(ManualMember.SETTINGS.withRejoin(false));
     fail(n1.context().self());
-    assertOut(n1, Code.REJOIN_OFF);
+    assertTerminal(n1, Code.REJOIN_OFF);
   }
 
   @Test
-  void when_a_join_is_given_up_because_data_cannot_be_read_then_the_process_needs_a_restart() {
+  void a_member_whose_join_failed_on_unreadable_data_needs_a_restart() {
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.format(), Bytes.of((byte) 99)));
     ManualMember n1 = new ManualMember("n1", store);
     n1.driver().join();
@@ -119,13 +119,13 @@ class OutForGoodTest {
   }
 
   @Test
-  void when_the_thread_of_a_member_has_died_then_the_process_needs_a_restart() {
+  void a_member_whose_thread_has_died_needs_a_restart() {
     List<Complaint> dead = List.of(new Complaint(Code.THREAD_DEAD, ""));
     assertThat(new MemberHealth(NodeState.FAILED, Duration.ZERO, true, true, dead).needsRestart()).isTrue();
   }
 
   @Test
-  void when_the_store_is_away_then_a_member_is_ready_until_its_lease_is_over_and_needs_no_restart() {
+  void during_an_outage_a_member_is_ready_until_its_lease_expires_and_needs_no_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     link.cutOff();
     n1.pass(ManualMember.CONFIG.leaseDuration().dividedBy(2));

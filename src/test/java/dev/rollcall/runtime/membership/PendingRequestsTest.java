@@ -28,32 +28,32 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** How requests to join and to leave end, where one follows the other or the member is failed meanwhile. */
+/** Tests how join and leave requests complete when they overlap, or when the member fails meanwhile. */
 class PendingRequestsTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration SOON = Duration.ofMillis(1);
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
-  private final ManualMember n1 = new ManualMember("n1", way);
+  private final HookedLink link = new HookedLink(store);
+  private final ManualMember n1 = new ManualMember("n1", link);
 
   @Test
-  void when_a_member_is_asked_to_leave_before_it_has_joined_then_the_join_ends_as_cancelled() {
-    way.cut();
+  void a_leave_request_cancels_a_pending_join() {
+    link.cut();
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(POLL);
     CompletableFuture<Void> left = n1.driver().leave();
     assertThat(left).isCompleted();
     assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was asked to leave before it had joined");
-    way.heal();
+    link.heal();
     n1.pass(POLL);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
   }
 
   @Test
-  void when_a_member_is_asked_to_join_while_it_leaves_then_it_leaves_first_and_joins_at_once() {
+  void a_join_requested_during_a_leave_runs_right_after_the_leave() {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ManualMember n2 = new ManualMember("n2", store, ManualMember.SETTINGS, PeerProbes.NONE, () -> drained);
     n2.driver().join();
@@ -74,7 +74,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_caller_gives_up_a_join_while_the_member_leaves_then_the_member_still_joins_again() {
+  void a_leaving_member_still_rejoins_if_the_caller_cancels_the_join_future() {
     n1.driver().join();
     n1.pass(POLL);
     CompletableFuture<Void> left = n1.driver().leave();
@@ -86,7 +86,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_member_could_leave_only_after_several_tries_then_it_joins_again_at_once_all_the_same() {
+  void the_backoff_of_a_retried_leave_does_not_delay_the_next_join() {
     AtomicInteger conflicts = new AtomicInteger();
     ManualMember n2 = new ManualMember("n2", new ScriptedStore(store,
         transaction -> conflicts.getAndDecrement() > 0 ? Fault.CONFLICT : Fault.NONE));
@@ -103,7 +103,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_member_is_asked_again_then_it_answers_at_once() {
+  void a_redundant_join_or_leave_completes_immediately() {
     assertThat(n1.driver().leave()).isCompleted();
     n1.driver().join();
     n1.pass(SOON);
@@ -113,17 +113,17 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_member_that_is_to_stay_out_was_failed_then_it_does_until_it_is_asked() {
-    ManualMember n2 = new ManualMember("n2", way, ManualMember.SETTINGS.withRejoin(false));
+  void with_rejoin_disabled_a_member_marked_failed_during_an_outage_rejoins_only_on_request() {
+    ManualMember n2 = new ManualMember("n2", link, ManualMember.SETTINGS.withRejoin(false));
     ManualMember n3 = new ManualMember("n3", store);
     n3.driver().join();
     n3.pass(POLL);
     n2.driver().join();
     n2.pass(SOON);
-    way.cut();
+    link.cut();
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n2, n3);
     CompletableFuture<MembershipView> meanwhile = n2.driver().join();
-    way.heal();
+    link.heal();
     ManualMember.pass(POLL, n2, n3);
     assertThat(n2.listener().events()).contains("leaseLost", "failed n2").doesNotContain("leaseRegained");
     assertThat(new Registry(store.snapshot(), KEYS).failures(n2.context().self()).orElseThrow().count())
@@ -140,8 +140,8 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_member_that_is_to_stay_out_was_failed_while_it_was_paused_then_it_does_so_too() {
-    ManualMember n2 = joinedBeside();
+  void with_rejoin_disabled_a_member_marked_failed_during_a_pause_does_not_rejoin() {
+    ManualMember n2 = joinPeer();
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS.withRejoin(false));
     ManualMember.join(n3);
     Duration enough = ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2));
@@ -154,7 +154,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_data_is_damaged_then_a_join_that_was_asked_for_fails_and_can_be_repeated() {
+  void an_explicit_join_fails_on_damaged_data_and_can_be_repeated_after_the_repair() {
     Bytes key = KEYS.node(NodeId.of("n1"));
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
     CompletableFuture<MembershipView> joined = n1.driver().join();
@@ -170,19 +170,19 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_the_store_throws_then_a_join_that_was_asked_for_fails() {
-    way.onCall(call -> {
-      throw new IllegalStateException("a test's failure");
+  void an_explicit_join_fails_if_the_store_throws_an_unexpected_exception() {
+    link.onCall(call -> {
+      throw new IllegalStateException("injected failure");
     });
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(POLL);
     assertThatThrownBy(() -> joined.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("a test's failure");
+        .hasMessageContaining("injected failure");
   }
 
   @Test
-  void when_data_is_damaged_while_a_member_is_joining_then_it_gives_up_its_record() {
-    ManualMember n2 = joinedBeside();
+  void a_joining_member_that_finds_damaged_data_removes_its_node_record() {
+    ManualMember n2 = joinPeer();
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
     ManualMember.pass(POLL, n1, n2);
@@ -194,16 +194,16 @@ class PendingRequestsTest {
   }
 
   @Test
-  void when_a_join_is_repeated_before_the_member_has_given_up_its_record_then_it_runs_actors_and_leads() {
-    ManualMember n2 = joinedBeside();
+  void a_member_can_run_actors_and_lead_if_a_failed_join_is_repeated_before_its_cleanup() {
+    ManualMember n2 = joinPeer();
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    joined.whenComplete((view, failure) -> way.cut());
+    joined.whenComplete((view, failure) -> link.cut());
     ManualMember.pass(POLL, n1, n2);
     assertThat(joined).isCompletedExceptionally();
     repair.get().run();
     CompletableFuture<MembershipView> again = n1.driver().join();
-    way.heal();
+    link.heal();
     ManualMember.pass(POLL.multipliedBy(4), n1, n2);
     assertThat(again).isCompleted();
     n1.driver().actors().activate(ActorId.of("a"));
@@ -213,16 +213,16 @@ class PendingRequestsTest {
     assertThat(campaign).isCompleted();
   }
 
-  /** Nobody waits for that join. */
+  /** An automatic rejoin has no caller to report the failure to. */
   @Test
-  void when_data_is_damaged_then_a_member_that_was_failed_tries_to_join_until_it_is_repaired() {
-    ManualMember n2 = joinedBeside();
+  void an_automatic_rejoin_is_retried_until_damaged_data_is_repaired() {
+    ManualMember n2 = joinPeer();
     n1.driver().join();
     ManualMember.pass(POLL, n1, n2);
-    way.cut();
+    link.cut();
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
     Runnable repair = damage(KEYS.incarnation());
-    way.heal();
+    link.heal();
     ManualMember.pass(POLL.multipliedBy(4), n1, n2);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     repair.run();
@@ -230,17 +230,17 @@ class PendingRequestsTest {
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
-  private ManualMember joinedBeside() {
+  private ManualMember joinPeer() {
     ManualMember n2 = new ManualMember("n2", store);
     n2.driver().join();
     n2.pass(POLL);
     return n2;
   }
 
-  /** Returns where the repair is, once there is damage. */
+  /** Corrupts the view number once n1 is Joining. The returned reference then holds the repair action. */
   private AtomicReference<Runnable> damageWhileJoining() {
     AtomicReference<Runnable> repair = new AtomicReference<>();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (n1.driver().state() == NodeState.JOINING && repair.get() == null) {
         repair.set(damage(KEYS.viewNumber()));
       }
@@ -248,26 +248,26 @@ class PendingRequestsTest {
     return repair;
   }
 
-  /** Returns the repair. */
+  /** Corrupts the key's value, and returns an action that repairs it. */
   private Runnable damage(Bytes key) {
-    Bytes sound = StoreFixture.read(store, key);
+    Bytes original = StoreFixture.read(store, key);
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
-    return () -> StoreFixture.commit(store, transaction -> transaction.set(key, sound));
+    return () -> StoreFixture.commit(store, transaction -> transaction.set(key, original));
   }
 
   @Test
-  void when_a_member_is_closed_then_all_requests_end() {
-    way.cut();
+  void closing_a_member_cancels_pending_joins_and_leaves() {
+    link.cut();
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(POLL);
     n1.driver().close();
     assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was closed");
-    ManualMember n2 = new ManualMember("n2", way);
-    way.heal();
+    ManualMember n2 = new ManualMember("n2", link);
+    link.heal();
     n2.driver().join();
     n2.pass(POLL);
-    way.cut();
+    link.cut();
     CompletableFuture<Void> left = n2.driver().leave();
     n2.driver().close();
     assertThatThrownBy(() -> left.getNow(null)).isInstanceOf(CancellationException.class)

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What a member has read with a heartbeat whose outcome it learns much later. */
+/** Tests that a member discards what it read with a heartbeat whose commit outcome is resolved much later. */
 class SettledHeartbeatTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void when_a_heartbeat_is_settled_after_a_long_outage_then_the_watch_begins_again() {
+  void resolving_a_heartbeat_after_a_long_outage_does_not_make_peers_look_silent() {
     MemoryStore store = new MemoryStore();
     StoreLink link = new StoreLink(store);
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
@@ -24,7 +24,7 @@ class SettledHeartbeatTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", new ScriptedStore(link, transaction -> fault.get()));
     ManualMember.join(n1, n2, n3);
-    // Until then it watches many nodes, and polls them apart from its heartbeats.
+    // Wait until n3 reads its peers in its heartbeat transaction. A new member polls them separately.
     ManualMember.pass(LEASE.multipliedBy(3), n1, n2, n3);
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
     ManualMember.timeUntil(() -> !n3.driver().health().settled(), Duration.ofMillis(1), n3);

@@ -23,14 +23,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An observer finds actors, mostly without the store, and does not go on with a location that is over. */
+/** Tests that an observer caches actor locations and drops stale ones. */
 class ActorLocationsTest {
   private static final Keys KEYS = new Keys("test");
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", store);
   private final ManualMember n2 = new ManualMember("n2", store);
   private final AtomicInteger reads = new AtomicInteger();
@@ -38,23 +38,23 @@ class ActorLocationsTest {
   private final ObserverDriver observer = new ObserverDriver(
       store, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
   private final ActorLocations actors =
-      new ActorLocations(way, KEYS, () -> nowNanos, observer, Runnable::run, new PlacementWatches.Budget(1_000));
+      new ActorLocations(link, KEYS, () -> nowNanos, observer, Runnable::run, new PlacementWatches.Budget(1_000));
 
   @BeforeEach
-  void n2_runs_the_actor() {
+  void placeActorOnN2() {
     ManualMember.join(n1, n2);
     place(n2, 1);
     observer.run();
-    // As for an actor beyond those that are watched.
-    way.watches(watch -> new CompletableFuture<>());
-    way.onCall(call -> reads.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
+    // Watches never fire, as for an actor beyond the observer's watch limit.
+    link.watches(watch -> new CompletableFuture<>());
+    link.onCall(call -> reads.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
   }
 
   private static ActorHost host(ManualMember member) {
     return new ActorHost(member.context().self(), member.driver().process().incarnation());
   }
 
-  /** Places the actor as often as it takes to get to this epoch. */
+  /** Places the actor on the member for epoch 1, or moves it there for the next epoch. */
   private void place(ManualMember member, long epoch) {
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);
@@ -68,19 +68,19 @@ class ActorLocationsTest {
   }
 
   @Test
-  void when_an_actor_is_located_again_and_again_then_the_store_is_read_once() {
+  void repeated_lookups_of_an_actor_read_the_store_once() {
     ActorLocation location = actors.locate(CART).orElseThrow();
     assertThat(location.host().address()).isEqualTo("n2:1");
     assertThat(location.epoch()).isEqualTo(1);
     assertThat(actors.locate(CART)).contains(location);
     assertThat(reads).hasValue(1);
-    way.cut();
+    link.cut();
     assertThat(actors.locate(CART)).contains(location);
     assertThatThrownBy(() -> actors.locate(ActorId.of("other"))).isInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
-  void when_the_host_has_left_then_its_actors_are_looked_for() {
+  void a_cached_location_is_read_again_after_its_host_has_left() {
     actors.locate(CART);
     n2.driver().leave();
     ManualMember.timeUntil(() -> n2.driver().state() == NodeState.LEFT, POLL, n1, n2);
@@ -89,7 +89,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void when_an_actor_was_not_found_then_its_next_location_is_read_once() {
+  void a_location_reported_as_stale_is_read_again_until_a_later_epoch_is_cached() {
     ActorLocation wrong = actors.locate(CART).orElseThrow();
     assertThat(actors.locateAfter(CART, wrong.epoch())).as("it has not started yet").contains(wrong);
     place(n1, 2);
@@ -102,7 +102,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void when_a_location_is_old_then_it_is_read_again() {
+  void a_cached_location_expires_after_the_refresh_interval() {
     actors.locate(CART);
     place(n1, 2);
     nowNanos += ObserverDriver.REFRESH.toNanos() + 1;
@@ -110,7 +110,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void when_the_observer_does_not_know_the_host_yet_then_the_location_is_trusted() {
+  void a_location_is_cached_even_if_its_host_is_not_in_the_observers_view_yet() {
     ManualMember n3 = new ManualMember("n3", store);
     ManualMember.join(n3);
     place(n3, 2);
@@ -121,7 +121,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void when_an_actor_has_no_host_then_it_has_no_location() {
+  void an_actor_without_a_host_has_no_location() {
     assertThat(actors.locate(ActorId.of("other"))).isEmpty();
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The cache of an observer, at its real size. */
+/** Tests the observer's location cache at its production capacity. */
 class BoundedCacheTest {
   private static final int CAPACITY = ActorLocations.CAPACITY;
 
@@ -22,7 +22,7 @@ class BoundedCacheTest {
   }
 
   @Test
-  void when_it_is_full_then_each_new_key_evicts_one_entry() {
+  void each_new_key_evicts_one_entry_from_a_full_cache() {
     put(0, CAPACITY);
     put(0, 10);
     assertThat(cachedBelow(CAPACITY)).isEqualTo(CAPACITY);
@@ -32,7 +32,7 @@ class BoundedCacheTest {
   }
 
   @Test
-  void when_many_keys_are_used_once_then_those_in_use_stay() {
+  void frequently_used_keys_survive_a_scan_of_many_other_keys() {
     for (int from = 0; from < 3 * CAPACITY; from += 1_000) {
       put(from, from + 1_000);
       assertThat(cachedBelow(100)).isEqualTo(100);
@@ -40,7 +40,7 @@ class BoundedCacheTest {
   }
 
   @Test
-  void when_a_writer_holds_the_lock_then_a_reader_does_not_wait() throws Exception {
+  void a_cache_read_does_not_block_while_a_writer_holds_the_lock() throws Exception {
     put(0, 1);
     synchronized (cache) {
       assertThat(Await.result(CompletableFuture.supplyAsync(() -> cache.get(0)))).isZero();

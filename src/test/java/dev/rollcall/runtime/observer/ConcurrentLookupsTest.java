@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many threads miss the cache for one name, while the first one's read is held at its end. */
+/** Tests concurrent cache misses for one actor, by blocking the first caller's store read. */
 class ConcurrentLookupsTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final int CALLERS = 8;
@@ -33,7 +33,7 @@ class ConcurrentLookupsTest {
   private final CountDownLatch released = new CountDownLatch(1);
 
   @BeforeEach
-  void reads_are_held() {
+  void joinAndBlockReads() {
     ManualMember.join(n1, n2);
     router.driver.run();
     router.transactions.set(0);
@@ -48,7 +48,7 @@ class ConcurrentLookupsTest {
     });
   }
 
-  /** Returns when all callers wait. */
+  /** Starts a lookup on each of {@code callers} threads, and returns once all of them are blocked. */
   private List<FutureTask<String>> locate(int callers) {
     List<FutureTask<String>> answers = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
@@ -64,7 +64,7 @@ class ConcurrentLookupsTest {
   }
 
   @Test
-  void when_callers_miss_together_then_they_share_one_read() throws Exception {
+  void concurrent_cache_misses_share_one_store_read() throws Exception {
     Router.place(store, KEYS, CART, n1);
     List<FutureTask<String>> answers = locate(CALLERS);
     released.countDown();
@@ -76,7 +76,7 @@ class ConcurrentLookupsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void when_the_actor_is_placed_during_a_read_then_later_callers_share_the_next_read(boolean hadHost) throws Exception {
+  void lookups_that_start_after_a_placement_do_not_use_an_older_read_in_flight(boolean hadHost) throws Exception {
     if (hadHost) {
       Router.place(store, KEYS, CART, n1);
     }
@@ -92,15 +92,15 @@ class ConcurrentLookupsTest {
   }
 
   @Test
-  void when_the_shared_read_fails_then_all_callers_fail_and_the_next_call_reads_again() {
+  void a_failed_shared_read_fails_all_its_callers_and_is_not_cached() {
     holdReadsAt(HookedLink.BEGIN);
-    router.way.cut();
+    router.link.cut();
     List<FutureTask<String>> answers = locate(CALLERS);
     released.countDown();
     answers.forEach(answer -> assertThatThrownBy(() -> answer.get(1, TimeUnit.MINUTES))
         .hasCauseInstanceOf(StoreUnavailableException.class));
     assertThat(router.transactions).hasValue(1);
-    router.way.heal();
+    router.link.heal();
     assertThat(router.actors.locate(CART)).isEmpty();
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An observer follows leaders and actors without polling. Its clock stands still unless a test moves it. */
+/** Tests that an observer follows leaders and actors through watches. Its clock advances only when a test moves it. */
 class PlacementWatchesTest {
   private static final ActorId REPORTS = ActorId.of("reports");
   private static final Duration STEP = Duration.ofMillis(25);
@@ -34,7 +34,7 @@ class PlacementWatchesTest {
   private long halfTrips;
 
   @BeforeEach
-  void n3_leads() {
+  void electN3() {
     ManualMember.join(n1, n2, n3);
     n3.awaits(election(n3).campaign());
     router.driver.run();
@@ -57,7 +57,7 @@ class PlacementWatchesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1_000})
-  void when_a_leader_resigns_then_the_vacancy_and_the_next_leader_are_seen_at_once(int otherElections) {
+  void an_observer_sees_a_resignation_and_the_next_leader_immediately(int otherElections) {
     locateMany(router.leaders, KEYS.elections(), otherElections);
     assertThat(leader()).isEqualTo("n3");
     n3.awaits(election(n3).resign());
@@ -70,7 +70,7 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void when_a_leader_dies_then_its_successor_is_seen_before_the_node_is_failed() {
+  void an_observer_sees_the_successor_of_a_dead_leader_before_the_node_is_marked_failed() {
     CompletableFuture<Long> elected = election(n2).campaign();
     assertThat(leader()).isEqualTo("n3");
     ManualMember.timeUntil(elected::isDone, STEP, n1, n2);
@@ -80,7 +80,7 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void when_an_actor_is_moved_or_deactivated_then_that_is_seen_at_once() {
+  void an_observer_sees_the_move_or_deactivation_of_an_actor_immediately() {
     ActorId cart = ActorId.of("cart");
     n1.awaits(n1.driver().actors().activate(cart));
     assertThat(node(router.actors.locate(cart))).isEqualTo("n1");
@@ -93,7 +93,7 @@ class PlacementWatchesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1_000})
-  void when_the_leader_changes_during_a_read_then_the_result_is_not_used_again(int otherElections) {
+  void a_lookup_result_is_not_reused_if_the_leader_changed_during_the_read(int otherElections) {
     locateMany(router.leaders, KEYS.elections(), otherElections);
     router.onCall(call -> {
       if (call.equals("tryCommit") && election(n3).isLeader()) {
@@ -106,30 +106,31 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void when_nothing_changes_then_nothing_is_read() {
+  void an_unchanged_leader_is_served_from_the_cache() {
     leader();
     router.pass(ObserverDriver.REFRESH);
     assertThat(router.transactionsOf(this::leader)).isZero();
   }
 
   @Test
-  void when_many_names_are_cached_then_the_watches_are_few_and_are_cancelled_when_idle() {
-    long ofDriver = router.openWatches();
+  void location_watches_are_limited_in_number_and_cancelled_when_idle() {
+    long driverWatches = router.openWatches();
     locateMany(router.actors, KEYS, 1_000);
-    assertThat(router.openWatches() - ofDriver).isEqualTo(PlacementWatches.MOST);
+    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MOST);
     locateMany(router.leaders, KEYS.elections(), 1_000);
-    assertThat(router.openWatches() - ofDriver - 2L * PlacementWatches.MOST).isBetween(1L, (long) ActorKeys.GROUPS);
+    assertThat(router.openWatches() - driverWatches - 2L * PlacementWatches.MOST)
+        .isBetween(1L, (long) ActorKeys.GROUPS);
     router.leaders.close();
     leader();
     router.actors.cancelExpiredWatches();
-    assertThat(router.openWatches() - ofDriver).isEqualTo(PlacementWatches.MOST);
+    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MOST);
     router.pass(ObserverDriver.REFRESH.plusNanos(1));
     router.actors.cancelExpiredWatches();
-    assertThat(router.openWatches()).isEqualTo(ofDriver);
+    assertThat(router.openWatches()).isEqualTo(driverWatches);
     for (int i = 0; i < 3; i++) {
       router.actors.locateAfter(ActorId.of("other-999"), 1);
     }
-    assertThat(router.openWatches() - ofDriver).as("a name gets a free watch, and only one").isOne();
+    assertThat(router.openWatches() - driverWatches).as("a name gets a free watch, and only one").isOne();
   }
 
   /** Returns an observer whose round trips advance {@link #halfTrips}. */
@@ -177,15 +178,15 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void when_watches_fail_then_locations_are_still_cached() {
-    router.way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many")));
+  void locations_are_cached_even_if_watches_fail() {
+    router.link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many")));
     leader();
     assertThat(router.transactionsOf(this::leader)).isZero();
   }
 
   @Test
-  void when_watches_fire_without_a_change_then_the_reads_are_spaced() {
-    router.way.watches(watch -> CompletableFuture.completedFuture(null));
+  void reads_are_rate_limited_if_watches_fire_without_a_change() {
+    router.link.watches(watch -> CompletableFuture.completedFuture(null));
     leader();
     assertThat(router.transactionsOf(this::leader)).isOne();
     assertThat(router.transactionsOf(this::leader)).isZero();

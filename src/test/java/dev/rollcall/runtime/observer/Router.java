@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 final class Router {
   static final Keys KEYS = new Keys("test");
 
-  final HookedLink way;
+  final HookedLink link;
   final ObserverDriver driver;
   final ActorLocations actors;
   final ActorLocations leaders;
@@ -39,21 +39,21 @@ final class Router {
   }
 
   Router(Store store, PlacementWatches.Budget budget) {
-    way = new HookedLink(store);
+    link = new HookedLink(store);
     driver = new ObserverDriver(
-        way, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
-    actors = new ActorLocations(way, KEYS, () -> nowNanos, driver, read -> background.execute(read), budget);
+        link, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
+    actors = new ActorLocations(link, KEYS, () -> nowNanos, driver, read -> background.execute(read), budget);
     leaders =
-        new ActorLocations(way, KEYS.elections(), () -> nowNanos, driver, read -> background.execute(read), budget);
+        new ActorLocations(link, KEYS.elections(), () -> nowNanos, driver, read -> background.execute(read), budget);
     onCall(call -> {});
-    way.watches(watch -> {
+    link.watches(watch -> {
       watches.add(watch);
       return watch;
     });
   }
 
   void onCall(Consumer<String> hook) {
-    way.onCall(call -> {
+    link.onCall(call -> {
       transactions.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0);
       hook.accept(call.name());
     });
@@ -63,7 +63,7 @@ final class Router {
     return watches.stream().filter(watch -> !watch.isDone()).count();
   }
 
-  /** Moves the clock; the driver does not run. */
+  /** Advances the clock without running the observer's driver. */
   void pass(Duration time) {
     nowNanos = Math.addExact(nowNanos, time.toNanos());
   }

@@ -17,21 +17,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** An observer with its thread, beside a real member. */
+/** Tests an observer and a member on real threads. */
 class RunningObserverTest {
   private static final NodeId N1 = NodeId.of("n1");
 
   private final MemoryStore store = new MemoryStore();
-  private final RecordingListener heard = new RecordingListener();
+  private final RecordingListener listener = new RecordingListener();
 
   @Test
-  void when_a_cluster_is_observed_then_its_state_is_known_at_once_and_changes_are_heard() {
+  void an_observer_knows_the_cluster_state_when_it_opens_and_delivers_later_changes() {
     try (
         ClusterMember member = ClusterMember.builder("orders", N1, store).address("here:1").tag("rack", "r7").start()) {
       member.join().join();
       ActorId cart = ActorId.of("cart");
       member.actors().activate(cart).join();
-      try (ClusterObserver observer = ClusterObserver.open(store, "orders", heard)) {
+      try (ClusterObserver observer = ClusterObserver.open(store, "orders", listener)) {
         assertThat(observer.isCurrent()).isTrue();
         assertThat(observer.complaint()).isEmpty();
         assertThat(observer.view()).isEqualTo(member.view());
@@ -39,9 +39,9 @@ class RunningObserverTest {
         assertThat(observer.members().get(N1).tags().values()).containsExactly(java.util.Map.entry("rack", "r7"));
         assertThat(observer.primary()).isEqualTo(member.primary());
         assertThat(observer.locate(cart).orElseThrow().host()).isEqualTo(observer.members().get(N1));
-        heard.await("primaryElected n1");
+        listener.await("primaryElected n1");
         member.leave().join();
-        heard.await("left n1");
+        listener.await("left n1");
         assertThat(observer.members()).isEmpty();
         assertThat(observer.primary()).isEmpty();
       }
@@ -49,11 +49,11 @@ class RunningObserverTest {
   }
 
   @Test
-  void when_watches_are_lost_and_a_leader_has_resigned_then_asking_again_finds_the_next_term() throws Exception {
-    HookedLink way = new HookedLink(store);
-    way.watches(watch -> new CompletableFuture<>());
+  void a_repeated_leader_lookup_finds_the_next_term_even_if_watches_are_lost() throws Exception {
+    HookedLink link = new HookedLink(store);
+    link.watches(watch -> new CompletableFuture<>());
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
-        ClusterObserver observer = ClusterObserver.open(way, "orders")) {
+        ClusterObserver observer = ClusterObserver.open(link, "orders")) {
       Await.result(member.join());
       Await.result(member.election("reports").campaign());
       LeaderInfo wrong = observer.leader("reports").orElseThrow();
@@ -66,54 +66,54 @@ class RunningObserverTest {
   }
 
   @Test
-  void when_the_store_hangs_then_the_last_known_leader_is_named_until_it_answers() throws Exception {
-    HookedLink way = new HookedLink(store);
+  void an_observer_returns_the_last_known_leader_while_the_store_hangs() throws Exception {
+    HookedLink link = new HookedLink(store);
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
-        ClusterObserver observer = ClusterObserver.open(way, "orders")) {
+        ClusterObserver observer = ClusterObserver.open(link, "orders")) {
       Await.result(member.join());
       Await.result(member.election("reports").campaign());
       LeaderInfo known = observer.leader("reports").orElseThrow();
-      way.pause();
+      link.pause();
       Await.result(member.election("reports").resign());
       assertThat(observer.leader("reports")).contains(known);
       assertThat(observer.isCurrent()).isFalse();
-      way.resume();
+      link.resume();
       Await.until("it has recovered", () -> observer.isCurrent() && observer.leader("reports").isEmpty());
     }
   }
 
   @Test
-  void when_the_store_is_away_then_an_observer_opens_and_knows_nothing_yet() {
-    HookedLink way = new HookedLink(store);
-    way.cut();
-    try (ClusterObserver observer = ClusterObserver.open(way, "orders")) {
+  void an_observer_opens_with_an_empty_view_during_a_store_outage() {
+    HookedLink link = new HookedLink(store);
+    link.cut();
+    try (ClusterObserver observer = ClusterObserver.open(link, "orders")) {
       assertThat(observer.isCurrent()).isFalse();
       assertThat(observer.complaint()).isPresent();
       assertThat(observer.view()).isEqualTo(MembershipView.NONE);
-      way.heal();
+      link.heal();
       Await.until(() -> "it is current", observer::isCurrent);
     }
   }
 
   @Test
-  void when_the_listener_closes_its_observer_then_it_hears_nothing_more() {
+  void a_listener_that_closes_its_observer_receives_no_more_callbacks() {
     AtomicReference<ClusterObserver> observer = new AtomicReference<>();
-    heard.onEvent(event -> {
+    listener.onEvent(event -> {
       Await.until(() -> "it is open", () -> observer.get() != null);
       observer.get().close();
     });
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start()) {
       member.join().join();
-      observer.set(ClusterObserver.open(store, "orders", heard));
-      heard.await("viewChanged [n1]");
+      observer.set(ClusterObserver.open(store, "orders", listener));
+      listener.await("viewChanged [n1]");
       Await.until(() -> "it is closed", () -> !observer.get().isCurrent());
       observer.get().close();
-      assertThat(heard.events()).containsExactly("viewChanged [n1]");
+      assertThat(listener.events()).containsExactly("viewChanged [n1]");
     }
   }
 
   @Test
-  void when_the_name_of_the_cluster_is_wrong_then_it_does_not_open() {
+  void an_observer_rejects_an_invalid_cluster_name() {
     assertThatIllegalArgumentException().isThrownBy(() -> ClusterObserver.open(store, "no/cluster"));
   }
 }

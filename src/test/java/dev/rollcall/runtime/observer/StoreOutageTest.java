@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Only the observer loses the store. */
+/** Tests lookups while the store is unavailable to the observer, but not to the members. */
 class StoreOutageTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final ActorId VACANT = ActorId.of("vacant");
@@ -28,7 +28,7 @@ class StoreOutageTest {
   private final List<Runnable> hanging = new ArrayList<>();
 
   @BeforeEach
-  void the_cached_locations_have_expired() {
+  void cacheLocationsAndExpireThem() {
     ManualMember.join(n1, n2);
     Router.place(store, KEYS, CART, n2);
     Router.place(store, KEYS.elections(), CART, n1);
@@ -39,7 +39,7 @@ class StoreOutageTest {
     router.driver.run();
   }
 
-  private void answersWhatItKnows() {
+  private void assertServesCachedLocations() {
     assertThat(node(router.actors.locate(CART))).isEqualTo("n2");
     assertThat(node(router.actors.locateAfter(CART, 1))).isEqualTo("n2");
     assertThat(node(router.actors.locate(VACANT))).isEqualTo("none");
@@ -47,32 +47,32 @@ class StoreOutageTest {
   }
 
   @Test
-  void when_a_lookup_fails_then_known_names_are_answered_without_the_store_and_others_fail() {
-    router.way.cut();
+  void cached_locations_are_served_during_an_outage_and_other_lookups_fail() {
+    router.link.cut();
     assertThat(router.driver.isCurrent()).isTrue();
-    assertThat(router.transactionsOf(this::answersWhatItKnows)).isOne();
+    assertThat(router.transactionsOf(this::assertServesCachedLocations)).isOne();
     assertThat(router.driver.isCurrent()).isFalse();
     assertThat(router.driver.complaint()).map(Complaint::code).contains(Complaint.Code.STORE_UNREACHABLE);
     assertThatThrownBy(() -> router.actors.locate(ActorId.of("unknown"))).isInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
-  void when_the_driver_has_noticed_the_outage_then_no_caller_reads_the_store() {
-    router.way.cut();
+  void lookups_of_cached_locations_skip_the_store_once_an_outage_is_detected() {
+    router.link.cut();
     router.background = hanging::add;
     router.pass(ObserverDriver.REFRESH);
     router.driver.run();
-    assertThat(router.transactionsOf(this::answersWhatItKnows)).isZero();
+    assertThat(router.transactionsOf(this::assertServesCachedLocations)).isZero();
     assertThat(hanging).isEmpty();
     router.pass(Duration.ofHours(1));
-    assertThat(router.transactionsOf(this::answersWhatItKnows)).isZero();
+    assertThat(router.transactionsOf(this::assertServesCachedLocations)).isZero();
     assertThat(hanging).as("one trial in the background").hasSize(1);
   }
 
   @Test
-  void when_the_store_hangs_then_the_first_caller_does_not_wait_for_its_timeout() {
+  void a_lookup_returns_the_cached_location_without_waiting_for_a_hung_store_to_time_out() {
     router.background = hanging::add;
-    assertThat(router.transactionsOf(this::answersWhatItKnows)).isZero();
+    assertThat(router.transactionsOf(this::assertServesCachedLocations)).isZero();
     assertThat(router.driver.isCurrent()).isFalse();
     Router.place(store, KEYS, CART, n1);
     hanging.forEach(Runnable::run);
@@ -81,20 +81,20 @@ class StoreOutageTest {
   }
 
   @Test
-  void when_the_store_is_back_then_the_driver_recovers_without_a_lookup() {
-    router.way.cut();
-    answersWhatItKnows();
-    router.way.heal();
+  void an_observer_recovers_from_an_outage_without_any_lookup() {
+    router.link.cut();
+    assertServesCachedLocations();
+    router.link.heal();
     router.driver.run();
     assertThat(router.driver.isCurrent()).isTrue();
   }
 
   @Test
-  void when_the_store_is_back_then_lookups_recover_without_the_driver() {
-    router.way.cut();
-    answersWhatItKnows();
+  void lookups_recover_from_an_outage_even_if_the_observer_thread_does_not_run() {
+    router.link.cut();
+    assertServesCachedLocations();
     Router.place(store, KEYS, CART, n1);
-    router.way.heal();
+    router.link.heal();
     router.pass(StoreOutage.TRIAL_INTERVAL);
     router.actors.locate(CART);
     assertThat(node(router.actors.locate(CART))).isEqualTo("n1");
@@ -102,11 +102,11 @@ class StoreOutageTest {
   }
 
   @Test
-  void when_a_host_is_known_to_be_gone_then_it_is_not_named_during_an_outage() {
+  void a_cached_host_that_is_known_to_have_left_is_not_returned_during_an_outage() {
     n2.driver().leave();
     ManualMember.pass(ManualMember.CONFIG.leaseDuration(), n1, n2);
     router.driver.run();
-    router.way.cut();
+    router.link.cut();
     assertThat(router.actors.locate(CART)).isEmpty();
   }
 }

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The observers of a process share the watches of its client with each other and with members. */
+/** Tests that the observers and members of one process share the store client's limited number of watches. */
 class WatchBudgetTest {
   private static final int CLIENT_LIMIT = 10_000;
   private static final List<ActorId> NAMES = IntStream.range(0, 400).mapToObj(i -> ActorId.of("name-" + i)).toList();
@@ -30,7 +30,7 @@ class WatchBudgetTest {
   private final ManualMember n1 = new ManualMember("n1", store);
 
   @BeforeEach
-  void n1_hosts_and_leads_all_names() {
+  void placeAllNamesOnN1() {
     ManualMember.join(n1);
     for (ActorId name : NAMES) {
       Router.place(store, KEYS, name, n1);
@@ -38,7 +38,7 @@ class WatchBudgetTest {
     }
   }
 
-  /** Returns a client that refuses watches as FoundationDB's does. */
+  /** Returns a store client that rejects watches beyond its limit, as FoundationDB's does. */
   private HookedLink limitedClient(AtomicInteger open) {
     HookedLink client = new HookedLink(store);
     client.watches(watch -> {
@@ -54,7 +54,7 @@ class WatchBudgetTest {
   }
 
   @Test
-  void when_many_observers_are_busy_then_a_member_of_the_same_client_still_gets_its_watches() {
+  void busy_observers_leave_enough_watches_for_a_member_on_the_same_client() {
     AtomicInteger open = new AtomicInteger();
     HookedLink client = limitedClient(open);
     List<ClusterObserver> observers = new ArrayList<>();
@@ -81,7 +81,7 @@ class WatchBudgetTest {
   }
 
   @Test
-  void when_an_observer_comes_late_then_it_gets_an_equal_share_and_the_rest_when_the_other_closes() {
+  void two_observers_share_the_watch_budget_equally_until_one_closes() {
     Budget budget = new Budget(100);
     Router early = new Router(store, budget);
     Router late = new Router(store, budget);
@@ -100,7 +100,7 @@ class WatchBudgetTest {
   }
 
   @Test
-  void when_an_election_gets_no_watch_then_it_is_polled_and_a_resignation_is_seen() {
+  void an_election_beyond_the_watch_budget_is_polled_for_changes() {
     Election reports = n1.driver().election("reports");
     n1.awaits(reports.campaign());
     Router router = new Router(store, new Budget(2));

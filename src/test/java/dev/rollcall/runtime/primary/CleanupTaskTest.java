@@ -21,14 +21,14 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the primary removes from the store, and when. */
+/** Tests which obsolete records the primary removes from the store, and when. */
 class CleanupTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final NodeId N2 = NodeId.of("n2");
   private static final Duration FORGET_AFTER = Duration.ofMinutes(16);
   private static final Duration STEP = Duration.ofSeconds(5);
-  /** The primary looks so often, and measures from when it first looked. */
-  private static final Duration LOOK = FORGET_AFTER.dividedBy(8);
+  /** The interval between the primary's cleanup scans. A record's age counts from the first scan that sees it. */
+  private static final Duration SCAN = FORGET_AFTER.dividedBy(8);
 
   private final MemoryStore store = new MemoryStore();
   private final ManualMember n1 = member("n1", FORGET_AFTER);
@@ -38,7 +38,7 @@ class CleanupTaskTest {
   }
 
   @BeforeEach
-  void one_is_primary() {
+  void startPrimary() {
     n1.driver().join();
     n1.pass(STEP);
   }
@@ -69,9 +69,9 @@ class CleanupTaskTest {
   }
 
   @Test
-  void when_a_node_stays_failed_for_long_enough_then_its_record_is_removed_and_it_can_join_again() {
+  void the_record_of_a_failed_node_is_removed_after_the_retention_period_and_the_node_can_rejoin() {
     joinsAndDies();
-    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
     ManualMember.pass(STEP, n2, n1);
@@ -79,26 +79,26 @@ class CleanupTaskTest {
   }
 
   @Test
-  void when_a_node_fails_again_then_the_time_starts_again() {
+  void the_retention_period_restarts_when_a_node_fails_again() {
     joinsAndDies();
     n1.pass(FORGET_AFTER.dividedBy(2));
     joinsAndDies();
-    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
   }
 
   @Test
-  void when_a_primary_is_elected_again_then_it_removes_no_record_that_it_has_not_seen_for_long_enough() {
+  void a_new_primary_waits_a_full_retention_period_before_removing_a_failed_node() {
     joinsAndDies();
     n1.pass(FORGET_AFTER.dividedBy(2));
     n1.driver().leave();
     n1.pass(STEP);
     ManualMember n3 = member("n3", FORGET_AFTER);
     n3.driver().join();
-    assertThat(timeUntil(this::isForgotten, n3)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+    assertThat(timeUntil(this::isForgotten, n3)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
   }
 
   @Test
-  void when_a_primary_is_elected_again_then_it_looks_at_once() {
+  void a_reelected_primary_scans_for_obsolete_records_immediately() {
     joinsAndDies();
     n1.driver().leave();
     n1.pass(STEP);
@@ -106,9 +106,9 @@ class CleanupTaskTest {
     assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(STEP));
   }
 
-  /** A node that waits before it joins again has no record. */
+  /** A node has no record while it waits out its rejoin delay. */
   @Test
-  void when_a_node_has_no_record_then_its_failures_count_for_twice_the_longest_delay() {
+  void the_failure_count_of_a_node_without_a_record_is_kept_for_twice_the_maximum_rejoin_delay() {
     ManualMember hasty = member("n0", Duration.ofSeconds(10));
     n1.driver().leave();
     n1.pass(STEP);
@@ -121,7 +121,7 @@ class CleanupTaskTest {
   }
 
   @Test
-  void when_actors_have_no_host_for_long_enough_then_all_of_them_are_forgotten_at_once() {
+  void all_deactivated_actors_are_removed_together_after_the_retention_period() {
     n1.pass(Duration.ofMinutes(1));
     for (int i = 0; i <= 2 * MigrateActors.MAX_ACTORS; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -129,12 +129,12 @@ class CleanupTaskTest {
       n1.driver().actors().deactivate(actor).join();
     }
     assertThat(timeUntil(() -> vacant() <= MigrateActors.MAX_ACTORS + 1, n1))
-        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
     assertThat(timeUntil(() -> vacant() == 0, n1)).isLessThanOrEqualTo(STEP);
   }
 
   @Test
-  void when_elections_have_no_leader_for_long_enough_then_they_are_forgotten() {
+  void elections_without_a_leader_are_removed_after_the_retention_period() {
     n1.pass(Duration.ofMinutes(1));
     for (int i = 0; i < 3; i++) {
       Election election = n1.driver().election("e" + i);
@@ -146,11 +146,11 @@ class CleanupTaskTest {
     }
     assertThat(elections().all()).hasSize(3);
     assertThat(timeUntil(() -> elections().all().isEmpty(), n1))
-        .isBetween(FORGET_AFTER.minus(STEP.multipliedBy(6)), FORGET_AFTER.plus(LOOK).plus(STEP));
+        .isBetween(FORGET_AFTER.minus(STEP.multipliedBy(6)), FORGET_AFTER.plus(SCAN).plus(STEP));
   }
 
   @Test
-  void when_a_leader_is_gone_and_others_have_its_elections_then_its_counter_is_removed() {
+  void the_election_counter_of_a_dead_leader_is_removed_after_its_elections_fail_over() {
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
     timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);
@@ -164,7 +164,7 @@ class CleanupTaskTest {
   }
 
   @Test
-  void when_a_leader_is_gone_and_no_member_stands_for_its_elections_then_they_are_forgotten() {
+  void the_elections_of_a_dead_leader_are_removed_if_they_have_no_candidates() {
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
     timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);
@@ -174,7 +174,7 @@ class CleanupTaskTest {
     timeUntil(() -> n2.driver().election("job-2").isLeader(), n1, n2);
     assertThat(elections().all()).hasSize(3);
     assertThat(timeUntil(() -> elections().vacant(elections().all().keySet()).size() == 3, n1))
-        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(ManualMember.CONFIG.failureTimeout()).plus(LOOK.multipliedBy(2)));
+        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(ManualMember.CONFIG.failureTimeout()).plus(SCAN.multipliedBy(2)));
     assertThat(n1.driver().election("job-1").isLeader()).isFalse();
     timeUntil(() -> elections().all().isEmpty(), n1);
     assertThat(elections().loads()).hasSizeLessThanOrEqualTo(1);

@@ -29,21 +29,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which member becomes primary and how soon, and when a primary resigns. */
+/** Tests which member becomes primary and how soon, and when a primary resigns. */
 class PrimaryElectionTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration SLOT = ManualMember.SETTINGS.electionSlot();
-  private static final Duration GRAIN = SLOT.dividedBy(20);
+  private static final Duration TICK = SLOT.dividedBy(20);
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
 
   private final MemoryStore store = new MemoryStore();
 
-  /** Members n1, n2 and so on with these links; the first is primary. */
-  private ManualMember[] joined(SwitchedProbes... links) {
-    ManualMember[] members = new ManualMember[links.length];
-    for (int i = 0; i < links.length; i++) {
-      members[i] = new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, links[i]);
+  /** Joins members n1, n2 and so on with the given probes. The first is primary. */
+  private ManualMember[] joined(SwitchedProbes... probes) {
+    ManualMember[] members = new ManualMember[probes.length];
+    for (int i = 0; i < probes.length; i++) {
+      members[i] = new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, probes[i]);
     }
     ManualMember.join(members);
     ManualMember.pass(POLL, members);
@@ -51,7 +51,7 @@ class PrimaryElectionTest {
     return members;
   }
 
-  private static SwitchedProbes[] links(int count) {
+  private static SwitchedProbes[] probes(int count) {
     return Stream.generate(SwitchedProbes::new).limit(count).toArray(SwitchedProbes[]::new);
   }
 
@@ -60,12 +60,12 @@ class PrimaryElectionTest {
   }
 
   private static Duration timeUntilPrimary(ManualMember member) {
-    return ManualMember.timeUntil(() -> isPrimary(member), GRAIN, member);
+    return ManualMember.timeUntil(() -> isPrimary(member), TICK, member);
   }
 
-  /** The time until this one of three is primary by itself, after so many primaries have left one after another. */
+  /** Returns how long one of three candidates, running alone, takes to be elected after {@code left} primaries left. */
   private static Duration timeToSucceed(int candidate, int left) {
-    List<ManualMember> members = new ArrayList<>(List.of(new PrimaryElectionTest().joined(links(3 + left))));
+    List<ManualMember> members = new ArrayList<>(List.of(new PrimaryElectionTest().joined(probes(3 + left))));
     for (int i = 0; i < left; i++) {
       ManualMember.pass(POLL, members.toArray(ManualMember[]::new));
       ManualMember primary = members.stream().filter(PrimaryElectionTest::isPrimary).findFirst().orElseThrow();
@@ -79,17 +79,17 @@ class PrimaryElectionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void when_a_primary_leaves_then_each_candidate_waits_a_slot_for_each_one_before_it(int left) {
+  void each_candidate_for_primary_waits_one_election_slot_per_candidate_ahead_of_it(int left) {
     List<Duration> times =
         Stream.of(0, 1, 2).map(candidate -> timeToSucceed(candidate, left)).sorted().toList();
     for (int before = 0; before < times.size(); before++) {
       assertThat(times.get(before)).as("times %s", times)
-          .isBetween(SLOT.multipliedBy(before), SLOT.multipliedBy(before).plus(SLOT.dividedBy(2)).plus(GRAIN));
+          .isBetween(SLOT.multipliedBy(before), SLOT.multipliedBy(before).plus(SLOT.dividedBy(2)).plus(TICK));
     }
   }
 
   @Test
-  void when_a_primary_resigns_then_members_that_are_not_next_read_once_it_has_a_successor() {
+  void members_that_are_not_next_in_line_read_a_resignation_only_after_the_successor_is_elected() {
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", store);
@@ -104,24 +104,24 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_dead_members_were_failed_and_come_back_at_once_then_the_primary_stays() {
+  void the_primary_keeps_its_role_when_failed_members_rejoin_immediately() {
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember.join(n1, new ManualMember("n2", store), new ManualMember("n3", store));
-    ManualMember.timeUntil(() -> n1.driver().process().view().size() == 1, GRAIN, n1);
+    ManualMember.timeUntil(() -> n1.driver().process().view().size() == 1, TICK, n1);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", store);
     n2.driver().join();
     n3.driver().join();
-    ManualMember.passInSteps(GRAIN, POLL.dividedBy(2), n2, n3);
+    ManualMember.passInSteps(TICK, POLL.dividedBy(2), n2, n3);
     assertThat(List.of(n2.driver().state(), n3.driver().state())).containsOnly(NodeState.ACTIVE);
-    n1.pass(GRAIN);
+    n1.pass(TICK);
     assertThat(n1.driver().process().view().size()).isEqualTo(3);
     assertThat(n1.driver().health().complainsOf(Code.NO_QUORUM)).isFalse();
     assertThat(isPrimary(n1)).isTrue();
     assertThat(n1.driver().process().primaryTerm()).isEqualTo(1);
   }
 
-  /** The time until the last of 201 is elected, if chance draws this number. */
+  /** Returns how long the last of 201 candidates takes to be elected, for the given random value. */
   private static Duration timeOfTheLast(double random) {
     MemoryStore store = new MemoryStore();
     StoreFixture.commit(store, transaction -> {
@@ -139,7 +139,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_hundreds_are_before_a_candidate_then_it_waits_a_short_random_time() {
+  void a_candidate_behind_hundreds_of_others_waits_only_a_short_random_time() {
     Duration shortest = timeOfTheLast(0);
     assertThat(shortest).isBetween(
         SLOT.multipliedBy(PrimaryElection.IN_ORDER), SLOT.multipliedBy(PrimaryElection.IN_ORDER + 1));
@@ -147,14 +147,14 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_primary_reaches_less_than_half_then_it_resigns_and_the_others_elect_one() {
-    SwitchedProbes[] links = links(5);
-    ManualMember[] members = joined(links);
-    links[0].cutFrom("n4", "n5");
+  void a_primary_that_reaches_fewer_than_half_of_the_nodes_resigns_and_is_replaced() {
+    SwitchedProbes[] probes = probes(5);
+    ManualMember[] members = joined(probes);
+    probes[0].cutFrom("n4", "n5");
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isTrue();
     assertThat(members[0].driver().health().isHealthy()).as("it reaches three of five").isTrue();
-    links[0].cutFrom("n3", "n4", "n5");
+    probes[0].cutFrom("n3", "n4", "n5");
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isFalse();
     assertThat(Arrays.stream(members).filter(PrimaryElectionTest::isPrimary)).hasSize(1);
@@ -163,15 +163,15 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_primary_reaches_half_then_it_stays_and_complains_until_it_reaches_more() {
-    SwitchedProbes[] links = links(4);
-    ManualMember[] members = joined(links);
-    links[0].cutFrom("n3", "n4");
+  void a_primary_that_reaches_exactly_half_of_the_nodes_keeps_its_role_and_reports_no_quorum() {
+    SwitchedProbes[] probes = probes(4);
+    ManualMember[] members = joined(probes);
+    probes[0].cutFrom("n3", "n4");
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isTrue();
     assertThat(members[0].driver().health().complaints()).containsExactly(new Complaint(Code.NO_QUORUM,
         "primary without a quorum: reaches 2 of 4 living nodes, itself included, and needs 3; no answer from n3 n4"));
-    links[0].heal();
+    probes[0].heal();
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(members[0].driver().health().isHealthy()).isTrue();
     assertThat(members[0].listener().events()).doesNotContain("primaryLost n1");
@@ -179,25 +179,25 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_primary_of_half_loses_one_more_then_it_resigns_at_once() {
-    SwitchedProbes[] links = links(4);
-    ManualMember[] members = joined(links);
-    links[0].cutFrom("n3", "n4");
+  void a_primary_that_reaches_half_of_the_nodes_resigns_as_soon_as_one_of_them_has_left() {
+    SwitchedProbes[] probes = probes(4);
+    ManualMember[] members = joined(probes);
+    probes[0].cutFrom("n3", "n4");
     ManualMember.pass(POLL.multipliedBy(2).plus(SLOT), members);
     members[1].driver().leave();
-    ManualMember.passInSteps(GRAIN, SLOT, members);
+    ManualMember.passInSteps(TICK, SLOT, members);
     assertThat(members[0].driver().process().view().size()).isEqualTo(3);
     assertThat(isPrimary(members[0])).isFalse();
   }
 
   @Test
-  void when_one_of_the_half_of_a_primary_begins_to_leave_then_it_resigns_though_the_view_stays() {
-    SwitchedProbes links = new SwitchedProbes();
-    ManualMember n1 = new ManualMember("n1", store, ManualMember.SETTINGS, links);
+  void a_primary_that_reaches_half_of_the_nodes_resigns_when_one_of_them_starts_draining() {
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember n1 = new ManualMember("n1", store, ManualMember.SETTINGS, probes);
     ManualMember n2 = leavesSlowly("n2");
     ManualMember[] members = {n1, n2, new ManualMember("n3", store), new ManualMember("n4", store)};
     ManualMember.join(members);
-    links.cutFrom("n3", "n4");
+    probes.cutFrom("n3", "n4");
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(isPrimary(n1)).isTrue();
     n2.driver().leave();
@@ -206,23 +206,23 @@ class PrimaryElectionTest {
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1).doesNotContain(n1, n2);
   }
 
-  /** Each member probes only a few of the others, so at first a side does not know how small it is. */
+  /** Each member probes only a few peers, so the minority does not know at first that it is one. */
   @Test
-  void when_the_network_splits_then_the_smaller_side_elects_none_of_its_members() {
-    SwitchedProbes[] links = links(9);
-    Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
-    ManualMember[] members = joined(links);
+  void the_minority_side_of_a_partition_elects_no_primary() {
+    SwitchedProbes[] probes = probes(9);
+    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    ManualMember[] members = joined(probes);
     for (ManualMember member : members) {
       member.listener().clear();
     }
     for (int i = 0; i < members.length; i++) {
-      links[i].cutFrom(i < 4 ? new String[] {"n5", "n6", "n7", "n8", "n9"} : new String[] {"n1", "n2", "n3", "n4"});
+      probes[i].cutFrom(i < 4 ? new String[] {"n5", "n6", "n7", "n8", "n9"} : new String[] {"n1", "n2", "n3", "n4"});
     }
     ManualMember.pass(TIMEOUT, members);
     assertThat(members[8].listener().events()).filteredOn(event -> event.startsWith("primary")).hasSize(2)
         .startsWith("primaryLost n1").last().asString().matches("primaryElected n[5-9]");
     assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
-    for (SwitchedProbes each : links) {
+    for (SwitchedProbes each : probes) {
       each.heal();
     }
     ManualMember.pass(POLL, members);
@@ -230,32 +230,32 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_candidate_does_not_know_enough_peers_then_it_probes_all_and_waits_for_their_answers() {
-    SwitchedProbes[] links = links(12);
-    Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
-    ManualMember[] members = joined(links);
-    Arrays.stream(links).forEach(SwitchedProbes::holdAnswers);
+  void a_candidate_with_too_few_probe_results_probes_all_peers_and_waits_for_their_answers() {
+    SwitchedProbes[] probes = probes(12);
+    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    ManualMember[] members = joined(probes);
+    Arrays.stream(probes).forEach(SwitchedProbes::holdAnswers);
     members[0].driver().leave();
-    ManualMember.passInSteps(GRAIN, SLOT.multipliedBy(6), members);
+    ManualMember.passInSteps(TICK, SLOT.multipliedBy(6), members);
     assertThat(members).noneMatch(PrimaryElectionTest::isPrimary);
-    Arrays.stream(links).forEach(SwitchedProbes::answerAll);
-    ManualMember.passInSteps(GRAIN, SLOT.dividedBy(4), members);
+    Arrays.stream(probes).forEach(SwitchedProbes::answerAll);
+    ManualMember.passInSteps(TICK, SLOT.dividedBy(4), members);
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1);
     assertThat(members).flatExtracting(ManualMember::triedInVain).allMatch(line -> line.contains("primary_exists"));
   }
 
   @Test
-  void when_no_side_has_a_quorum_then_one_is_elected_soon_after_the_network_is_whole_again() {
-    SwitchedProbes[] links = links(3);
-    ManualMember[] members = joined(links);
-    for (SwitchedProbes each : links) {
+  void a_primary_is_elected_soon_after_a_partition_without_any_quorum_heals() {
+    SwitchedProbes[] probes = probes(3);
+    ManualMember[] members = joined(probes);
+    for (SwitchedProbes each : probes) {
       each.cutFrom("n1", "n2", "n3");
     }
     ManualMember.pass(POLL.multipliedBy(3), members);
     assertThat(members).noneMatch(PrimaryElectionTest::isPrimary);
     assertThat(members).allMatch(member -> member.complainsOf(Code.NO_PRIMARY));
     assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
-    for (SwitchedProbes each : links) {
+    for (SwitchedProbes each : probes) {
       each.heal();
     }
     ManualMember.pass(POLL.multipliedBy(2), members);
@@ -264,28 +264,28 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_primary_loses_the_store_then_it_resigns_by_itself_at_the_end_of_its_lease() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n1 = new ManualMember("n1", way);
+  void a_primary_cut_off_from_the_store_steps_down_when_its_lease_expires() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n1 = new ManualMember("n1", link);
     n1.driver().join();
     n1.pass(POLL);
     assertThat(n1.driver().process().believesPrimary()).isTrue();
-    way.cut();
+    link.cut();
     n1.pass(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
     assertThat(n1.driver().process().believesPrimary()).isFalse();
-    way.heal();
+    link.heal();
     n1.pass(POLL.multipliedBy(2));
     assertThat(isPrimary(n1)).isTrue();
   }
 
   @Test
-  void when_an_election_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
-    HookedLink way = new HookedLink(store);
+  void a_conflicting_primary_election_is_retried_before_the_next_poll() {
+    HookedLink link = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", store);
-    ManualMember n2 = new ManualMember("n2", way);
+    ManualMember n2 = new ManualMember("n2", link);
     ManualMember.join(n1, n2);
     AtomicInteger conflicts = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(KEYS.primary()) && conflicts.getAndIncrement() < 2) {
         StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), transaction.get(KEYS.primary())));
       }
@@ -297,10 +297,10 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_others_died_with_the_primary_then_a_candidate_does_not_wait_for_them() {
-    ManualMember[] members = joined(links(5));
+  void a_candidate_does_not_wait_for_candidates_that_died_with_the_primary() {
+    ManualMember[] members = joined(probes(5));
     ManualMember n4 = members[3];
-    // It sees their last heartbeats together.
+    // Run only the others, so that n4 sees all their last heartbeats in the same poll.
     ManualMember.pass(POLL, members[0], members[1], members[2], members[4]);
     List<Long> times = new ArrayList<>();
     n4.listener().onEvent(event -> {
@@ -313,11 +313,11 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_the_network_splits_in_halves_then_neither_tries_to_elect_one() {
-    SwitchedProbes[] links = links(5);
-    ManualMember[] members = joined(links);
-    for (int i = 1; i < links.length; i++) {
-      links[i].cutFrom(i < 3 ? new String[] {"n4", "n5"} : new String[] {"n2", "n3"});
+  void neither_half_of_an_even_partition_tries_to_elect_a_primary() {
+    SwitchedProbes[] probes = probes(5);
+    ManualMember[] members = joined(probes);
+    for (int i = 1; i < probes.length; i++) {
+      probes[i].cutFrom(i < 3 ? new String[] {"n4", "n5"} : new String[] {"n2", "n3"});
     }
     members[0].driver().leave();
     ManualMember.pass(POLL.multipliedBy(4), members);
@@ -325,19 +325,19 @@ class PrimaryElectionTest {
     assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
   }
 
-  /** They may have stopped their servers. */
+  /** Leaving members may already have stopped their probe servers. */
   @Test
-  void when_members_that_leave_do_not_answer_then_the_last_one_is_still_elected() {
-    SwitchedProbes links = new SwitchedProbes();
+  void the_last_active_member_is_elected_even_if_leaving_members_are_unreachable() {
+    SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = leavesSlowly("n1");
     ManualMember n2 = leavesSlowly("n2");
     ManualMember n3 = leavesSlowly("n3");
-    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, links);
+    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, n2, n3, n4);
     n2.driver().leave();
     n3.driver().leave();
     ManualMember.pass(POLL, n1, n2, n3, n4);
-    links.cutFrom("n1", "n2", "n3");
+    probes.cutFrom("n1", "n2", "n3");
     n1.driver().leave();
     ManualMember.pass(POLL, n1, n2, n3, n4);
     assertThat(n4.driver().process().view().size()).isEqualTo(4);
@@ -349,52 +349,52 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_many_join_at_once_then_the_primary_stays_though_it_has_not_yet_probed_them() {
-    SwitchedProbes[] links = links(6);
-    Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
-    ManualMember[] two = joined(links[0], links[1]);
+  void the_primary_keeps_its_role_when_many_nodes_join_before_it_has_probed_them() {
+    SwitchedProbes[] probes = probes(6);
+    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    ManualMember[] two = joined(probes[0], probes[1]);
     ManualMember n2 = two[1];
     two[0].driver().leave();
     ManualMember.pass(POLL.plus(SLOT), two);
     assertThat(isPrimary(n2)).isTrue();
-    ManualMember[] more = IntStream.range(2, links.length)
-        .mapToObj(i -> new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, links[i]))
+    ManualMember[] more = IntStream.range(2, probes.length)
+        .mapToObj(i -> new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, probes[i]))
         .toArray(ManualMember[]::new);
     for (ManualMember member : more) {
       member.driver().join();
     }
-    ManualMember.passInSteps(GRAIN, SLOT, more);
-    ManualMember.passInSteps(GRAIN, POLL, n2);
-    assertThat(n2.driver().process().view().size()).isEqualTo(links.length - 1);
+    ManualMember.passInSteps(TICK, SLOT, more);
+    ManualMember.passInSteps(TICK, POLL, n2);
+    assertThat(n2.driver().process().view().size()).isEqualTo(probes.length - 1);
     assertThat(n2.listener().events()).doesNotContain("primaryLost n2");
   }
 
   @Test
-  void when_a_resignation_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
-    HookedLink way = new HookedLink(store);
-    SwitchedProbes links = new SwitchedProbes();
-    ManualMember n1 = new ManualMember("n1", way, ManualMember.SETTINGS, links);
+  void a_conflicting_resignation_after_quorum_loss_is_retried_before_the_next_poll() {
+    HookedLink link = new HookedLink(store);
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember n1 = new ManualMember("n1", link, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, new ManualMember("n2", store), new ManualMember("n3", store));
     n1.pass(POLL);
     AtomicInteger conflicts = new AtomicInteger();
     AtomicLong first = new AtomicLong();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(KEYS.primary()) && conflicts.getAndIncrement() < 2) {
         first.compareAndSet(0, n1.context().clock().getAsLong());
         StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), transaction.get(KEYS.primary())));
       }
     });
-    links.cutFrom("n2", "n3");
-    ManualMember.timeUntil(() -> !isPrimary(n1), GRAIN, n1);
+    probes.cutFrom("n2", "n3");
+    ManualMember.timeUntil(() -> !isPrimary(n1), TICK, n1);
     assertThat(conflicts).hasValue(3);
     assertThat(Duration.ofNanos(n1.context().clock().getAsLong() - first.get())).isLessThan(POLL.dividedBy(2));
   }
 
   @Test
-  void when_a_peer_that_does_not_answer_leaves_then_a_candidate_for_which_it_counted_is_elected_within_a_slot() {
-    SwitchedProbes[] links = links(4);
-    ManualMember[] members = joined(links);
-    links[1].cutFrom("n3", "n4");
+  void a_candidate_without_a_quorum_is_elected_within_a_slot_after_the_unreachable_peers_leave() {
+    SwitchedProbes[] probes = probes(4);
+    ManualMember[] members = joined(probes);
+    probes[1].cutFrom("n3", "n4");
     members[0].driver().leave();
     ManualMember.pass(POLL.multipliedBy(2).plus(SLOT), members[0], members[1]);
     for (ManualMember peer : List.of(members[2], members[3])) {
@@ -405,16 +405,16 @@ class PrimaryElectionTest {
     assertThat(timeUntilPrimary(members[1])).isLessThanOrEqualTo(SLOT);
   }
 
-  /** They still answer, and are in the view, but do not count. */
+  /** Leaving members answer probes and are in the view, but do not count towards the quorum. */
   @Test
-  void when_a_candidate_reaches_most_members_only_with_those_that_leave_then_it_tries_once_a_poll() {
-    SwitchedProbes links = new SwitchedProbes();
+  void a_candidate_whose_majority_depends_on_leaving_members_is_refused_and_retries_once_per_poll() {
+    SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = leavesSlowly("n2");
     ManualMember n3 = leavesSlowly("n3");
-    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, links);
+    ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, n2, n3, n4, new ManualMember("n5", store), new ManualMember("n6", store));
-    links.cutFrom("n5", "n6");
+    probes.cutFrom("n5", "n6");
     for (ManualMember member : List.of(n1, n2, n3)) {
       member.driver().leave();
     }
@@ -424,12 +424,12 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_candidate_gets_no_answers_then_it_looks_for_them_for_a_poll_interval_and_then_rests() {
-    SwitchedProbes[] links = links(12);
-    Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
-    ManualMember[] members = joined(links);
-    links[1].holdAnswers();
-    links[1].cutFrom("n3", "n4");
+  void a_candidate_checks_frequently_for_missing_probe_answers_and_then_backs_off() {
+    SwitchedProbes[] probes = probes(12);
+    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    ManualMember[] members = joined(probes);
+    probes[1].holdAnswers();
+    probes[1].cutFrom("n3", "n4");
     members[0].driver().leave();
     members[0].pass(POLL);
     int before = members[1].runs();
@@ -441,11 +441,11 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void when_a_candidate_knows_that_most_peers_do_not_answer_then_it_rests_at_once() {
-    SwitchedProbes[] links = links(12);
-    Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
-    ManualMember[] members = joined(links);
-    links[1].cutFrom("n3", "n4", "n5", "n6", "n7", "n8", "n9", "n10", "n11", "n12");
+  void a_candidate_backs_off_immediately_if_most_peers_are_known_to_be_unreachable() {
+    SwitchedProbes[] probes = probes(12);
+    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    ManualMember[] members = joined(probes);
+    probes[1].cutFrom("n3", "n4", "n5", "n6", "n7", "n8", "n9", "n10", "n11", "n12");
     members[0].driver().leave();
     members[0].pass(POLL);
     int before = members[1].runs();
@@ -454,9 +454,9 @@ class PrimaryElectionTest {
     assertThat(members[1].runs() - before).isLessThan(30);
   }
 
-  /** It does not wait for its turn, because few others found that, too. */
+  /** The member skips its election slot, because few others detect the silent primary at the same time. */
   @Test
-  void when_a_member_finds_the_primary_silent_then_it_stands_at_once() {
+  void a_member_that_detects_a_silent_primary_campaigns_immediately() {
     for (int finder = 1; finder < 4; finder++) {
       MemoryStore own = new MemoryStore();
       ManualMember[] members =
@@ -468,29 +468,29 @@ class PrimaryElectionTest {
           .toArray(ManualMember[]::new);
       // The others see the last heartbeat of n1 a little later.
       ManualMember.pass(POLL, members[0]);
-      ManualMember.timeUntil(() -> first.listener().events().contains("suspected n1"), GRAIN,
+      ManualMember.timeUntil(() -> first.listener().events().contains("suspected n1"), TICK,
           Stream.concat(Stream.of(first), Arrays.stream(others)).toArray(ManualMember[]::new));
       assertThat(isPrimary(first)).as("n%d", finder + 1).isTrue();
     }
   }
 
   @Test
-  void when_an_election_over_a_silent_primary_conflicts_again_and_again_then_the_candidate_pauses_between_its_tries() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n2 = new ManualMember("n2", way);
+  void a_candidate_backs_off_if_its_attempts_to_replace_a_silent_primary_keep_conflicting() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n2 = new ManualMember("n2", link);
     ManualMember.join(new ManualMember("n1", store), n2);
     AtomicInteger conflicts = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(KEYS.primary())) {
         conflicts.incrementAndGet();
         StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), transaction.get(KEYS.primary())));
       }
     });
-    ManualMember.timeUntil(() -> conflicts.get() > 0, GRAIN, n2);
+    ManualMember.timeUntil(() -> conflicts.get() > 0, TICK, n2);
     conflicts.set(0);
     n2.pass(POLL);
     assertThat(conflicts.get()).as("a few in a slot").isBetween(1, 5 * (int) POLL.dividedBy(SLOT));
-    way.onCall(call -> {});
+    link.onCall(call -> {});
     assertThat(timeUntilPrimary(n2)).isLessThanOrEqualTo(SLOT);
   }
 }

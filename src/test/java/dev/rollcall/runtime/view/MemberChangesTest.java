@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a member is told of others that come and go while it does not look. */
+/** Tests the callbacks for nodes that leave, fail or rejoin between two polls of a member. */
 class MemberChangesTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
@@ -31,13 +31,12 @@ class MemberChangesTest {
   private final ManualMember n2 = new ManualMember("n2", store);
 
   @BeforeEach
-  void both_are_members() {
+  void joinMembers() {
     ManualMember.join(n1, n2);
     n1.pass(POLL);
     n1.listener().clear();
   }
 
-  /** Has a member leave and join again at once. */
   private static void restart(ManualMember member) {
     member.driver().leave();
     ManualMember.timeUntil(() -> member.driver().state() == NodeState.LEFT, SOON, member);
@@ -50,15 +49,16 @@ class MemberChangesTest {
   }
 
   @Test
-  void when_a_node_has_left_and_joined_again_in_between_then_both_are_told() {
+  void a_leave_and_a_rejoin_between_two_polls_are_both_delivered() {
     restart(n2);
     n1.pass(SOON);
-    assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
+    assertThat(n1.listener().events())
+        .containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT5M"})
-  void when_a_node_has_died_and_joined_again_in_between_then_both_are_told(Duration rejoinDelay) {
+  void a_failure_and_a_rejoin_between_two_polls_are_both_delivered(Duration rejoinDelay) {
     ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS.withRejoinDelay(rejoinDelay));
     join(next);
     n1.pass(SOON);
@@ -67,15 +67,16 @@ class MemberChangesTest {
     n1.listener().clear();
     restart(next);
     n1.pass(SOON);
-    assertThat(n1.listener().events()).as("the failure is over").contains("left n2").doesNotContain("failed n2");
+    assertThat(n1.listener().events()).as("the earlier failure is not reported again")
+        .contains("left n2").doesNotContain("failed n2");
   }
 
   @Test
-  void when_a_node_has_died_and_its_next_process_still_waits_then_it_is_told_as_failed() {
+  void a_dead_node_is_reported_as_failed_while_its_next_process_is_still_joining() {
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).fail(n2.context().self()));
-    SwitchedProbes links = new SwitchedProbes();
-    links.cutFrom("n1");
-    ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS, links);
+    SwitchedProbes probes = new SwitchedProbes();
+    probes.cutFrom("n1");
+    ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS, probes);
     next.driver().join();
     next.pass(SOON);
     assertThat(next.driver().state()).isEqualTo(NodeState.JOINING);
@@ -84,7 +85,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void when_an_operator_removes_a_dead_node_then_it_is_told_as_failed() {
+  void a_dead_node_removed_by_an_operator_is_reported_as_failed() {
     ManualMember operator = new ManualMember("n2", store);
     DeadNodeRemoval removal = new DeadNodeRemoval(operator.context());
     for (int i = 0; i < 100 && removal.advance().record().isPresent(); i++) {
@@ -94,10 +95,10 @@ class MemberChangesTest {
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
-  /** A process of an earlier release does not record that it was asked to leave. */
+  /** An earlier release does not record that a node left gracefully. */
   @ParameterizedTest
   @ValueSource(strings = {"PT1H", "P2D"})
-  void when_a_process_of_an_earlier_release_leaves_then_only_a_recent_failure_is_held_against_it(Duration ago) {
+  void a_departed_node_of_an_earlier_release_is_reported_as_failed_only_if_it_failed_recently(Duration ago) {
     NodeId node = n2.context().self();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.failures(node), new Failures(1, -ago.toMillis()).encode());

@@ -29,20 +29,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A listener is told each change of the members once, in order, however many came between two looks at the store. */
+/** Tests that a listener receives each membership change once and in order, however many occur between two polls. */
 class ViewEventsTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration SOON = Duration.ofMillis(1);
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final ManualMember n1 =
-      new ManualMember("n1", way, ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1)));
+      new ManualMember("n1", link, ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1)));
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void when_others_come_and_go_then_a_member_is_told_each_change_in_order(long seed) {
+  void a_member_delivers_random_membership_changes_in_order(long seed) {
     String repeat = Seeds.announce("ViewEventsTest", seed);
     ManualMember.join(n1);
     n1.listener().clear();
@@ -54,19 +54,20 @@ class ViewEventsTest {
     }
     List<String> named = others.changes().stream()
         .map(change -> change.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + change.node()).toList();
-    assertThat(n1.listener().events()).as(repeat).filteredOn(event -> !event.startsWith("viewChanged")).isEqualTo(named);
+    assertThat(n1.listener().events()).as(repeat).filteredOn(event -> !event.startsWith("viewChanged"))
+        .isEqualTo(named);
     assertThat(n1.driver().process().view()).isEqualTo(new Registry(store.snapshot(), KEYS).view());
   }
 
   @Test
-  void when_a_member_skips_views_by_a_step_of_its_own_then_it_is_told_what_came_before() {
-    way.watches(watch -> new CompletableFuture<>());
+  void a_member_delivers_missed_view_changes_before_a_change_that_it_made_itself() {
+    link.watches(watch -> new CompletableFuture<>());
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     IntStream.range(0, 3).forEach(i -> others.change(NodeId.of("m1")));
     n1.pass(POLL);
-    assertThat(n1.listener().events()).as("no watch tells it").endsWith("joined n1");
+    assertThat(n1.listener().events()).as("no watch fires").endsWith("joined n1");
     n1.listener().clear();
     n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
     assertThat(n1.listener().changes()).extracting(MembershipChange::viewNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
@@ -75,17 +76,17 @@ class ViewEventsTest {
   }
 
   @Test
-  void when_views_follow_each_other_then_each_is_told_with_its_own_members() {
-    List<String> told = new ArrayList<>();
+  void each_of_several_consecutive_views_is_delivered_with_its_own_members() {
+    List<String> events = new ArrayList<>();
     MembershipListener listener = new MembershipListener() {
       @Override
       public void viewChanged(MembershipView before, MembershipView after) {
-        told.add(before.number() + " to " + after.number() + " " + after.members());
+        events.add(before.number() + " to " + after.number() + " " + after.members());
       }
 
       @Override
       public void joined(NodeId node, MembershipView view) {
-        told.add(node + " in " + view.number() + " " + view.members());
+        events.add(node + " in " + view.number() + " " + view.members());
       }
     };
     ManualMember.join(n1);
@@ -94,12 +95,12 @@ class ViewEventsTest {
     others.change(NodeId.of("m1"));
     others.change(NodeId.of("m2"));
     n1.pass(SOON);
-    assertThat(told).containsExactly("1 to 2 [m1, n1]", "m1 in 2 [m1, n1]", "2 to 3 [m1, m2, n1]",
+    assertThat(events).containsExactly("1 to 2 [m1, n1]", "m1 in 2 [m1, n1]", "2 to 3 [m1, m2, n1]",
         "m2 in 3 [m1, m2, n1]");
   }
 
   @Test
-  void when_a_member_of_an_earlier_release_changes_the_view_then_the_views_are_compared() {
+  void changes_made_by_an_earlier_release_are_derived_by_comparing_views() {
     ManualMember.join(n1);
     n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);
@@ -118,7 +119,7 @@ class ViewEventsTest {
   }
 
   @Test
-  void when_a_change_is_damaged_then_it_is_reported_and_the_views_are_compared() {
+  void a_damaged_change_log_entry_is_reported_and_the_change_is_derived_by_comparing_views() {
     ManualMember.join(n1);
     n1.listener().clear();
     new OtherNodes(store, KEYS, 1).change(NodeId.of("m1"));
@@ -129,7 +130,7 @@ class ViewEventsTest {
   }
 
   @Test
-  void when_a_thousand_changes_come_at_once_then_none_is_dropped() {
+  void no_change_is_dropped_from_a_burst_of_a_thousand_membership_changes() {
     ManualMember.join(n1);
     n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);

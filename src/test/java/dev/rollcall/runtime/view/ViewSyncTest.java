@@ -25,16 +25,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** How soon a member sees a change of the view or the primary, and what it tells of it. */
+/** Tests how soon a member sees a change of the view or the primary, and which callbacks it invokes. */
 class ViewSyncTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration REFRESH = ManualMember.SETTINGS.refreshInterval();
   private static final Duration SOON = Duration.ofMillis(100);
-  private static final MemberSettings ONLY_WHEN_TOLD = ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1));
+  private static final MemberSettings NO_REFRESH = ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1));
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
-  private final ManualMember n1 = new ManualMember("n1", way, ONLY_WHEN_TOLD);
+  private final HookedLink link = new HookedLink(store);
+  private final ManualMember n1 = new ManualMember("n1", link, NO_REFRESH);
   private final ManualMember n2 = new ManualMember("n2", store);
   private final ManualMember n3 = new ManualMember("n3", store);
 
@@ -43,7 +43,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_members_come_and_go_then_each_is_told_in_order() {
+  void joins_leaves_and_failures_are_delivered_in_order() {
     ManualMember.join(n1, n2, n3);
     n3.driver().leave();
     ManualMember.pass(POLL, n1, n2, n3);
@@ -58,10 +58,10 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_a_change_comes_right_when_a_member_has_polled_then_it_is_seen_though_it_never_polls_by_itself() {
+  void a_view_change_right_after_a_poll_is_seen_through_the_watch() {
     AtomicBoolean watches = new AtomicBoolean();
     AtomicBoolean changed = new AtomicBoolean();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch")) {
         watches.set(true);
       } else if (call.name().equals("close") && watches.get() && !changed.getAndSet(true)) {
@@ -77,62 +77,62 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_a_primary_loses_the_store_for_longer_than_its_lease_then_it_hears_the_loss_before_the_lease_is_back() {
+  void after_a_long_outage_primary_lost_is_delivered_before_lease_regained() {
     ManualMember.join(n1);
     n1.listener().clear();
-    way.cut();
+    link.cut();
     n1.pass(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
-    way.heal();
+    link.heal();
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.listener().events()).containsExactly("leaseLost", "primaryLost n1", "leaseRegained",
         "primaryElected n1");
   }
 
   @Test
-  void when_a_view_cannot_be_read_then_it_is_read_soon_after_the_store_is_back() {
+  void a_view_change_missed_during_an_outage_is_read_soon_after_the_store_recovers() {
     ManualMember.join(n1);
     AtomicBoolean polled = new AtomicBoolean();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch")) {
         polled.set(true);
       } else if (call.name().equals(HookedLink.BEGIN) && polled.get()) {
-        way.onCall(any -> {});
-        way.cut();
+        link.onCall(any -> {});
+        link.cut();
       }
     });
     ManualMember.join(n2);
     n1.pass(POLL);
     assertThat(size(n1)).isEqualTo(1);
-    way.heal();
+    link.heal();
     n1.pass(ManualMember.CONFIG.longestBackoff().multipliedBy(2));
     assertThat(size(n1)).isEqualTo(2);
     assertThat(n1.listener().events()).endsWith("viewChanged [n1, n2]", "joined n2");
   }
 
   @Test
-  void when_watches_are_lost_then_a_member_sees_a_change_after_a_refresh_but_a_new_primary_after_a_poll() {
-    // Without a quorum it does not look for a primary by itself.
-    SwitchedProbes links = new SwitchedProbes();
-    ManualMember deaf = new ManualMember("n0", way, ManualMember.SETTINGS, links);
-    way.watches(watch -> new CompletableFuture<>());
+  void without_watches_a_member_sees_a_new_view_within_a_refresh_and_a_new_primary_within_a_poll() {
+    // The probes later deny this member a quorum, so that it cannot find the primary by campaigning.
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember deaf = new ManualMember("n0", link, ManualMember.SETTINGS, probes);
+    link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n2, deaf);
     ManualMember.pass(REFRESH.multipliedBy(2), n2, deaf);
     n3.driver().join();
     assertThat(ManualMember.timeUntil(() -> size(deaf) == 3, SOON, n2, n3, deaf)).isBetween(Duration.ZERO,
         REFRESH.plus(SOON));
     n2.driver().leave();
-    links.cutFrom("n2", "n3");
+    probes.cutFrom("n2", "n3");
     ManualMember.timeUntil(() -> deaf.driver().primary().isEmpty(), SOON, n2, deaf);
     assertThat(ManualMember.timeUntil(() -> deaf.driver().primary().isPresent(), SOON, n3, deaf))
         .isLessThanOrEqualTo(POLL.plus(SOON));
   }
 
   @Test
-  void when_there_is_no_primary_then_a_member_says_since_when() {
-    SwitchedProbes links = new SwitchedProbes();
-    ManualMember alone = new ManualMember("n4", store, ManualMember.SETTINGS, links);
+  void health_reports_since_when_the_cluster_has_had_no_primary() {
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember alone = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, n2, alone);
-    links.cutFrom("n1", "n2");
+    probes.cutFrom("n1", "n2");
     n1.driver().leave();
     n1.pass(SOON);
     alone.pass(POLL);
@@ -146,23 +146,23 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_the_primary_record_is_damaged_then_the_member_keeps_the_primary_and_sees_new_views() {
+  void a_member_keeps_the_last_known_primary_while_the_primary_record_is_damaged() {
     ManualMember.join(n1, n2);
     Bytes key = new Keys("test").primary();
-    Bytes sound = StoreFixture.read(store, key);
+    Bytes original = StoreFixture.read(store, key);
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 9)));
     n1.pass(SOON);
     assertThat(n1.driver().primary().orElseThrow().node()).isEqualTo(NodeId.of("n1"));
     assertThat(n1.complainsOf(Code.DAMAGED_KEY)).isTrue();
-    StoreFixture.commit(store, transaction -> transaction.set(key, sound));
+    StoreFixture.commit(store, transaction -> transaction.set(key, original));
     n1.pass(POLL.multipliedBy(4));
     assertThat(List.of(n1, n2)).allMatch(member -> member.driver().health().isHealthy());
     assertThat(new Registry(store.snapshot(), new Keys("test")).primary().holder()).isPresent();
   }
 
   @Test
-  void when_watches_are_lost_then_a_member_still_sees_at_once_what_it_did_itself() {
-    way.watches(watch -> new CompletableFuture<>());
+  void a_member_sees_its_own_changes_immediately_even_if_watches_are_lost() {
+    link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n2);
     n1.driver().join();
     n1.pass(Duration.ofMillis(1));
@@ -174,13 +174,13 @@ class ViewSyncTest {
     assertThat(n1.listener().events())
         .containsExactly("suspected n2", "primaryLost n2", "primaryElected n1", "viewChanged [n1]", "failed n2");
     assertThat(Duration.ofNanos(times.get(2) - times.get(0))).isLessThan(SOON);
-    Duration patience = ManualMember.CONFIG.failureTimeout()
+    Duration gracePeriod = ManualMember.CONFIG.failureTimeout()
         .minus(ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration()));
-    assertThat(Duration.ofNanos(times.get(4) - times.get(0))).isBetween(patience, patience.plus(SOON));
+    assertThat(Duration.ofNanos(times.get(4) - times.get(0))).isBetween(gracePeriod, gracePeriod.plus(SOON));
   }
 
-  /** Has the others elect a primary while n1 stands still; then n1 goes on. */
-  private void n1LosesTheOffice() {
+  /** Pauses the primary n1 until the other members have elected a new one. */
+  private void pauseN1UntilReplaced() {
     ManualMember.join(n1, n2, n3);
     ManualMember.pass(POLL, n1, n2, n3);
     n1.listener().clear();
@@ -189,20 +189,20 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_a_primary_lost_the_office_while_it_stood_still_then_it_is_told_before_its_lease_is_back() {
-    n1LosesTheOffice();
+  void a_primary_replaced_during_a_pause_delivers_primary_lost_before_lease_regained() {
+    pauseN1UntilReplaced();
     n1.pass(SOON);
     assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
         .last().asString().matches("primaryElected n[23]");
   }
 
   @Test
-  void when_a_former_primary_knows_the_next_one_before_its_heartbeat_arrives_then_it_is_told_each_change_once() {
-    n1LosesTheOffice();
+  void a_former_primary_that_sees_its_successor_before_renewing_its_lease_delivers_each_event_once() {
+    pauseN1UntilReplaced();
     NodeId self = NodeId.of("n1");
     Keys keys = new Keys("test");
     AtomicInteger conflicts = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.isWriteOf(keys.heartbeat(self)) && conflicts.getAndIncrement() < 3) {
         StoreFixture.commit(store, transaction -> transaction.set(keys.node(self), transaction.get(keys.node(self))));
       }
@@ -214,12 +214,12 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_changes_follow_each_other_then_a_member_sees_each_at_once_and_reads_twice_for_it() {
+  void a_member_sees_each_view_change_immediately_at_the_cost_of_two_transactions() {
     ManualMember.join(n1);
-    // The primary's first clean-up is due now.
+    // Let the primary's first cleanup run before transactions are counted.
     n1.pass(Duration.ofMillis(10));
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
+    link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int changes = 10;
     for (int i = 0; i < changes; i++) {
       ManualMember next = new ManualMember("m" + i, store);
@@ -232,9 +232,9 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_a_member_leaves_or_is_closed_then_no_watch_of_it_is_left_in_the_store() {
+  void leaving_or_closing_cancels_all_watches_of_a_member() {
     List<CompletableFuture<?>> open = new ArrayList<>();
-    way.watches(watch -> {
+    link.watches(watch -> {
       open.add(watch);
       return watch;
     });
@@ -250,11 +250,11 @@ class ViewSyncTest {
   }
 
   @Test
-  void when_a_member_is_failed_and_joins_again_while_watches_fail_then_it_is_told_of_its_new_membership() {
+  void a_member_delivers_its_own_failure_and_rejoin_even_if_watches_failed_meanwhile() {
     ManualMember.join(n1, n2);
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch")) {
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
     n2.driver().leave();
@@ -267,21 +267,21 @@ class ViewSyncTest {
     });
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
-    way.onCall(call -> {});
+    link.onCall(call -> {});
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.listener().events()).contains("failed n1", "joined n1");
   }
 
   @Test
-  void when_watches_are_lost_then_a_primary_that_resigns_still_knows_at_once_that_there_is_none() {
-    SwitchedProbes links = new SwitchedProbes();
-    ManualMember alone = new ManualMember("n0", way, ONLY_WHEN_TOLD, links);
+  void a_primary_that_resigns_delivers_primary_lost_immediately_even_if_watches_are_lost() {
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember alone = new ManualMember("n0", link, NO_REFRESH, probes);
     ManualMember.join(alone, n2);
-    way.watches(watch -> new CompletableFuture<>());
+    link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n3);
     alone.pass(POLL);
     assertThat(size(alone)).isEqualTo(3);
-    links.cutFrom("n2", "n3");
+    probes.cutFrom("n2", "n3");
     ManualMember.timeUntil(() -> !alone.driver().process().believesPrimary(), SOON, alone);
     assertThat(alone.listener().events()).endsWith("primaryLost n0");
   }
