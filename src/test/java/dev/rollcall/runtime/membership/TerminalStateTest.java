@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests what an orchestrator's probes see: whether a member is ready, and whether it needs a restart. */
-class OutForGoodTest {
+class TerminalStateTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration REFRESH = ManualMember.SETTINGS.refreshInterval();
   private static final Duration LONG = ManualMember.CONFIG.failureTimeout().multipliedBy(3);

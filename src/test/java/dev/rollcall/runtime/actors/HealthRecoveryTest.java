@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a health issue clears when its cause is gone, even if the failed work is never retried. */
-class EndOfComplaintsTest {
+class HealthRecoveryTest {
   private static final ActorKeys KEYS = new Keys("test").actors();
   private static final ActorId A = ActorId.of("a");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
