@@ -97,15 +97,12 @@ class ClosedExplorerTest {
 
   @ParameterizedTest
   @CsvSource({
-      "APPLIES_TWICE, UNKNOWN_OUTCOME", "TORN, TORN_STEP", "OVERWRITES, LATE_SETTLEMENT", "TIRED, LIVE_WALK",
+      "APPLIES_TWICE, UNKNOWN_OUTCOME", "TORN, TORN_STEP", "OVERWRITES, LATE_SETTLEMENT", "WEARS_OUT, LIVE_WALK",
   })
   void failure_injection_and_live_walks_also_run_without_tlc(Flaw flaw, Check check) {
     assertThat(explore(ExploreOptions.ALL).digest()).contains(ofSpec);
     Exploration found = explore(ExploreOptions.ALL.withChecks(EnumSet.of(check)), flaw);
-    if (check != Check.LIVE_WALK) {
-      assertThat(found.divergence()).isPresent();
-      assertThat(found.divergence().get().check()).isEqualTo(check);
-    }
+    assertThat(found.divergence()).map(Divergence::check).contains(check);
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class Door implements ClosedSystem {
   public enum Flaw {
     NO_FREE, NO_LIMIT, NO_HOLDER, STUCK, TOO_STRICT, RESTLESS, COUNTS_RELEASES, TIRED, APPLIES_TWICE, FORGETS_ITSELF,
     TORN, THROWS, UNFAIR, PROMISES_MORE, OVERWRITES, RESTLESS_IN_DOUBT, THROWS_IN_DOUBT,
-    STALE_PROPERTY
+    STALE_PROPERTY, WEARS_OUT
   }
 
   private static final int LIMIT = 2;
@@ -37,6 +37,8 @@ public final class Door implements ClosedSystem {
   private int releases;
   /** Whether a step's commit outcome is currently unresolved. */
   private boolean inDoubt;
+  /** Not part of a snapshot, so only a live walk can expose {@link Flaw#WEARS_OUT}. */
+  private int entriesSinceRestore;
 
   private Door(Set<Flaw> flaws) {
     this.flaws = flaws;
@@ -84,12 +86,14 @@ public final class Door implements ClosedSystem {
     } else if (uses.get(client) >= LIMIT && !flaws.contains(Flaw.NO_LIMIT)) {
       return StepResult.refused("TOO_OFTEN");
     } else if (flaws.contains(Flaw.TOO_STRICT) && uses.get("c1") + uses.get("c2") == 3
-        || flaws.contains(Flaw.TIRED) && releases == 3) {
+        || flaws.contains(Flaw.TIRED) && releases == 3
+        || flaws.contains(Flaw.WEARS_OUT) && entriesSinceRestore == 3) {
       return StepResult.refused("NOT_TODAY");
     }
     Set<String> entered = new TreeSet<>(inside);
     entered.add(client);
     inside = entered;
+    entriesSinceRestore++;
     Map<String, Integer> counted = new TreeMap<>(uses);
     counted.merge(client, 1, Integer::sum);
     uses = counted;
@@ -222,6 +226,7 @@ public final class Door implements ClosedSystem {
     inside = state.inside();
     uses = state.uses();
     releases = state.releases();
+    entriesSinceRestore = 0;
   }
 
   @Override

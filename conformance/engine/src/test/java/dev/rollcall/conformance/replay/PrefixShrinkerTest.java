@@ -77,6 +77,20 @@ class PrefixShrinkerTest {
 
   @Test
   void a_loop_that_the_failure_does_not_need_is_cut_out() {
+    Replayer replayer = Switch.replayer(500);
+    List<TraceState> states = new ArrayList<>(flicker(40).states());
+    // The switch treats Toggle as Off, so this step diverges regardless of the steps before it.
+    states.add(new TraceState(41, "Toggle", Map.of(), Map.of("on", Value.of(true))));
+    Trace trace = new Trace(flicker(40).header(), states);
+    var diverged = (Diverged) replayer.replay(trace.stream("t"), new ActionCoverage());
+    assertThat(diverged.step()).isEqualTo(41);
+    var failure = new PrefixShrinker(replayer, 10).shrink(trace, diverged);
+    assertThat(failure.trace().states()).containsExactly(states.get(0), states.get(41).at(1));
+    assertThat(failure.diverged().step()).isEqualTo(1);
+  }
+
+  @Test
+  void a_failing_prefix_without_loops_is_unchanged() {
     Trace toy = ToyLock.trace("Ask alice", "Ask bob", "Grant");
     Replayer unfair = new Replayer(ToyLock.factory(ToyLock.Fault.UNFAIR));
     var diverged = (Diverged) unfair.replay(toy.stream("t"), new ActionCoverage());
