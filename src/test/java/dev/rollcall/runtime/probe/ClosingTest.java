@@ -141,7 +141,8 @@ class ClosingTest {
   void a_non_local_or_unresolvable_bind_address_is_reported() {
     assertThatThrownBy(() -> TcpProbes.open(A, "c", at("192.0.2.1", 0)))
         .isInstanceOf(IOException.class).hasMessageContaining("at 192.0.2.1, port 0: ");
-    assertThatThrownBy(() -> TcpProbes.open(A, "c", at("no.such.host.invalid", 0)))
+    // The JDK rejects a malformed IPv6 literal without a DNS lookup.
+    assertThatThrownBy(() -> TcpProbes.open(A, "c", at("[no-such-host]", 0)))
         .isInstanceOf(UnknownHostException.class).hasMessageContaining("unknown host");
   }
 
