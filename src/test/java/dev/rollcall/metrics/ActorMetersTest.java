@@ -6,12 +6,15 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +25,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the meters for actors, elections and locks, with members on real threads. */
 class ActorMetersTest {
+  /** A lease that is long enough to survive a stall of the test machine. */
+  private static final MembershipConfig LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
+
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MembershipMeters meters = new MembershipMeters();
   private final MemoryStore store = new MemoryStore();
@@ -51,13 +58,13 @@ class ActorMetersTest {
 
   @Test
   void activations_and_handed_over_actors_are_counted() throws Exception {
-    ClusterMember n1 = measured(builder -> builder);
+    ClusterMember n1 = measured(builder -> builder.config(LONG_LEASE));
     for (int i = 0; i < 5; i++) {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
     }
     assertThat(registry.get("rollcall.steps").tags("action", "ActivateActor", "result", "performed").timer().count())
         .isEqualTo(5);
-    ClusterMember n2 = join("n2", builder -> builder);
+    ClusterMember n2 = join("n2", builder -> builder.config(LONG_LEASE));
     Await.result(n1.actors().move(ActorId.of("a0"), n2.node()));
     assertThat(moved("HandOverActors")).isEqualTo(1);
     Await.result(n1.leave());
@@ -81,6 +88,7 @@ class ActorMetersTest {
     Await.until("it is moved", () -> registry.find("rollcall.actors.moved").counters().stream()
         .anyMatch(counter -> counter.count() > 0));
     assertThat(moved("MigrateActors")).isEqualTo(1);
+    Await.until("the failure is counted", () -> registry.get("rollcall.actors.start.failures").counter().count() > 0);
     assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isEqualTo(1);
   }
 
@@ -99,6 +107,11 @@ class ActorMetersTest {
     assertThat(lock.tryAcquire()).isEmpty();
     lock.acquireAsync().cancel(false);
     held.close();
+    // Another thread may record these times after the calls have returned.
+    Await.until("three waits and the hold are recorded",
+        () -> registry.find("rollcall.locks.wait").timers().stream().mapToLong(Timer::count).sum() >= 3
+            && registry.find("rollcall.locks.hold").timers().stream()
+                .anyMatch(timer -> timer.totalTime(TimeUnit.NANOSECONDS) > 0));
 
     assertThat(registry.get("rollcall.locks.wait").timers()).allMatch(timer -> timer.count() == 1)
         .map(timer -> timer.getId().getTag("result")).containsExactlyInAnyOrder("acquired", "busy", "abandoned");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,13 +16,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the meters that a running member publishes in a Micrometer registry. */
 class MembershipMetersTest {
   private static final NodeId N1 = NodeId.of("n1");
+  /** A lease that is long enough to survive a stall of the test machine. */
+  private static final MembershipConfig LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MembershipMeters meters = new MembershipMeters();
@@ -35,13 +39,17 @@ class MembershipMetersTest {
     store.close();
   }
 
+  private ClusterMember.Builder builder() {
+    return ClusterMember.builder("orders", N1, store).config(LONG_LEASE);
+  }
+
   private ClusterMember start() {
-    member = ClusterMember.builder("orders", N1, store).metrics(meters).start();
+    member = builder().metrics(meters).start();
     return member;
   }
 
   private void join() throws Exception {
-    member.join().get(30, TimeUnit.SECONDS);
+    Await.result(member.join());
   }
 
   private RequiredSearch find(String name) {
@@ -71,7 +79,7 @@ class MembershipMetersTest {
     assertThat(gauge("rollcall.member.state", "state", "active")).isEqualTo(1);
     assertThat(gauge("rollcall.member.state", "state", "left")).isZero();
     assertThat(gauge("rollcall.member.primary")).isEqualTo(1);
-    assertThat(gauge("rollcall.member.healthy")).isEqualTo(1);
+    Await.until("the member is healthy", () -> gauge("rollcall.member.healthy") == 1);
     assertThat(gauge("rollcall.member.complaint", "code", "lease_over")).isZero();
     assertThat(gauge("rollcall.member.settled")).isEqualTo(1);
     assertThat(gauge("rollcall.store.reachable")).isEqualTo(1);
@@ -101,14 +109,10 @@ class MembershipMetersTest {
     for (Complaint.Code code : Complaint.Code.values()) {
       assertThat(gauge("rollcall.member.complaint", "code", code.name().toLowerCase(Locale.ROOT))).isZero();
     }
-    try (ClusterMember other = ClusterMember.builder("orders", N1, store).start()) {
-      other.join().get(30, TimeUnit.SECONDS);
+    try (ClusterMember other = builder().start()) {
+      Await.result(other.join());
       member.join();
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (gauge("rollcall.member.complaint", "code", "join_waiting") == 0 && System.nanoTime() < end) {
-        LockSupport.parkNanos(1_000_000);
-      }
-      assertThat(gauge("rollcall.member.complaint", "code", "join_waiting")).isEqualTo(1);
+      Await.until("the join waits", () -> gauge("rollcall.member.complaint", "code", "join_waiting") == 1);
       assertThat(gauge("rollcall.member.complaint", "code", "paused")).isZero();
     }
   }
@@ -172,7 +176,7 @@ class MembershipMetersTest {
     for (boolean oldEndsFirst : new boolean[] {false, true}) {
       MembershipMeters others = new MembershipMeters();
       others.bindTo(registry);
-      ClusterMember next = ClusterMember.builder("orders", N1, store).metrics(others).start();
+      ClusterMember next = builder().metrics(others).start();
       assertThat(gauge("rollcall.member.state", "state", "left")).as("the new one has not joined").isEqualTo(1);
       (oldEndsFirst ? first : next).close();
       assertThat(gauge("rollcall.member.state", "state", "left")).isEqualTo(oldEndsFirst ? 1 : 0);

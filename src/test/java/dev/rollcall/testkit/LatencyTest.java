@@ -8,6 +8,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,8 @@ class LatencyTest {
 
   @Test
   void speculation_needs_no_read_version_and_prefetched_keys_need_no_round_trip() {
-    try (Store shared = new MemoryStore(); StoreLink link = new StoreLink(shared)) {
+    // The store's clock is stopped, so that a stall of the machine cannot expire a transaction.
+    try (Store shared = new MemoryStore(MemorySnapshot.EMPTY, () -> 0); StoreLink link = new StoreLink(shared)) {
       link.setLatency(SMALL);
       CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
       shared.run(transaction -> transaction.set(KEY, KEY));
@@ -35,7 +37,7 @@ class LatencyTest {
       link.run(transaction -> transaction.set(OTHER, OTHER));
       link.setLatency(new Latency(SMALL.roundTrip(), DAY));
       assertBeginTimesOut(link);
-      try (Transaction transaction = link.beginSpeculative(Duration.ofSeconds(4)).orElseThrow()) {
+      try (Transaction transaction = link.beginSpeculative(Duration.ofMinutes(1)).orElseThrow()) {
         transaction.snapshot().prefetch(reads -> List.of(KEY, OTHER).forEach(reads::key));
         link.setLatency(new Latency(DAY, DAY));
         assertThat(transaction.getAll(List.of(KEY, OTHER))).containsExactly(KEY, OTHER);

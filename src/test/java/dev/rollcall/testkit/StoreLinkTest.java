@@ -30,7 +30,7 @@ class StoreLinkTest extends StoreContract {
   private static final Duration SHORT = Duration.ofMillis(20);
 
   private final AtomicLong nanos = new AtomicLong();
-  private final Store shared = new MemoryStore();
+  private final Store shared = new MemoryStore(MemorySnapshot.EMPTY, nanos::get);
   private final StoreLink link = new StoreLink(shared);
 
   @Override

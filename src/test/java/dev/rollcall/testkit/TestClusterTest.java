@@ -76,10 +76,21 @@ class TestClusterTest {
   }
 
   @Test
+  void the_cluster_settles_only_after_pending_place_requests_have_completed() {
+    try (TestCluster stable = new TestCluster(TestNodeTest.LONG_LEASE)) {
+      TestNode host = stable.start("a", (builder, store) -> builder.hostsActors(true).start());
+      IntStream.range(0, 50).forEach(i -> host.member().actors().place(ActorId.of("shard-" + i)));
+      stable.awaitSettled();
+      assertThat(new StatusReader(stable.store(), stable.name()).read().orElseThrow().actorsPlaced()).isEqualTo(50);
+    }
+  }
+
+  @Test
   void all_actors_have_started_once_the_cluster_has_settled_even_after_a_crash() {
     Set<ActorId> started = ConcurrentHashMap.newKeySet();
     TestNode first = cluster.start("a", (builder, store) -> builder.hostsActors(true).start());
-    IntStream.range(0, 50).forEach(i -> first.member().actors().place(ActorId.of("shard-" + i)));
+    IntStream.range(0, 50)
+        .forEach(i -> TestNodeTest.retry(() -> first.member().actors().place(ActorId.of("shard-" + i))));
     cluster.awaitSettled();
     assertThat(new StatusReader(cluster.store(), cluster.name()).read().orElseThrow().actorsPlaced()).isEqualTo(50);
     cluster.start(2, (builder, store) -> builder.actorListener(onActivated(started::add)).start());
@@ -121,7 +132,7 @@ class TestClusterTest {
         cluster.start("host",
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
     List<TestNode> others = cluster.start(2);
-    host.member().actors().activate(CART);
+    TestNodeTest.retry(() -> host.member().actors().activate(CART));
     Await.opened(entered);
     others.get(0).cutOff();
     others.get(1).crash();
@@ -147,10 +158,10 @@ class TestClusterTest {
   }
 
   @Test
-  void the_cluster_does_not_settle_while_no_node_can_host_an_actor() throws Exception {
+  void the_cluster_does_not_settle_while_no_node_can_host_an_actor() {
     TestNode host = cluster.start("host", (builder, store) -> builder.hostsActors(true).start());
     cluster.start("gateway", (builder, store) -> builder.hostsActors(false).start());
-    Await.result(host.member().actors().place(CART));
+    TestNodeTest.retry(() -> host.member().actors().place(CART));
     host.crash();
     assertUnsettledBecause("1 actor(s) wait to move");
   }
@@ -171,7 +182,7 @@ class TestClusterTest {
     TestNode host =
         cluster.start("host",
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
-    host.member().actors().activate(CART);
+    TestNodeTest.retry(() -> host.member().actors().activate(CART));
     host.member().election("job").whileLeading(() -> TimeUnit.DAYS.sleep(1));
     Await.opened(entered);
     List<TestNode> others = cluster.start(2);

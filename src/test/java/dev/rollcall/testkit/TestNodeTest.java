@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class TestNodeTest {
   private static final ActorId CART = ActorId.of("cart");
   /** A lease that is long enough to survive any stall of the test machine. */
-  private static final MembershipConfig LONG_LEASE =
+  static final MembershipConfig LONG_LEASE =
       MembershipConfig.builder().leaseDuration(Duration.ofMinutes(10)).build();
 
   private final TestCluster cluster = new TestCluster();
@@ -39,6 +41,11 @@ class TestNodeTest {
   @AfterEach
   void closeCluster() {
     cluster.close();
+  }
+
+  /** Repeats a request until it succeeds, because a stall of the machine can outlast the short lease and fail it. */
+  static void retry(Supplier<CompletableFuture<?>> request) {
+    Await.until("the request succeeds", () -> request.get().handle((result, failure) -> failure == null).join());
   }
 
   private static ClusterMember candidateAndHost(ClusterMember.Builder builder, Store store) {
@@ -70,14 +77,14 @@ class TestNodeTest {
   }
 
   @Test
-  void a_crash_moves_a_nodes_actor_and_a_restart_runs_its_application_again() throws Exception {
+  void a_crash_moves_a_nodes_actor_and_a_restart_runs_its_application_again() {
     List<Store> stores = new CopyOnWriteArrayList<>();
     TestNode node = cluster.start("a", (builder, store) -> {
       stores.add(store);
       return candidateAndHost(builder, store);
     });
     TestNode other = cluster.start("b", TestNodeTest::candidateAndHost);
-    Await.result(node.member().actors().place(CART));
+    retry(() -> node.member().actors().place(CART));
     cluster.awaitSettled();
     long incarnation = node.member().view().incarnation(node.id());
     node.crash();
@@ -130,9 +137,14 @@ class TestNodeTest {
     // A heartbeat that committed just before the pause may have extended the lease.
     assertThat(old.member().leaseLeft()).isGreaterThanOrEqualTo(lease);
     assertThat(old.member().view().size()).isPositive();
-    long term = cluster.awaitPrimary().member().primary().orElseThrow().term();
+    AtomicLong term = new AtomicLong();
+    // A stall can expire the successor's lease before its term is read.
+    cluster.await("the successor's term is known", () -> {
+      cluster.awaitPrimary().member().fence().ifPresent(fence -> term.set(fence.token()));
+      return term.get() > 0;
+    });
     old.heal();
-    assertThat(old.member().fence()).matches(fence -> fence.isEmpty() || fence.get().token() > term);
+    assertThat(old.member().fence()).matches(fence -> fence.isEmpty() || fence.get().token() > term.get());
   }
 
   @Test

@@ -8,12 +8,13 @@ import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -167,11 +168,13 @@ class PlacementLimitTest {
 
   @Test
   void concurrent_place_requests_from_three_gateways_fill_each_host_exactly_to_its_limit() throws Exception {
+    // The long lease keeps a stall of the machine from timing out a request.
+    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
     List<ClusterMember> members = new ArrayList<>();
     try {
       for (int i = 0; i < 6; i++) {
         members.add(ClusterMember.builder("test", NodeId.of("n" + i), store).hostsActors(i < 3)
-            .placement(new LeastLoaded(10)).start());
+            .config(config).placement(new LeastLoaded(10)).start());
         members.get(i).join().get(1, TimeUnit.MINUTES);
       }
       List<CompletableFuture<String>> answers = IntStream.range(0, 90)
