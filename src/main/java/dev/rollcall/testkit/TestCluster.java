@@ -195,6 +195,8 @@ public final class TestCluster implements AutoCloseable {
     }
     nodes.add(node);
     await(id + " has joined", () -> node.member().view().contains(id));
+    // The view is visible before the member's thread has finished the join; until then, actor requests are refused.
+    await(id + " accepts requests", node.runningMember().requestsTaken()::isDone);
     return node;
   }
 
