@@ -2,14 +2,19 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,11 +22,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** One member's way to a store, which a test can cut, or stop the member on. Thread-safe. */
-public final class HookedLink implements Store {
+public final class HookedLink extends ForwardingStore {
   /** The name of the call that begins a transaction; others bear the names of their methods. */
   public static final String BEGIN = "begin";
 
-  private final Store store;
   private final AtomicLong calls = new AtomicLong();
   private volatile boolean cut;
   private volatile CountDownLatch stop;
@@ -41,7 +45,7 @@ public final class HookedLink implements Store {
   }
 
   public HookedLink(Store store) {
-    this.store = store;
+    super(store);
   }
 
   /** From now on no transaction reaches the store. */
@@ -96,37 +100,137 @@ public final class HookedLink implements Store {
   }
 
   @Override
-  public Transaction begin() {
+  protected void beforeBegin() {
     pass(BEGIN);
-    return guarded(store.begin());
   }
 
   @Override
-  public Transaction begin(Duration timeout) {
-    pass(BEGIN);
-    return guarded(store.begin(timeout));
+  protected Transaction wrap(Transaction transaction) {
+    return new InterceptedTransaction(transaction);
   }
 
-  private Transaction guarded(Transaction transaction) {
-    ClassLoader loader = Transaction.class.getClassLoader();
-    return (Transaction) Proxy.newProxyInstance(loader, new Class<?>[] {Transaction.class}, (proxy, method, args) -> {
-      if (method.getName().equals("close")) {
-        onCall.accept(new Call("close", List.of()));
-      } else {
-        pass(method.getName(), args == null ? new Object[0] : args);
-      }
-      try {
-        Object answer = method.invoke(transaction, args);
-        if (answer instanceof CompletableFuture<?> watch) {
-          return watches.apply(watch);
-        }
-        return answer instanceof CommitOutcome outcome ? told.apply(outcome) : answer;
-      } catch (InvocationTargetException e) {
-        throw e.getCause();
-      }
-    });
+  /** Declines to speculate, so that each attempt of a step is exactly one transaction. */
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.empty();
   }
 
+  /** Leaves the shared store open. */
   @Override
   public void close() {}
+
+  private final class InterceptedTransaction extends ForwardingTransaction {
+    InterceptedTransaction(Transaction transaction) {
+      super(transaction);
+    }
+
+    @Override
+    protected Bytes get(ReadView view, Bytes key) {
+      pass("get", key);
+      return view.get(key);
+    }
+
+    @Override
+    protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
+      pass("getAll", keys);
+      return view.getAll(keys);
+    }
+
+    @Override
+    protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
+      pass("getRange", range, limit, reverse);
+      return view.getRange(range, limit, reverse);
+    }
+
+    @Override
+    protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
+      pass("prefetch", reads);
+      view.prefetch(reads);
+    }
+
+    @Override
+    public ReadView snapshot() {
+      pass("snapshot");
+      return delegate.snapshot();
+    }
+
+    @Override
+    public void set(Bytes key, Bytes value) {
+      pass("set", key, value);
+      delegate.set(key, value);
+    }
+
+    @Override
+    public void clear(Bytes key) {
+      pass("clear", key);
+      delegate.clear(key);
+    }
+
+    @Override
+    public void clearRange(KeyRange range) {
+      pass("clearRange", range);
+      delegate.clearRange(range);
+    }
+
+    @Override
+    public void add(Bytes key, long delta) {
+      pass("add", key, delta);
+      delegate.add(key, delta);
+    }
+
+    @Override
+    public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
+      pass("setVersionstampedKey", prefix, suffix, value);
+      delegate.setVersionstampedKey(prefix, suffix, value);
+    }
+
+    @Override
+    public void addReadConflict(KeyRange range) {
+      pass("addReadConflict", range);
+      delegate.addReadConflict(range);
+    }
+
+    @Override
+    public void addReadConflict(Bytes key) {
+      pass("addReadConflict", key);
+      delegate.addReadConflict(key);
+    }
+
+    @Override
+    public void addWriteConflict(KeyRange range) {
+      pass("addWriteConflict", range);
+      delegate.addWriteConflict(range);
+    }
+
+    @Override
+    public void addWriteConflict(Bytes key) {
+      pass("addWriteConflict", key);
+      delegate.addWriteConflict(key);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // A watch completes without a value.
+    public CompletableFuture<Void> watch(Bytes key) {
+      pass("watch", key);
+      return (CompletableFuture<Void>) watches.apply(delegate.watch(key));
+    }
+
+    @Override
+    public void commit() {
+      pass("commit");
+      delegate.commit();
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      pass("tryCommit");
+      return told.apply(delegate.tryCommit());
+    }
+
+    @Override
+    public void close() {
+      onCall.accept(new Call("close", List.of()));
+      delegate.close();
+    }
+  }
 }

@@ -1,17 +1,16 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.runtime.TortureLog.Trouble;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.ScriptedStore;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -43,8 +42,6 @@ final class TroubledStore implements Store {
 
   private static final List<Trouble> FAULTS = List.of(Trouble.UNAVAILABLE, Trouble.CONFLICT, Trouble.UNKNOWN_COMMITTED,
       Trouble.UNKNOWN_NOT_COMMITTED, Trouble.COMMITTED_LATE);
-  private static final List<String> READS = List.of("get", "getAll", "getRange", "snapshot", "watch", "addReadConflict",
-      "tryCommit", "close");
 
   private final Store store;
   private final Random random;
@@ -87,9 +84,7 @@ final class TroubledStore implements Store {
     Trouble trouble = happens(FAULTY) ? FAULTS.get(random.nextInt(FAULTS.size())) : null;
     ScriptedStore scripted = new ScriptedStore(store, FaultScript.always(fault(trouble)));
     try {
-      InvocationHandler attempt = new Attempt(scripted, scripted.begin(timeout), trouble, end);
-      return (Transaction) Proxy.newProxyInstance(
-          Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, attempt);
+      return new Attempt(scripted, scripted.begin(timeout), trouble, end);
     } catch (StoreUnavailableException e) {
       log.count(Trouble.UNAVAILABLE);
       throw e;
@@ -116,41 +111,45 @@ final class TroubledStore implements Store {
     };
   }
 
-  private final class Attempt implements InvocationHandler {
+  private final class Attempt extends ForwardingTransaction {
     private final ScriptedStore scripted;
-    private final Transaction transaction;
     private final Trouble trouble;
     private final long endNanos;
-    private boolean writes;
+    private boolean mayCommitLate;
     private boolean committing;
 
     Attempt(ScriptedStore scripted, Transaction transaction, Trouble trouble, long endNanos) {
+      super(transaction);
       this.scripted = scripted;
-      this.transaction = transaction;
       this.trouble = trouble;
       this.endNanos = endNanos;
     }
 
     @Override
-    public Object invoke(Object proxy, Method method, Object[] args) throws Throwable {
-      String name = method.getName();
-      if (name.equals("close")) {
-        if (!committing) {
-          transaction.close();
-        }
-        return null;
-      }
+    protected void before(Operation operation) {
       delay();
-      writes |= !READS.contains(name);
-      if (name.equals("tryCommit")) {
-        return commit();
+      mayCommitLate |= operation == Operation.WRITE || operation == Operation.PREFETCH;
+    }
+
+    @Override
+    public ReadView snapshot() {
+      delay();
+      return delegate.snapshot();
+    }
+
+    @Override
+    public void commit() {
+      delay();
+      delegate.commit();
+    }
+
+    @Override
+    public void close() {
+      if (scripted.struck() > 0) {
+        log.count(trouble);
       }
-      try {
-        Object answer = method.invoke(transaction, args);
-        return name.equals("watch") ? watch((CompletableFuture<?>) answer) : answer;
-      } catch (InvocationTargetException e) {
-        countStruck();
-        throw e.getCause();
+      if (!committing) {
+        delegate.close();
       }
     }
 
@@ -166,40 +165,34 @@ final class TroubledStore implements Store {
       }
     }
 
-    private CommitOutcome commit() {
-      if (trouble == Trouble.COMMITTED_LATE && writes) {
+    @Override
+    public CommitOutcome tryCommit() {
+      delay();
+      if (trouble == Trouble.COMMITTED_LATE && mayCommitLate) {
         committing = true;
         FutureTask<?> commit = new FutureTask<>(this::commitLate, null);
         late.add(commit);
         later.schedule(commit, random.nextInt(LATE_MICROS), TimeUnit.MICROSECONDS);
         return CommitOutcome.Unknown.INSTANCE;
       }
-      try {
-        CommitOutcome outcome = transaction.tryCommit();
-        if (happens(LATE_REPLY)) {
-          log.count(Trouble.REPLY_DELAYED);
-          LockSupport.parkNanos(1_000L * random.nextInt(LATE_REPLY_MICROS));
-          awayUntilNanos = System.nanoTime() + 1_000L * random.nextInt(LATE_REPLY_MICROS);
-        }
-        return outcome;
-      } finally {
-        countStruck();
+      CommitOutcome outcome = delegate.tryCommit();
+      if (happens(LATE_REPLY)) {
+        log.count(Trouble.REPLY_DELAYED);
+        LockSupport.parkNanos(1_000L * random.nextInt(LATE_REPLY_MICROS));
+        awayUntilNanos = System.nanoTime() + 1_000L * random.nextInt(LATE_REPLY_MICROS);
       }
+      return outcome;
     }
 
     private void commitLate() {
-      if (transaction.tryCommit() instanceof CommitOutcome.Committed) {
+      if (delegate.tryCommit() instanceof CommitOutcome.Committed) {
         log.count(Trouble.COMMITTED_LATE);
       }
     }
 
-    private void countStruck() {
-      if (scripted.struck() > 0) {
-        log.count(trouble);
-      }
-    }
-
-    private Object watch(CompletableFuture<?> watch) {
+    @Override
+    public CompletableFuture<Void> watch(Bytes key) {
+      CompletableFuture<Void> watch = super.watch(key);
       if (!happens(BAD_WATCH)) {
         return watch;
       }
