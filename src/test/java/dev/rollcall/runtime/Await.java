@@ -3,6 +3,9 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +48,13 @@ public final class Await {
   static void pass(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     until("a clock goes on", () -> System.nanoTime() - end >= 0);
+  }
+
+  /** Waits until the supplier returns a value, and returns that value. */
+  static <T> T present(String what, Supplier<Optional<T>> attempt) {
+    List<T> found = new ArrayList<>();
+    until(what, () -> attempt.get().map(found::add).isPresent());
+    return found.get(0);
   }
 
   public static <T> T result(CompletableFuture<T> future) throws Exception {

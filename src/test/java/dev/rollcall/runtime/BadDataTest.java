@@ -1,9 +1,15 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitComplaint;
+import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
+import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipConfig;
@@ -11,8 +17,11 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.SettingsMismatchException;
 import dev.rollcall.UnsupportedFormatException;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
+import dev.rollcall.testkit.TestCluster;
+import dev.rollcall.testkit.TestNode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,11 +30,15 @@ import org.junit.jupiter.api.Test;
 class BadDataTest {
   private static final Bytes GARBAGE = Bytes.of((byte) 99, (byte) 1);
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final Keys keys = new Keys(cluster.name());
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   private void put(Bytes key, Bytes value) {
@@ -35,61 +48,63 @@ class BadDataTest {
   @Test
   void joiningDataOfANewerReleaseFailsWithItsType() throws Exception {
     Bytes newer = Bytes.of((byte) 1).concat(Bytes.bigEndian(2));
-    put(cluster.keys().format(), newer);
-    ThreadedMember n1 = cluster.start("n1");
-    assertThatThrownBy(() -> Await.result(n1.member().join())).hasCauseInstanceOf(UnsupportedFormatException.class);
-    assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
-    assertThat(n1.member().health().storeReachable()).isTrue();
-    put(cluster.keys().format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(1)));
-    assertThat(Await.result(n1.member().join()).size()).isEqualTo(1);
+    put(keys.format(), newer);
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
+    assertThatThrownBy(() -> Await.result(n1.join())).hasCauseInstanceOf(UnsupportedFormatException.class);
+    assertThat(n1.state()).isEqualTo(NodeState.LEFT);
+    assertThat(n1.health().storeReachable()).isTrue();
+    put(keys.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(1)));
+    assertThat(Await.result(n1.join()).size()).isEqualTo(1);
   }
 
   @Test
   void when_a_process_has_other_votes_then_its_join_fails_with_both_values() throws Exception {
-    cluster.joined(1);
-    MembershipConfig odd = ThreadedCluster.CONFIG.withSuccessors(4).withVotes(3);
-    ThreadedMember n2 = cluster.start("n2", builder -> builder.config(odd));
-    assertThatThrownBy(() -> Await.result(n2.member().join())).hasCauseInstanceOf(SettingsMismatchException.class)
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    MembershipConfig odd = LONG_LEASE.withSuccessors(4).withVotes(3);
+    ClusterMember n2 = checks.start(plainMember(cluster, "n2").config(odd));
+    assertThatThrownBy(() -> Await.result(n2.join())).hasCauseInstanceOf(SettingsMismatchException.class)
         .hasMessageContaining(
             "n2 may not join: it has votes 3 and maxDrift 0.01, but n1 has votes 1 and maxDrift 0.01");
-    assertThat(n2.member().state()).isEqualTo(NodeState.LEFT);
-    assertThat(n2.member().health().complainsOf(Code.JOIN_FAILED)).isTrue();
-    assertThat(n2.member().health().needsRestart()).isTrue();
-    Await.result(cluster.members().get(0).member().leave());
-    assertThat(Await.result(n2.member().join()).size()).isEqualTo(1);
+    assertThat(n2.state()).isEqualTo(NodeState.LEFT);
+    awaitComplaint(n2, Code.JOIN_FAILED);
+    assertThat(n2.health().needsRestart()).isTrue();
+    Await.result(n1.leave());
+    assertThat(Await.result(n2.join()).size()).isEqualTo(1);
   }
 
   @Test
   void joiningWhereARecordIsDamagedFailsWithItsTypeAndKey() {
-    put(cluster.keys().node(NodeId.of("n2")), GARBAGE);
-    ThreadedMember n1 = cluster.start("n1");
-    assertThatThrownBy(() -> Await.result(n1.member().join())).hasCauseInstanceOf(DamagedValueException.class)
+    put(keys.node(NodeId.of("n2")), GARBAGE);
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
+    assertThatThrownBy(() -> Await.result(n1.join())).hasCauseInstanceOf(DamagedValueException.class)
         .hasMessageContaining("n2");
-    ThreadedMember n2 = cluster.start("n2");
-    assertThatThrownBy(() -> Await.result(n2.member().join())).hasCauseInstanceOf(DamagedValueException.class);
+    ClusterMember n2 = checks.start(plainMember(cluster, "n2"));
+    assertThatThrownBy(() -> Await.result(n2.join())).hasCauseInstanceOf(DamagedValueException.class);
   }
 
   @Test
   void anActorWhosePlacementIsDamagedIsNotActivatedAndNotTriedAgain() throws Exception {
-    ThreadedMember n1 = cluster.joined(1).get(0);
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     ActorId actor = ActorId.of("a");
-    put(cluster.keys().actors().placement(actor), GARBAGE);
-    assertThatThrownBy(() -> Await.result(n1.member().actors().activate(actor)))
+    put(keys.actors().placement(actor), GARBAGE);
+    assertThatThrownBy(() -> Await.result(n1.actors().activate(actor)))
         .hasCauseInstanceOf(DamagedValueException.class);
-    StoreFixture.commit(cluster.store(), transaction -> transaction.clear(cluster.keys().actors().placement(actor)));
-    cluster.awaitHeartbeats("n1", 4);
-    assertThat(n1.member().actors().runs(actor)).isFalse();
-    assertThat(Await.result(n1.member().actors().activate(actor))).isPositive();
+    StoreFixture.commit(cluster.store(), transaction -> transaction.clear(keys.actors().placement(actor)));
+    awaitHeartbeats(cluster, "n1", 4);
+    assertThat(n1.actors().runs(actor)).isFalse();
+    assertThat(Await.result(n1.actors().activate(actor))).isPositive();
   }
 
   @Test
   void aHeartbeatThatIsDamagedKeepsWhoWatchesItFromNothingElse() throws Exception {
-    List<ThreadedMember> members = cluster.joined(3);
-    members.get(2).member().close();
-    put(cluster.keys().heartbeat(NodeId.of("n3")), GARBAGE);
-    cluster.awaitHeartbeats("n1", 8);
-    cluster.awaitHeartbeats("n2", 8);
-    Await.result(members.get(0).member().leave());
-    cluster.awaitPrimaryAmong(members.subList(1, 2));
+    List<TestNode> nodes = cluster.start(3, checks.with(builder -> builder.config(MEDIUM_LEASE)));
+    cluster.awaitSettled();
+    nodes.get(2).crash();
+    put(keys.heartbeat(NodeId.of("n3")), GARBAGE);
+    // Eight heartbeats take longer than the failure timeout.
+    awaitHeartbeats(cluster, "n1", 8);
+    awaitHeartbeats(cluster, "n2", 2);
+    Await.result(nodes.get(0).member().leave());
+    assertThat(cluster.awaitPrimary()).isSameAs(nodes.get(1));
   }
 }

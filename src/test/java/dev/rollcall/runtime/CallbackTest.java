@@ -1,5 +1,12 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitComplaint;
+import static dev.rollcall.runtime.TestMembers.awaitHealthy;
+import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +17,7 @@ import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.runtime.loop.MemberThread;
+import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -17,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,16 +37,15 @@ import org.junit.jupiter.api.Test;
 class CallbackTest {
   private static final ActorId A = ActorId.of("a");
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final HookedLink link = new HookedLink(cluster.store());
 
   @AfterEach
   void close() {
-    cluster.close();
-  }
-
-  private ThreadedMember joined(ThreadedMember member) throws Exception {
-    Await.result(member.member().join());
-    return member;
+    try (cluster) {
+      checks.close();
+    }
   }
 
   @Test
@@ -45,153 +53,158 @@ class CallbackTest {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Await.opened(full));
-    ThreadedMember n1 = joined(cluster.start("n1"));
-    ThreadedMember n2 = joined(cluster.start("n2", builder -> builder.workers(bounded)));
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.workers(bounded))).member();
     for (int i = 0; i < 20; i++) {
-      Await.result(n1.member().actors().activate(ActorId.of("a" + i)));
+      Await.result(n1.actors().activate(ActorId.of("a" + i)));
     }
-    n1.member().close();
-    Await.until("all run", () -> n2.member().actors().count() == 20);
+    n1.close();
+    Await.until("all run", () -> n2.actors().count() == 20);
     for (int i = 0; i < 20; i++) {
-      n2.member().actors().activate(ActorId.of("b" + i));
+      n2.actors().activate(ActorId.of("b" + i));
     }
-    Await.until("those that it asked for run too", () -> n2.member().actors().count() == 40);
-    n2.awaitComplaint(Code.EXECUTOR_REFUSING);
+    Await.until("those that it asked for run too", () -> n2.actors().count() == 40);
+    awaitComplaint(n2, Code.EXECUTOR_REFUSING);
     full.countDown();
-    n2.awaitHealthy();
+    awaitHealthy(n2);
     bounded.shutdownNow();
   }
 
   @Test
   void when_an_executor_is_shut_down_with_tasks_in_it_then_the_member_leaves() throws Exception {
-    ExecutorService one = Executors.newSingleThreadExecutor();
-    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.executor(one)));
-    CountDownLatch ended = new CountDownLatch(1);
-    one.execute(() -> Await.opened(ended));
-    CompletableFuture<Void> left = n1.member().leave();
-    cluster.awaitHeartbeats("n1", 2);
+    ThreadPoolExecutor one = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+    ClusterMember n1 = join(cluster.start("n1", checks.with(builder -> builder.executor(one))).member());
+    CountDownLatch occupied = new CountDownLatch(1);
+    one.execute(() -> {
+      occupied.countDown();
+      Await.opened(new CountDownLatch(1));
+    });
+    Await.opened(occupied);
+    CompletableFuture<Void> left = n1.leave();
+    Await.until("a task is queued", () -> !one.getQueue().isEmpty());
     assertThat(one.shutdownNow()).as("tasks dropped").isNotEmpty();
     Await.result(left);
-    assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
-    joined(n1);
+    assertThat(n1.state()).isEqualTo(NodeState.LEFT);
+    join(n1);
   }
 
   @Test
   void when_an_executor_throws_an_error_once_then_nothing_is_lost() throws Exception {
     AtomicBoolean fails = new AtomicBoolean(true);
     ExecutorService threads = Executors.newCachedThreadPool();
-    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.executor(task -> {
+    ClusterMember n1 = join(cluster.start("n1", checks.with(builder -> builder.executor(task -> {
       if (fails.getAndSet(false)) {
         throw new OutOfMemoryError("unable to create native thread: a test's failure");
       }
       threads.execute(task);
-    })));
+    }))).member());
     assertThat(fails).as("the first call to the executor still fails").isFalse();
-    Await.result(n1.member().leave());
+    Await.result(n1.leave());
     threads.shutdown();
   }
 
   @Test
   void when_an_executor_runs_tasks_at_once_then_heartbeats_do_not_wait() throws Exception {
     CountDownLatch blocked = new CountDownLatch(1);
-    ThreadedMember n1 = cluster.start("n1", builder -> builder.executor(Runnable::run).workers(Runnable::run));
-    n1.listener().onEvent(event -> Await.opened(blocked));
-    CompletableFuture<?> joined = n1.member().join();
-    cluster.awaitHeartbeats("n1", 8);
-    assertThat(n1.member().leaseLeft()).isPositive();
-    n1.awaitComplaint(Code.EXECUTOR_REFUSING);
-    n1.awaitComplaint(Code.LISTENER_BLOCKED);
+    ClusterMember n1 =
+        checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).executor(Runnable::run).workers(Runnable::run));
+    checks.listener(n1).onEvent(event -> Await.opened(blocked));
+    CompletableFuture<?> joined = n1.join();
+    awaitHeartbeats(cluster, "n1", 8);
+    Await.until("the lease is valid", () -> !n1.leaseLeft().isZero());
+    awaitComplaint(n1, Code.EXECUTOR_REFUSING);
+    awaitComplaint(n1, Code.LISTENER_BLOCKED);
     blocked.countDown();
     Await.result(joined);
-    assertThat(n1.listener().threads()).noneMatch("rollcall-test-n1"::equals);
-    Await.until("it blocks no more", () -> !n1.member().health().complainsOf(Code.LISTENER_BLOCKED));
+    assertThat(checks.listener(n1).threads()).doesNotContain("rollcall-" + cluster.name() + "-n1");
+    Await.until("it blocks no more", () -> !n1.health().complainsOf(Code.LISTENER_BLOCKED));
   }
 
   @Test
   void when_the_store_throws_errors_then_neither_the_thread_nor_a_worker_ends() throws Exception {
-    ThreadedMember n1 = cluster.joined(1).get(0);
+    ClusterMember n1 = join(checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE)));
     AtomicBoolean fails = new AtomicBoolean(true);
-    n1.link().onCall(call -> {
+    link.onCall(call -> {
       if (fails.get()) {
         throw new NoClassDefFoundError("a test's failure");
       }
     });
-    CompletableFuture<Long> activated = n1.member().actors().activate(A);
+    CompletableFuture<Long> activated = n1.actors().activate(A);
     assertThatThrownBy(() -> Await.result(activated)).hasCauseInstanceOf(NoClassDefFoundError.class);
-    n1.awaitComplaint(Code.LEASE_OVER);
+    awaitComplaint(n1, Code.LEASE_OVER);
     fails.set(false);
-    n1.awaitHealthy();
-    Await.until("what is not known to have failed is tried again", () -> n1.member().actors().runs(A));
-    Await.result(n1.member().leave());
+    awaitHealthy(n1);
+    Await.until("what is not known to have failed is tried again", () -> n1.actors().runs(A));
+    Await.result(n1.leave());
   }
 
   @Test
   void when_the_clock_throws_then_no_thread_ends() throws Exception {
     AtomicBoolean fails = new AtomicBoolean();
-    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.clock(() -> {
-      if (fails.get() && Thread.currentThread().getName().equals("rollcall-test-n1")) {
+    ClusterMember n1 = join(checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).clock(() -> {
+      if (fails.get() && Thread.currentThread().getName().equals("rollcall-" + cluster.name() + "-n1")) {
         throw new AssertionError("a test's failure");
       }
       return System.nanoTime();
     })));
     fails.set(true);
-    n1.awaitComplaint(Code.LEASE_OVER);
+    awaitComplaint(n1, Code.LEASE_OVER);
     fails.set(false);
-    n1.awaitHealthy();
+    awaitHealthy(n1);
   }
 
   @Test
   void when_a_worker_throws_an_error_then_actors_run() throws Exception {
-    ThreadedMember n1 = joined(cluster.start("n1"));
-    ThreadedMember n2 = joined(cluster.start("n2"));
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE)));
     for (int i = 0; i < 10; i++) {
-      Await.result(n1.member().actors().activate(ActorId.of("a" + i)));
+      Await.result(n1.actors().activate(ActorId.of("a" + i)));
     }
     AtomicBoolean fails = new AtomicBoolean(true);
-    n2.link().onCall(call -> {
+    link.onCall(call -> {
       if (Thread.currentThread().getName().contains("-moves") && fails.getAndSet(false)) {
         throw new NoClassDefFoundError("a test's failure");
       }
     });
-    n1.member().close();
-    Await.until("all run", () -> n2.member().actors().count() == 10);
+    n1.close();
+    Await.until("all run", () -> n2.actors().count() == 10);
     assertThat(fails).isFalse();
   }
 
   @Test
   void when_the_drain_throws_an_error_then_the_member_leaves() throws Exception {
-    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.drain(() -> {
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.drain(() -> {
       throw new NoClassDefFoundError("a test's failure");
-    })));
+    }))).member();
     // The time limit would be a minute.
-    n1.member().leave().get(30, TimeUnit.SECONDS);
-    assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
+    n1.leave().get(30, TimeUnit.SECONDS);
+    assertThat(n1.state()).isEqualTo(NodeState.LEFT);
   }
 
   @Test
   void when_a_callback_waits_for_a_future_that_completes_after_it_then_that_fails_at_once() throws Exception {
-    ThreadedMember n1 = cluster.start("n1");
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     AtomicReference<List<CompletableFuture<?>>> asked = new AtomicReference<>();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     CountDownLatch told = new CountDownLatch(1);
-    n1.listener().onEvent(event -> {
+    checks.listener(n1).onEvent(event -> {
       if (event.equals("joined n1")) {
-        CompletableFuture<Void> left = n1.member().leave();
-        asked.set(List.of(left, left.thenRun(() -> {}), n1.member().join()));
+        CompletableFuture<Void> left = n1.leave();
+        asked.set(List.of(left, left.thenRun(() -> {}), n1.join()));
         try {
           asked.get().forEach(future -> assertThatThrownBy(future::join).isInstanceOf(IllegalStateException.class)
               .hasMessageContaining("a listener of n1 waits for a future"));
           asked.get().forEach(future -> assertThatThrownBy(() -> future.get(1, TimeUnit.DAYS))
               .isInstanceOf(IllegalStateException.class));
           asked.get().forEach(future -> assertThatThrownBy(future::get).isInstanceOf(IllegalStateException.class));
-          Await.result(n1.member().actors().locate(A));
+          Await.result(n1.actors().locate(A));
         } catch (Throwable e) {
           failure.set(e);
         }
         told.countDown();
       }
     });
-    n1.member().join();
+    n1.join();
     Await.opened(told);
     assertThat(failure.get()).isNull();
     for (CompletableFuture<?> future : asked.get()) {

@@ -1,11 +1,19 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.plainMember;
+import static dev.rollcall.runtime.TestMembers.threadNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
 import dev.rollcall.store.Seeds;
+import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,40 +34,44 @@ class CloseTest {
   private static final int CALLS = 120;
   private static final int EVENTS = 8;
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final HookedLink link = new HookedLink(cluster.store());
   private final List<CompletableFuture<?>> asked = new ArrayList<>();
   private final RecordingListener heard = new RecordingListener();
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   /** Asks for this and that, until the member is closed. */
-  private void use(ThreadedMember member, CountDownLatch closed) {
+  private void use(ClusterMember member, CountDownLatch closed) {
     for (int i = 0; closed.getCount() > 0 && i < 10_000; i++) {
       CompletableFuture<?> future = switch (i % 4) {
-        case 2 -> member.member().resign();
-        case 3 -> member.member().leave();
-        default -> member.member().join();
+        case 2 -> member.resign();
+        case 3 -> member.leave();
+        default -> member.join();
       };
       asked.add(future);
       Await.until("it is done or closed", () -> future.isDone() || closed.getCount() == 0);
     }
     Await.opened(closed);
-    asked.add(member.member().join());
-    asked.add(member.member().leave());
-    asked.add(member.member().resign());
+    asked.add(member.join());
+    asked.add(member.leave());
+    asked.add(member.resign());
   }
 
-  private void assertGone(ThreadedMember member, String as) throws Exception {
+  private void assertGone(ClusterMember member, String as) throws Exception {
     assertThat(member.isPrimary()).as(as).isFalse();
-    assertThat(member.member().fence()).as(as).isEmpty();
-    assertThat(member.member().leaseLeft()).as(as).isZero();
-    assertThat(member.member().view().size()).as(as).isZero();
-    assertThat(member.member().primary()).as(as).isEmpty();
-    Await.within(Duration.ofSeconds(8), () -> as + ": these threads end: " + member.threads(),
-        () -> member.threads().isEmpty());
+    assertThat(member.fence()).as(as).isEmpty();
+    assertThat(member.leaseLeft()).as(as).isZero();
+    assertThat(member.view().size()).as(as).isZero();
+    assertThat(member.primary()).as(as).isEmpty();
+    Await.within(Duration.ofSeconds(8), () -> as + ": these threads end: " + threadNames(member),
+        () -> threadNames(member).isEmpty());
     for (CompletableFuture<?> future : asked) {
       ended(future);
     }
@@ -78,16 +90,17 @@ class CloseTest {
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
   void whileItIsInACallToTheStore(long seed) throws Exception {
-    String repeat = Seeds.announce("CloseTest.whileItIsInACallToTheStore", seed);
+    String repeat = Seeds.announce("CloseTest, in a store call", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      ThreadedMember member = cluster.start("m" + round);
+      HookedLink ownLink = new HookedLink(cluster.store());
+      ClusterMember member = checks.start(plainMember(cluster, "m" + round, ownLink).config(SHORT_LEASE));
       long last = 1L + random.nextInt(CALLS);
       boolean waits = random.nextBoolean();
       AtomicLong calls = new AtomicLong();
       CountDownLatch inside = new CountDownLatch(1);
       CountDownLatch closed = new CountDownLatch(1);
-      member.link().onCall(call -> {
+      ownLink.onCall(call -> {
         if (calls.incrementAndGet() == last) {
           inside.countDown();
           if (waits) {
@@ -97,7 +110,7 @@ class CloseTest {
       });
       Thread closer = new Thread(() -> {
         Await.opened(inside);
-        member.member().close();
+        member.close();
         closed.countDown();
       });
       closer.start();
@@ -110,16 +123,16 @@ class CloseTest {
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
   void fromACallbackOfTheListener(long seed) throws Exception {
-    String repeat = Seeds.announce("CloseTest.fromACallbackOfTheListener", seed);
+    String repeat = Seeds.announce("CloseTest, in a callback", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      ThreadedMember member = cluster.start("m" + round);
+      ClusterMember member = checks.start(plainMember(cluster, "m" + round).config(SHORT_LEASE));
       long last = 1L + random.nextInt(EVENTS);
       AtomicLong events = new AtomicLong();
       CountDownLatch closed = new CountDownLatch(1);
-      member.listener().onEvent(event -> {
+      checks.listener(member).onEvent(event -> {
         if (events.incrementAndGet() == last) {
-          member.member().close();
+          member.close();
           closed.countDown();
         }
       });
@@ -130,29 +143,29 @@ class CloseTest {
 
   @Test
   void whileTheStoreThrowsErrors() throws Exception {
-    ThreadedMember member = cluster.joined(1).get(0);
+    ClusterMember member = join(checks.start(plainMember(cluster, "n1", link)));
     CountDownLatch thrown = new CountDownLatch(1);
-    member.link().onCall(call -> {
+    link.onCall(call -> {
       thrown.countDown();
       throw new AssertionError("a test's failure");
     });
-    asked.add(member.member().leave());
+    asked.add(member.leave());
     Await.opened(thrown);
-    asked.add(member.member().join());
-    asked.add(member.member().actors().activate(ActorId.of("a")));
-    member.member().close();
+    asked.add(member.join());
+    asked.add(member.actors().activate(ActorId.of("a")));
+    member.close();
     assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
     assertGone(member, "closed");
   }
 
   @Test
   void whileItsListenerDoesNotReturn() throws Exception {
-    ThreadedMember member = cluster.joined(1).get(0);
+    ClusterMember member = join(cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE))).member());
     CountDownLatch closed = new CountDownLatch(1);
-    member.listener().onEvent(event -> Await.opened(closed));
-    member.link().cut();
-    asked.add(member.member().leave());
-    member.member().close();
+    checks.listener(member).onEvent(event -> Await.opened(closed));
+    cluster.node("n1").cutOff();
+    asked.add(member.leave());
+    member.close();
     assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
     closed.countDown();
     assertGone(member, "closed");
@@ -160,25 +173,26 @@ class CloseTest {
 
   @Test
   void whileACallOfTheStoreDoesNotReturnAndItsExecutorLosesWhatItTakes() throws Exception {
-    ThreadedMember member = cluster.start("n1", builder -> builder.executor(task -> {}).workers(task -> {}));
-    member.link().pause();
-    asked.add(member.member().join());
-    asked.add(member.member().leave());
-    asked.add(member.member().actors().locate(ActorId.of("a")));
-    member.member().close();
+    ClusterMember member =
+        checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE).executor(task -> {}).workers(task -> {}));
+    link.pause();
+    asked.add(member.join());
+    asked.add(member.leave());
+    asked.add(member.actors().locate(ActorId.of("a")));
+    member.close();
     assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
-    asked.add(member.member().join());
-    asked.add(member.member().actors().locate(ActorId.of("a")));
+    asked.add(member.join());
+    asked.add(member.actors().locate(ActorId.of("a")));
     assertThat(asked).as("complete at once").allMatch(CompletableFuture::isDone);
-    member.link().resume();
+    link.resume();
     assertGone(member, "closed");
   }
 
   @Test
   void when_the_closing_thread_is_interrupted_then_the_listener_hears_the_end_before_close_returns() throws Exception {
-    ThreadedMember member = primaryWithAnActor();
+    ClusterMember member = primaryWithAnActor(LONG_LEASE);
     Thread.currentThread().interrupt();
-    member.member().close();
+    member.close();
     assertThat(Thread.interrupted()).as("it stays interrupted").isTrue();
     assertThat(heard.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
   }
@@ -186,68 +200,72 @@ class CloseTest {
   @Test
   void when_the_members_thread_waits_for_the_store_then_the_listener_hears_the_end_before_close_returns()
       throws Exception {
-    ThreadedMember member = primaryWithAnActor();
+    // close() waits a third of the lease for the blocked thread, and at most as long for the listener.
+    ClusterMember member = primaryWithAnActor(MembershipConfig.DEFAULT);
     CountDownLatch inside = new CountDownLatch(1);
-    member.link().onCall(call -> inside.countDown());
-    member.link().pause();
+    CountDownLatch closed = new CountDownLatch(1);
+    link.onCall(call -> {
+      inside.countDown();
+      Await.opened(closed);
+    });
     Await.opened(inside);
-    member.member().close();
+    member.close();
     assertThat(heard.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
-    member.link().resume();
+    closed.countDown();
     assertGone(member, "closed");
     assertThat(heard.events()).containsOnlyOnce("deactivated a 1", "leaseLost", "primaryLost n1");
   }
 
   @Test
   void when_a_listener_closes_its_member_then_it_hears_the_end_after_that_call() throws Exception {
-    ThreadedMember member = primaryWithAnActor();
+    ClusterMember member = primaryWithAnActor(LONG_LEASE);
     heard.onEvent(event -> {
       if (event.equals("activated b 1")) {
-        member.member().close();
+        member.close();
       }
     });
-    member.member().actors().activate(ActorId.of("b"));
+    member.actors().activate(ActorId.of("b"));
     heard.await("primaryLost n1");
     assertThat(heard.events()).containsOnlyOnce("deactivated a 1", "deactivated b 1", "leaseLost")
         .containsSubsequence("activated b 1", "leaseLost");
   }
 
-  private ThreadedMember primaryWithAnActor() throws Exception {
-    ThreadedMember member = cluster.start("n1", builder -> builder.listener(heard).actorListener(heard));
-    Await.result(member.member().join());
+  private ClusterMember primaryWithAnActor(MembershipConfig config) throws Exception {
+    ClusterMember member =
+        checks.start(plainMember(cluster, "n1", link).config(config).actorListener(heard), heard);
+    Await.result(member.join());
     heard.await("primaryElected n1");
-    Await.result(member.member().actors().activate(ActorId.of("a")));
+    Await.result(member.actors().activate(ActorId.of("a")));
     heard.await("activated a 1");
     return member;
   }
 
   @Test
   void aMemberThatWasClosedWithoutLeavingSaysThatItsNodeWillBeFailed() throws Exception {
-    ThreadedMember member = cluster.joined(1).get(0);
-    ThreadedMember left = cluster.start("n2");
-    Await.result(left.member().join());
-    Await.result(left.member().leave());
-    for (ThreadedMember each : List.of(member, left)) {
-      each.member().close();
-      assertThat(each.member().health().isHealthy()).isFalse();
+    ClusterMember member = cluster.start("n1", checks).member();
+    ClusterMember left = cluster.start("n2", checks).member();
+    Await.result(left.leave());
+    for (ClusterMember each : List.of(member, left)) {
+      each.close();
+      assertThat(each.health().isHealthy()).isFalse();
     }
-    assertThat(member.member().state()).isEqualTo(NodeState.FAILED);
-    assertThat(left.member().state()).isEqualTo(NodeState.LEFT);
-    assertThat(member.member().health().complainsOf(Complaint.Code.THREAD_DEAD)).isFalse();
+    assertThat(member.state()).isEqualTo(NodeState.FAILED);
+    assertThat(left.state()).isEqualTo(NodeState.LEFT);
+    assertThat(member.health().complainsOf(Complaint.Code.THREAD_DEAD)).isFalse();
   }
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
   void afterAnyTime(long seed) throws Exception {
-    String repeat = Seeds.announce("CloseTest.afterAnyTime", seed);
+    String repeat = Seeds.announce("CloseTest, at a random time", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      ThreadedMember member = cluster.start("m" + round);
+      ClusterMember member = checks.start(plainMember(cluster, "m" + round).config(SHORT_LEASE));
       Duration time = Duration.ofNanos(random.nextInt(50_000_000));
       CountDownLatch closed = new CountDownLatch(1);
       Thread closer = new Thread(() -> {
         Await.pass(time);
-        member.member().close();
+        member.close();
         closed.countDown();
       });
       closer.start();

@@ -1,21 +1,34 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitActive;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.plainMember;
+import static dev.rollcall.runtime.TestMembers.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Seeds;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.testkit.TestCluster;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,12 +40,17 @@ class FaultyStoreTest {
   private static final int MEMBERS = 4;
   private static final int TURNS = 50;
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final HookedLink link = new HookedLink(cluster.store());
   private final AtomicBoolean calm = new AtomicBoolean();
+  private final Keys keys = new Keys(cluster.name());
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   private FaultScript script(SplittableRandom random) {
@@ -53,39 +71,45 @@ class FaultyStoreTest {
   void whateverTheStepsMeetTheClusterEndsConsistent(long seed) throws Exception {
     String repeat = Seeds.announce("FaultyStoreTest", seed);
     SplittableRandom random = new SplittableRandom(seed);
+    // The short lease keeps backoffs short. The long timeout keeps a stalled member from being failed.
+    MembershipConfig config = SHORT_LEASE.withFailureTimeout(Duration.ofSeconds(20));
+    List<ClusterMember> members = new ArrayList<>();
     for (int i = 1; i <= MEMBERS; i++) {
-      SplittableRandom own = random.split();
-      cluster.start("n" + i, store -> new ScriptedStore(store, script(own)), UnaryOperator.identity()).member().join();
+      Store faulty = new HookedLink(new ScriptedStore(cluster.store(), script(random.split())));
+      members.add(checks.start(plainMember(cluster, "n" + i, faulty).config(config)));
     }
-    List<ThreadedMember> members = cluster.members();
-    members.forEach(m -> m.awaitIn(MEMBERS));
+    members.forEach(ClusterMember::join);
+    members.forEach(m -> awaitActive(m, MEMBERS));
     for (int turn = 0; turn < TURNS; turn++) {
-      ThreadedMember member = members.get(random.nextInt(MEMBERS));
-      Await.result(member.member().leave());
-      assertThat(member.isPrimary()).as("%s after leaving; %s", member.id(), repeat).isFalse();
-      Await.result(member.member().join());
+      ClusterMember member = members.get(random.nextInt(MEMBERS));
+      Await.result(member.leave());
+      assertThat(member.isPrimary()).as("%s after leaving; %s", member.node(), repeat).isFalse();
+      Await.result(member.join());
     }
     calm.set(true);
-    members.forEach(m -> m.awaitIn(MEMBERS));
-    ThreadedMember primary = cluster.awaitPrimaryAmong(members);
-    Await.until("all agree on the primary and the view",
-        () -> members.stream().allMatch(m -> m.member().primary().filter(p -> p.node().equals(primary.id())).isPresent()
-            && m.member().view().equals(primary.member().view()) && m.member().health().settled()));
-    assertThat(primary.member().view()).as(repeat).isEqualTo(cluster.<MembershipView>read(Registry::view));
-    assertThat(members).as(repeat).filteredOn(ThreadedMember::isPrimary).hasSize(1);
+    members.forEach(m -> awaitActive(m, MEMBERS));
+    Await.until("all members agree on one primary and on the stored view; " + repeat, () -> {
+      List<NodeId> primaries = members.stream().filter(ClusterMember::isPrimary).map(ClusterMember::node).toList();
+      MembershipView stored = read(cluster.store(), cluster.name(), Registry::view);
+      return primaries.size() == 1 && members.stream().allMatch(m -> m.view().equals(stored) && m.health().settled()
+          && m.primary().filter(known -> primaries.contains(known.node())).isPresent());
+    });
   }
 
   @Test
   void aPrimaryThatLeavesClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
-    List<ThreadedMember> members = cluster.joined(3);
-    ThreadedMember primary = cluster.primary().orElseThrow();
-    Unsettled unsettled = new Unsettled(primary, cluster.keys().node(primary.id()));
-    CompletableFuture<Void> left = primary.member().leave();
+    ClusterMember primary = join(checks.start(plainMember(cluster, "n1", link)));
+    cluster.start("n2", checks);
+    cluster.start("n3", checks);
+    awaitActive(primary, 3);
+    assertThat(primary.isPrimary()).isTrue();
+    Unsettled unsettled = new Unsettled(primary, keys.node(primary.node()));
+    CompletableFuture<Void> left = primary.leave();
     unsettled.assertClaimsNothing();
-    assertThat(primary.member().health().leaseLeft()).as("its record may be gone").isZero();
+    assertThat(primary.health().leaseLeft()).as("its record may be gone").isZero();
     // The leave was applied, so others go on.
-    cluster.awaitPrimaryAmong(members.stream().filter(m -> m != primary).toList());
-    assertThat(primary.member().health().settled()).isFalse();
+    cluster.awaitPrimary();
+    assertThat(primary.health().settled()).isFalse();
     assertThat(left).isNotDone();
     unsettled.end();
     Await.result(left);
@@ -94,36 +118,33 @@ class FaultyStoreTest {
   @Test
   void aPrimaryThatResignsClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
     SwitchedProbes links = new SwitchedProbes();
-    ThreadedMember primary = cluster.start("n1", builder -> builder.probes(links));
-    Await.result(primary.member().join());
-    List<ThreadedMember> others = List.of(cluster.start("n2"), cluster.start("n3"));
-    for (ThreadedMember other : others) {
-      Await.result(other.member().join());
-    }
-    primary.awaitIn(3);
-    assertThat(cluster.primary()).contains(primary);
-    Unsettled unsettled = new Unsettled(primary, cluster.keys().primary());
+    ClusterMember primary = join(checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).probes(links)));
+    cluster.start("n2", checks);
+    cluster.start("n3", checks);
+    awaitActive(primary, 3);
+    assertThat(primary.isPrimary()).isTrue();
+    Unsettled unsettled = new Unsettled(primary, keys.primary());
     links.cutFrom("n2", "n3");
     unsettled.assertClaimsNothing();
     // The resignation was applied, so others go on.
-    ThreadedMember successor = cluster.awaitPrimaryAmong(others);
+    ClusterMember successor = cluster.awaitPrimary().member();
     unsettled.end();
-    Await.until("it knows that it resigned", () -> primary.member().health().settled()
-        && primary.member().primary().filter(p -> p.node().equals(successor.id())).isPresent());
+    Await.until("it knows that it resigned", () -> primary.health().settled()
+        && primary.primary().filter(p -> p.node().equals(successor.node())).isPresent());
     assertThat(primary.isPrimary()).as("without a quorum").isFalse();
   }
 
   /** Loses the reply to the commit that writes a key, and the store from then on. */
-  private static final class Unsettled {
-    private final ThreadedMember member;
+  private final class Unsettled {
+    private final ClusterMember member;
     private final CountDownLatch committing = new CountDownLatch(1);
     private final CountDownLatch go = new CountDownLatch(1);
     private volatile boolean written;
 
-    Unsettled(ThreadedMember member, Bytes key) {
+    Unsettled(ClusterMember member, Bytes key) {
       this.member = member;
-      member.link().onCall(call -> onCall(call, key));
-      member.link().tells(outcome -> written ? CommitOutcome.Unknown.INSTANCE : outcome);
+      link.onCall(call -> onCall(call, key));
+      link.tells(outcome -> written ? CommitOutcome.Unknown.INSTANCE : outcome);
     }
 
     private void onCall(HookedLink.Call call, Bytes key) {
@@ -133,7 +154,7 @@ class FaultyStoreTest {
         committing.countDown();
         Await.opened(go);
       } else if (written && call.name().equals(HookedLink.BEGIN)) {
-        member.link().cut();
+        link.cut();
       }
     }
 
@@ -141,15 +162,15 @@ class FaultyStoreTest {
       Await.opened(committing);
       assertThat(member.isPrimary()).as("claims before its resignation is committed").isFalse();
       go.countDown();
-      Await.until("the step is unsettled", () -> !member.member().health().settled());
+      Await.until("the step is unsettled", () -> !member.health().settled());
       assertThat(member.isPrimary()).as("claims while its resignation is unsettled").isFalse();
-      assertThat(member.member().fence()).isEmpty();
+      assertThat(member.fence()).isEmpty();
     }
 
     void end() {
-      member.link().onCall(call -> {});
-      member.link().tells(outcome -> outcome);
-      member.link().heal();
+      link.onCall(call -> {});
+      link.tells(outcome -> outcome);
+      link.heal();
     }
   }
 }

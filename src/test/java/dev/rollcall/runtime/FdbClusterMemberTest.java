@@ -1,15 +1,23 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.awaitActive;
+import static dev.rollcall.runtime.TestMembers.awaitPrimaryAmong;
+import static dev.rollcall.runtime.TestMembers.incarnations;
+import static dev.rollcall.runtime.TestMembers.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbServer;
 import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that run by themselves on a FoundationDB that stops answering. */
 @FdbCluster.Needed
 class FdbClusterMemberTest {
-  static final MembershipConfig CONFIG = new MembershipConfig(
+  private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(1_500), Duration.ofMillis(3_000), 0.01, Duration.ofMillis(2_500), 1, 4);
 
   @TempDir
@@ -27,19 +35,24 @@ class FdbClusterMemberTest {
   void when_a_server_does_not_answer_for_longer_than_a_lease_then_nobody_is_failed() throws Exception {
     try (FdbServer server = FdbServer.orNotRun("FdbClusterMemberTest: outage", directory)) {
       FdbOptions options = FdbOptions.DEFAULT.withClusterFile(server.clusterFile()).withPrefix(Bytes.EMPTY);
-      try (ThreadedCluster cluster = new ThreadedCluster(FdbStore.open(options), CONFIG)) {
-        List<ThreadedMember> members = cluster.joined(3);
-        List<Long> before = cluster.incarnations(3);
+      try (Store store = FdbStore.open(options); MemberChecks checks = new MemberChecks()) {
+        List<ClusterMember> members = new ArrayList<>();
+        for (String id : List.of("n1", "n2", "n3")) {
+          members.add(join(checks.start(ClusterMember.builder("test", NodeId.of(id), store).config(CONFIG))));
+        }
+        members.forEach(m -> awaitActive(m, 3));
+        awaitPrimaryAmong(members);
+        List<Long> before = incarnations(store, members);
         server.freeze();
-        members.forEach(m -> m.listener().await("leaseLost"));
+        members.forEach(m -> checks.listener(m).await("leaseLost"));
         Await.pass(CONFIG.failureTimeout().multipliedBy(2));
-        assertThat(cluster.primary()).isEmpty();
+        assertThat(members).noneMatch(ClusterMember::isPrimary);
         server.thaw();
-        members.forEach(m -> m.listener().await("leaseRegained"));
-        cluster.awaitPrimaryAmong(members);
-        members.forEach(m -> m.awaitIn(3));
+        members.forEach(m -> checks.listener(m).await("leaseRegained"));
+        awaitPrimaryAmong(members);
+        members.forEach(m -> awaitActive(m, 3));
         Await.pass(CONFIG.failureTimeout().multipliedBy(2));
-        assertThat(cluster.incarnations(3)).isEqualTo(before);
+        assertThat(incarnations(store, members)).isEqualTo(before);
       }
     }
   }

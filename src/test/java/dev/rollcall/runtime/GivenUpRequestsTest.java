@@ -1,11 +1,15 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitActive;
+import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.testkit.TestCluster;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +22,15 @@ import org.junit.jupiter.api.Test;
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final HookedLink link = new HookedLink(cluster.store());
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   private static WeakReference<CompletableFuture<?>> givenUp(Supplier<CompletableFuture<?>> request) {
@@ -41,27 +49,25 @@ class GivenUpRequestsTest {
 
   @Test
   void when_a_join_is_cancelled_then_it_is_not_kept_and_the_member_still_joins() {
-    ThreadedMember n1 = cluster.start("n1");
-    n1.link().cut();
-    assertNotKept("join", n1.member()::join);
-    n1.link().heal();
-    n1.awaitIn(1);
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE));
+    link.cut();
+    assertNotKept("join", n1::join);
+    link.heal();
+    awaitActive(n1, 1);
   }
 
   @Test
   void when_a_leave_is_cancelled_then_it_is_not_kept_and_the_member_still_leaves() throws Exception {
-    ThreadedMember n1 = cluster.joined(1).get(0);
-    n1.link().cut();
-    assertNotKept("leave", n1.member()::leave);
-    n1.link().heal();
-    n1.listener().await("left n1");
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    cluster.node("n1").cutOff();
+    assertNotKept("leave", n1::leave);
+    cluster.node("n1").heal();
+    checks.listener(n1).await("left n1");
   }
 
   @Test
   void when_requests_for_actors_are_cancelled_before_they_begin_then_their_futures_are_not_kept() {
-    ThreadedMember n1 = cluster.start("n1", builder -> builder.workers(task -> {}));
-    ClusterMember member = n1.member();
-    Actors actors = member.actors();
+    Actors actors = checks.start(plainMember(cluster, "n1").workers(task -> {})).actors();
     assertNotKept("activate", () -> actors.activate(A));
     assertNotKept("place", () -> actors.place(A));
     assertNotKept("locate", () -> actors.locate(A));

@@ -1,93 +1,105 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitComplaint;
+import static dev.rollcall.runtime.TestMembers.awaitHealthy;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.testkit.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Each thing that can be wrong with a member shows under its code, and no longer once it is right again. */
 class HealthTest {
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(SHORT_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final HookedLink link = new HookedLink(cluster.store());
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
-  private ThreadedMember joined() throws Exception {
-    ThreadedMember n1 = cluster.joined(1).get(0);
-    n1.awaitHealthy();
+  private ClusterMember joined() throws Exception {
+    ClusterMember n1 = join(checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE)));
+    awaitHealthy(n1);
     return n1;
   }
 
   @Test
   void a_store_that_is_away_and_the_lease_that_ends_meanwhile() throws Exception {
-    ThreadedMember n1 = joined();
-    n1.link().cut();
-    n1.awaitComplaint(Code.STORE_UNREACHABLE);
-    n1.awaitComplaint(Code.LEASE_OVER);
-    assertThat(n1.member().health().isHealthy()).isFalse();
-    n1.link().heal();
-    n1.awaitHealthy();
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    awaitHealthy(n1);
+    cluster.node("n1").cutOff();
+    awaitComplaint(n1, Code.STORE_UNREACHABLE);
+    awaitComplaint(n1, Code.LEASE_OVER);
+    assertThat(n1.health().isHealthy()).isFalse();
+    cluster.node("n1").heal();
+    awaitHealthy(n1);
   }
 
   @Test
   void a_store_that_is_closed() throws Exception {
-    ThreadedMember n1 = joined();
-    n1.link().onCall(call -> {
+    ClusterMember n1 = joined();
+    link.onCall(call -> {
       throw new IllegalStateException("the store is closed");
     });
-    n1.awaitComplaint(Code.STEP_FAILED);
-    n1.awaitComplaint(Code.LEASE_OVER);
-    assertThat(n1.member().health().storeReachable()).isFalse();
-    assertThat(n1.member().health().complaints())
+    awaitComplaint(n1, Code.STEP_FAILED);
+    awaitComplaint(n1, Code.LEASE_OVER);
+    assertThat(n1.health().storeReachable()).isFalse();
+    assertThat(n1.health().complaints())
         .anySatisfy(complaint -> assertThat(complaint.text()).contains("IllegalStateException: the store is closed"));
-    assertThat(n1.member().isPrimary()).isFalse();
-    n1.link().onCall(call -> {});
-    n1.awaitHealthy();
-    Await.until("it is primary again", () -> n1.member().isPrimary());
+    assertThat(n1.isPrimary()).isFalse();
+    link.onCall(call -> {});
+    awaitHealthy(n1);
+    Await.until("it is primary again", () -> n1.isPrimary());
   }
 
   @Test
   void a_step_that_nobody_knows_the_outcome_of() throws Exception {
-    ThreadedMember n1 = joined();
-    n1.link().tells(outcome -> {
-      n1.link().cut();
+    ClusterMember n1 = joined();
+    link.tells(outcome -> {
+      link.cut();
       return CommitOutcome.Unknown.INSTANCE;
     });
-    n1.awaitComplaint(Code.STEP_UNSETTLED);
-    n1.link().tells(outcome -> outcome);
-    n1.link().heal();
-    n1.awaitHealthy();
+    awaitComplaint(n1, Code.STEP_UNSETTLED);
+    link.tells(outcome -> outcome);
+    link.heal();
+    awaitHealthy(n1);
   }
 
   @Test
   void a_store_that_is_slow() throws Exception {
-    ThreadedMember n1 = joined();
-    n1.link().onCall(call -> {
+    ClusterMember n1 = joined();
+    link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        Await.pass(MemberSettings.of(ThreadedCluster.CONFIG).heartbeatInterval());
+        Await.pass(MemberSettings.of(SHORT_LEASE).heartbeatInterval());
       }
     });
-    n1.awaitComplaint(Code.STORE_SLOW);
-    n1.link().onCall(call -> {});
-    n1.awaitHealthy();
+    awaitComplaint(n1, Code.STORE_SLOW);
+    link.onCall(call -> {});
+    awaitHealthy(n1);
   }
 
   @Test
   void probes_that_fail() throws Exception {
     SwitchedProbes probes = new SwitchedProbes();
-    ThreadedMember n1 = cluster.start("n1", builder -> builder.probes(probes));
-    Await.result(n1.member().join());
-    n1.awaitHealthy();
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(LONG_LEASE).probes(probes))).member();
+    awaitHealthy(n1);
     probes.complain("no host can be looked up");
-    assertThat(n1.member().health().complaints())
+    assertThat(n1.health().complaints())
         .contains(new Complaint(Code.PROBES_FAILING, "no host can be looked up"));
     probes.complain();
-    n1.awaitHealthy();
+    awaitHealthy(n1);
   }
 }

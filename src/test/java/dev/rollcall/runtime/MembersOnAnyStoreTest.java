@@ -1,123 +1,148 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitActive;
+import static dev.rollcall.runtime.TestMembers.awaitPrimaryAmong;
+import static dev.rollcall.runtime.TestMembers.incarnations;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.nodeRecord;
+import static dev.rollcall.runtime.TestMembers.threadNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Members that run by themselves. */
 @FdbCluster.OrEmbedded
 class MembersOnAnyStoreTest {
   private final FdbCluster.Place place;
+  private final Map<ClusterMember, HookedLink> links = new HashMap<>();
+  private Store store;
+  private MemberChecks checks;
 
   MembersOnAnyStoreTest(FdbCluster.Place place) {
     this.place = place;
   }
 
-  private ThreadedCluster cluster() {
-    return new ThreadedCluster(place.open(), config());
+  @BeforeEach
+  void open() {
+    checks = new MemberChecks();
+    store = place.open();
   }
 
-  private ThreadedCluster cluster(Duration failureTimeout) {
-    return new ThreadedCluster(place.open(), config().withFailureTimeout(failureTimeout));
+  @AfterEach
+  void close() {
+    try {
+      checks.close();
+    } finally {
+      if (store != null) {
+        store.close();
+      }
+    }
   }
 
-  private MembershipConfig config() {
-    return place == FdbCluster.Place.EMBEDDED ? ThreadedCluster.CONFIG : FdbClusterMemberTest.CONFIG;
+  private ClusterMember joined(String id, MembershipConfig config) throws Exception {
+    HookedLink link = new HookedLink(store);
+    ClusterMember member = checks.start(ClusterMember.builder("test", NodeId.of(id), link).config(config));
+    links.put(member, link);
+    return join(member);
   }
 
-  private static List<ThreadedMember> others(List<ThreadedMember> members, ThreadedMember one) {
+  private List<ClusterMember> threeMembers(MembershipConfig config) throws Exception {
+    List<ClusterMember> members = List.of(joined("n1", config), joined("n2", config), joined("n3", config));
+    members.forEach(member -> awaitActive(member, 3));
+    return members;
+  }
+
+  private static List<ClusterMember> others(List<ClusterMember> members, ClusterMember one) {
     return members.stream().filter(m -> m != one).toList();
   }
 
   @Test
   void when_members_join_and_leave_then_the_others_are_told() throws Exception {
-    try (ThreadedCluster cluster = cluster()) {
-      List<ThreadedMember> members = cluster.joined(3);
-      members.get(0).listener().await("joined n3");
-      ThreadedMember primary = cluster.primary().orElseThrow();
-      Await.result(primary.member().leave());
-      assertThat(primary.member().state()).isEqualTo(NodeState.LEFT);
-      List<ThreadedMember> rest = others(members, primary);
-      cluster.awaitPrimaryAmong(rest);
-      rest.forEach(m -> m.listener().await("left " + primary.id()));
-      assertThat(Await.result(primary.member().join()).size()).isEqualTo(3);
-    }
+    List<ClusterMember> members = threeMembers(LONG_LEASE);
+    checks.listener(members.get(0)).await("joined n3");
+    ClusterMember primary = awaitPrimaryAmong(members);
+    Await.result(primary.leave());
+    assertThat(primary.state()).isEqualTo(NodeState.LEFT);
+    List<ClusterMember> rest = others(members, primary);
+    awaitPrimaryAmong(rest);
+    rest.forEach(m -> checks.listener(m).await("left " + primary.node()));
+    assertThat(Await.result(primary.join()).size()).isEqualTo(3);
   }
 
   @Test
   void when_a_primary_is_closed_then_it_is_succeeded_and_its_next_process_is_a_member_again() throws Exception {
-    try (ThreadedCluster cluster = cluster()) {
-      List<ThreadedMember> members = cluster.joined(3);
-      ThreadedMember primary = cluster.primary().orElseThrow();
-      String id = primary.id().toString();
-      long incarnation = cluster.incarnation(id);
-      primary.member().close();
-      List<ThreadedMember> rest = others(members, primary);
-      cluster.awaitPrimaryAmong(rest);
-      rest.forEach(m -> m.listener().await("failed " + id));
-      ThreadedMember restarted = cluster.start(id);
-      Await.result(restarted.member().join());
-      restarted.awaitIn(3);
-      assertThat(cluster.incarnation(id)).isGreaterThan(incarnation);
-      Await.until("the closed one's threads end", () -> restarted.threads().size() <= 3);
-    }
+    List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
+    ClusterMember primary = awaitPrimaryAmong(members);
+    String id = primary.node().toString();
+    long incarnation = nodeRecord(store, primary).incarnation();
+    primary.close();
+    List<ClusterMember> rest = others(members, primary);
+    awaitPrimaryAmong(rest);
+    rest.forEach(m -> checks.listener(m).await("failed " + id));
+    ClusterMember restarted = joined(id, MEDIUM_LEASE);
+    awaitActive(restarted, 3);
+    assertThat(nodeRecord(store, restarted).incarnation()).isGreaterThan(incarnation);
+    Await.until("the closed one's threads end", () -> threadNames(restarted).size() <= 3);
   }
 
   @Test
   void when_a_paused_primary_wakes_up_then_it_is_fenced_and_joins_again() throws Exception {
-    try (ThreadedCluster cluster = cluster()) {
-      List<ThreadedMember> members = cluster.joined(3);
-      ThreadedMember paused = cluster.primary().orElseThrow();
-      String id = paused.id().toString();
-      long incarnation = cluster.incarnation(id);
-      paused.listener().clear();
-      paused.link().pause();
-      cluster.awaitPrimaryAmong(others(members, paused));
-      assertThat(paused.isPrimary()).isFalse();
-      others(members, paused).forEach(other -> other.listener().await("failed " + id));
-      paused.listener().await("leaseLost");
-      paused.link().resume();
-      paused.listener().await("leaseRegained");
-      assertThat(paused.listener().events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");
-      members.forEach(m -> m.awaitIn(3));
-      assertThat(cluster.incarnation(id)).isGreaterThan(incarnation);
-    }
+    List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
+    ClusterMember paused = awaitPrimaryAmong(members);
+    String id = paused.node().toString();
+    long incarnation = nodeRecord(store, paused).incarnation();
+    checks.listener(paused).clear();
+    links.get(paused).pause();
+    awaitPrimaryAmong(others(members, paused));
+    assertThat(paused.isPrimary()).isFalse();
+    others(members, paused).forEach(other -> checks.listener(other).await("failed " + id));
+    checks.listener(paused).await("leaseLost");
+    links.get(paused).resume();
+    checks.listener(paused).await("leaseRegained");
+    assertThat(checks.listener(paused).events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");
+    members.forEach(m -> awaitActive(m, 3));
+    assertThat(nodeRecord(store, paused).incarnation()).isGreaterThan(incarnation);
   }
 
   @Test
   void when_a_paused_primary_wakes_up_before_the_failure_timeout_then_it_has_lost_only_the_office() throws Exception {
-    try (ThreadedCluster cluster = cluster(Duration.ofMinutes(5))) {
-      List<ThreadedMember> members = cluster.joined(3);
-      ThreadedMember paused = cluster.primary().orElseThrow();
-      String id = paused.id().toString();
-      List<Long> incarnations = cluster.incarnations(3);
-      paused.link().pause();
-      ThreadedMember next = cluster.awaitPrimaryAmong(others(members, paused));
-      paused.listener().clear();
-      paused.link().resume();
-      paused.listener().await("primaryElected " + next.id());
-      assertThat(paused.listener().events()).filteredOn(event -> event.startsWith("primary"))
-          .containsExactly("primaryLost " + id, "primaryElected " + next.id());
-      assertThat(cluster.incarnations(3)).isEqualTo(incarnations);
-      assertThat(paused.isPrimary()).isFalse();
-    }
+    List<ClusterMember> members = threeMembers(MEDIUM_LEASE.withFailureTimeout(Duration.ofMinutes(5)));
+    ClusterMember paused = awaitPrimaryAmong(members);
+    String id = paused.node().toString();
+    List<Long> incarnations = incarnations(store, members);
+    links.get(paused).pause();
+    ClusterMember next = awaitPrimaryAmong(others(members, paused));
+    checks.listener(paused).clear();
+    links.get(paused).resume();
+    checks.listener(paused).await("primaryElected " + next.node());
+    assertThat(checks.listener(paused).events()).filteredOn(event -> event.startsWith("primary"))
+        .containsExactly("primaryLost " + id, "primaryElected " + next.node());
+    assertThat(incarnations(store, members)).isEqualTo(incarnations);
+    assertThat(paused.isPrimary()).isFalse();
   }
 
   @Test
   void when_a_primary_resigns_then_it_stays_a_member_and_another_takes_the_office() throws Exception {
-    try (ThreadedCluster cluster = cluster()) {
-      List<ThreadedMember> members = cluster.joined(3);
-      ThreadedMember former = cluster.primary().orElseThrow();
-      Await.result(former.member().resign());
-      assertThat(former.isPrimary()).isFalse();
-      assertThat(former.listener().events()).contains("primaryLost " + former.id());
-      cluster.awaitPrimaryAmong(others(members, former));
-      assertThat(former.member().state()).isEqualTo(NodeState.ACTIVE);
-    }
+    List<ClusterMember> members = threeMembers(LONG_LEASE);
+    ClusterMember former = awaitPrimaryAmong(members);
+    Await.result(former.resign());
+    assertThat(former.isPrimary()).isFalse();
+    assertThat(checks.listener(former).events()).contains("primaryLost " + former.node());
+    awaitPrimaryAmong(others(members, former));
+    assertThat(former.state()).isEqualTo(NodeState.ACTIVE);
   }
 }

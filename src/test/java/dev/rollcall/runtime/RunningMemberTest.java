@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.threadNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,7 +111,7 @@ class RunningMemberTest {
 
   private static List<Thread> threads() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> ThreadedMember.threadsOf("c", N1).contains(thread.getName())).toList();
+        .filter(thread -> thread.getName().matches("rollcall-c-n1(-.*)?")).toList();
   }
 
   @Test
@@ -119,8 +120,12 @@ class RunningMemberTest {
     for (int i = 0; i < 5; i++) {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
     }
-    assertThat(threads()).extracting(Thread::getName).contains("rollcall-c-n1", "rollcall-c-n1-listener",
-        "rollcall-c-n1-actors");
+    // A pooled thread is named after its latest task, which need not be a request.
+    Await.until("a thread is named after actor requests", () -> {
+      n1.actors().locate(ActorId.of("a0")).join();
+      return threadNames(n1).contains("rollcall-c-n1-actors");
+    });
+    assertThat(threadNames(n1)).contains("rollcall-c-n1", "rollcall-c-n1-listener");
     assertThat(threads()).allMatch(Thread::isDaemon);
     n1.close();
     Await.within(Duration.ofSeconds(5), () -> "these end: " + threads(), () -> threads().isEmpty());

@@ -1,5 +1,8 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.threadNames;
+
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
@@ -63,6 +66,7 @@ final class Torture implements AutoCloseable {
   private final TortureLocks locks = new TortureLocks(members, log);
   private final ClusterObserver observer;
   private volatile boolean calm;
+  private List<Long> leaseMillis = List.of(600L, 800L, 1_000L);
   private int started;
   private int steps;
   private Duration recovery = Duration.ZERO;
@@ -86,6 +90,7 @@ final class Torture implements AutoCloseable {
   /** Starts so many members without any trouble, and waits until they are a cluster whose primary runs all actors. */
   void startCalmly(int count) {
     calm = true;
+    leaseMillis = List.of(MEDIUM_LEASE.leaseDuration().toMillis());
     nodes().limit(count).forEach(this::start);
     await(whole::missing);
     TortureMember primary = primary();
@@ -102,7 +107,8 @@ final class Torture implements AutoCloseable {
   }
 
   TortureMember primary() {
-    return members.stream().filter(member -> member.member().isPrimary()).findFirst().orElseThrow();
+    return Await.present("a member is primary",
+        () -> members.stream().filter(member -> member.member().isPrimary()).findFirst());
   }
 
   /** Makes trouble for so long, and longer where some kind of it has not come up; or until something is wrong. */
@@ -195,7 +201,7 @@ final class Torture implements AutoCloseable {
 
   /** The shortest timeout that is legal for its lease. */
   private MembershipConfig config() {
-    long lease = List.of(600L, 800L, 1_000L).get(random.nextInt(3));
+    long lease = leaseMillis.get(random.nextInt(leaseMillis.size()));
     Duration timeout = Duration.ofNanos((long) Math.ceil(lease * 1e6 * 1.1 * (1 + MAX_DRIFT)) + 1)
         .plus(MembershipConfig.MARGIN);
     return new MembershipConfig(Duration.ofMillis(lease), timeout, MAX_DRIFT, Duration.ofMillis(600), votes, 4);
@@ -272,8 +278,7 @@ final class Torture implements AutoCloseable {
     members.forEach(member -> member.asked("leave", member.member().leave()));
     await(whole::open);
     List.copyOf(members).forEach(member -> close(member, Trouble.CRASHED));
-    await(
-        () -> nodes().flatMap(node -> ThreadedMember.threadsOf(NAME, node).stream()).collect(Collectors.joining(" ")));
+    await(() -> nodes().flatMap(node -> threadNames(NAME, node).stream()).collect(Collectors.joining(" ")));
   }
 
   /**

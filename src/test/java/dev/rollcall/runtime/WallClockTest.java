@@ -1,9 +1,15 @@
 package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.incarnations;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
+import dev.rollcall.testkit.TestCluster;
+import dev.rollcall.testkit.TestNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -11,34 +17,34 @@ import org.junit.jupiter.api.Test;
 
 /** Wall clocks that jump, in real time. */
 class WallClockTest {
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
+  private final MemberChecks checks = new MemberChecks();
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   @Test
   void aWallClockThatIsSetBackByDaysAgainAndAgainChangesNothing() throws Exception {
     AtomicLong readings = new AtomicLong();
     Instant now = Instant.parse("2024-02-29T23:59:59Z");
-    for (int i = 1; i <= 3; i++) {
-      ThreadedMember member = cluster.start("n" + i,
-          builder -> builder.wallClock(() -> now.minus(Duration.ofDays(readings.incrementAndGet()))));
-      Await.result(member.member().join());
-    }
-    List<ThreadedMember> members = cluster.members();
-    members.forEach(m -> m.awaitIn(3));
-    ThreadedMember primary = cluster.awaitPrimaryAmong(members);
-    List<Long> before = cluster.incarnations(3);
-    members.forEach(m -> m.listener().clear());
-    Await.pass(ThreadedCluster.CONFIG.failureTimeout().multipliedBy(2));
-    assertThat(cluster.incarnations(3)).isEqualTo(before);
-    members.forEach(m -> assertThat(m.listener().events())
+    InstantSource backwards = () -> now.minus(Duration.ofDays(readings.incrementAndGet()));
+    List<ClusterMember> members =
+        cluster.start(3, checks.with(builder -> builder.wallClock(backwards))).stream().map(TestNode::member).toList();
+    cluster.awaitSettled();
+    ClusterMember primary = cluster.awaitPrimary().member();
+    List<Long> before = incarnations(cluster.store(), members);
+    members.forEach(m -> checks.listener(m).clear());
+    Await.pass(MEDIUM_LEASE.failureTimeout().multipliedBy(2));
+    assertThat(incarnations(cluster.store(), members)).isEqualTo(before);
+    members.forEach(m -> assertThat(checks.listener(m).events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));
     assertThat(readings.get()).as("readings of the clock").isPositive();
     // And elections go on.
-    Await.result(primary.member().leave());
-    cluster.awaitPrimaryAmong(members.stream().filter(m -> m != primary).toList());
+    Await.result(primary.leave());
+    assertThat(cluster.awaitPrimary().member()).isNotSameAs(primary);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.actors;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -7,8 +8,8 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ThreadedCluster;
-import dev.rollcall.runtime.ThreadedMember;
+import dev.rollcall.runtime.MemberChecks;
+import dev.rollcall.testkit.TestCluster;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class ActorExecutorTest {
   private static final List<ActorId> ACTORS = IntStream.range(0, 8).mapToObj(i -> ActorId.of("a" + i)).toList();
 
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
   private final ExecutorService threads = Executors.newFixedThreadPool(ACTORS.size());
   private final Queue<String> heard = new ConcurrentLinkedQueue<>();
   private final CountDownLatch starting = new CountDownLatch(ACTORS.size());
@@ -33,7 +35,9 @@ class ActorExecutorTest {
   @AfterEach
   void close() {
     mayStart.countDown();
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
     threads.shutdown();
   }
 
@@ -59,31 +63,29 @@ class ActorExecutorTest {
   void when_a_call_about_an_actor_waits_for_the_member_to_leave_then_it_is_told_at_once() throws Exception {
     CompletableFuture<ClusterMember> started = new CompletableFuture<>();
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-    ThreadedMember member =
-        cluster.start("n1", builder -> builder.actorExecutor(threads).actorListener(new ActorListener() {
+    ClusterMember member =
+        cluster.start("n1", checks.with(builder -> builder.actorExecutor(threads).actorListener(new ActorListener() {
           @Override
           public void activated(ActorId actor, long epoch) {
             thrown.complete(catchThrowable(() -> started.join().leave().join()));
           }
-        }));
-    started.complete(member.member());
-    member.member().join().join();
-    member.member().actors().activate(ACTORS.get(0)).join();
+        }))).member();
+    started.complete(member);
+    member.actors().activate(ACTORS.get(0)).join();
     assertThat(Await.result(thrown)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test
   void when_actors_have_an_executor_then_they_start_side_by_side_and_no_other_event_waits() throws Exception {
-    ThreadedMember member = cluster.start("n1", builder -> builder.actorListener(new Slow()).actorExecutor(threads));
-    member.member().join().join();
-    ACTORS.forEach(actor -> member.member().actors().activate(actor).join());
+    ClusterMember member =
+        cluster.start("n1", checks.with(builder -> builder.actorListener(new Slow()).actorExecutor(threads))).member();
+    ACTORS.forEach(actor -> member.actors().activate(actor).join());
     starting.await();
-    cluster.start("n2").member().join().join();
-    Await.until(() -> "n1 hears of n2: " + member.listener().events(),
-        () -> member.listener().events().contains("joined n2"));
+    cluster.start("n2", checks);
+    checks.listener(member).await("joined n2");
     assertThat(heard).isEmpty();
     mayStart.countDown();
-    member.member().leave().join();
+    member.leave().join();
     assertThat(heard).as("leaving waits for all of them").hasSize(2 * ACTORS.size());
     for (ActorId actor : ACTORS) {
       assertThat(heard).containsSubsequence("activated " + actor, "deactivated " + actor);

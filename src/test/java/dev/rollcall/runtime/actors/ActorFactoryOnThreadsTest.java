@@ -1,5 +1,11 @@
 package dev.rollcall.runtime.actors;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitActive;
+import static dev.rollcall.runtime.TestMembers.join;
+import static dev.rollcall.runtime.TestMembers.plainMember;
+import static dev.rollcall.runtime.TestMembers.threadNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,13 +14,12 @@ import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ThreadedCluster;
-import dev.rollcall.runtime.ThreadedMember;
+import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.memory.MemoryStore;
-import java.time.Duration;
+import dev.rollcall.testkit.TestCluster;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,16 +40,17 @@ class ActorFactoryOnThreadsTest {
   private static final int OPENING_THREADS = 16;
   private static final int CLOSING_THREADS = 64;
 
-  /** A busy machine does not expire this lease. */
-  private final ThreadedCluster cluster =
-      new ThreadedCluster(new MemoryStore(), MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build());
+  private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
+  private final MemberChecks checks = new MemberChecks();
   private final Set<ActorId> open = ConcurrentHashMap.newKeySet();
   private final CountDownLatch end = new CountDownLatch(1);
 
   @AfterEach
   void close() {
     end.countDown();
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   private AutoCloseable open(ActorId actor, Fence fence) {
@@ -52,15 +58,13 @@ class ActorFactoryOnThreadsTest {
     return () -> open.remove(actor);
   }
 
-  private ThreadedMember joined(String id, UnaryOperator<ClusterMember.Builder> more) throws Exception {
-    ThreadedMember member = cluster.start(id, more);
-    Await.result(member.member().join());
-    return member;
+  private ClusterMember joined(String id, UnaryOperator<ClusterMember.Builder> options) {
+    return cluster.start(id, checks.with(options)).member();
   }
 
-  private static void activate(ThreadedMember member, String prefix, int count) throws Exception {
+  private static void activate(ClusterMember member, String prefix, int count) throws Exception {
     Await.result(CompletableFuture.allOf(IntStream.range(0, count)
-        .mapToObj(i -> member.member().actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new)));
+        .mapToObj(i -> member.actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new)));
   }
 
   @Test
@@ -74,11 +78,11 @@ class ActorFactoryOnThreadsTest {
       moved.add(shard);
       return () -> {};
     }));
-    ThreadedMember n1 = joined("n1", builder -> builder.actorFactory(this::open));
+    ClusterMember n1 = joined("n1", builder -> builder.actorFactory(this::open).rebalance(false));
     activate(n1, "shard-", 32);
     Await.until("all are open at n1", () -> open.size() == 32);
 
-    n1.link().cut();
+    cluster.node("n1").cutOff();
 
     Await.until("all are open at n2", () -> moved.size() == 32);
     assertThat(openTwice).isEmpty();
@@ -87,28 +91,30 @@ class ActorFactoryOnThreadsTest {
   @Test
   void when_the_store_the_listener_and_all_opens_block_then_the_workers_still_close_with_the_lease() throws Exception {
     CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
-    ThreadedMember n1 = joined("n1", builder -> builder.listener(new MembershipListener() {
-      @Override
-      public void leaseLost() {
-        Await.opened(end);
-      }
-    }).actorFactory((actor, fence) -> {
+    HookedLink link = new HookedLink(cluster.store());
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).actorFactory((actor, fence) -> {
       if (actor.value().startsWith("slow-")) {
         blocked.countDown();
         end.await();
       }
       return open(actor, fence);
     }));
+    checks.listener(n1).onEvent(event -> {
+      if (event.equals("leaseLost")) {
+        Await.opened(end);
+      }
+    });
+    join(n1);
     activate(n1, "shard-", 32);
     Await.until("all are open", () -> open.size() == 32);
     activate(n1, "slow-", 100);
     Await.opened(blocked);
 
-    n1.link().pause();
+    link.pause();
     try {
       Await.until(() -> "these are closed: " + open, open::isEmpty);
     } finally {
-      n1.link().resume();
+      link.resume();
     }
 
     end.countDown();
@@ -122,7 +128,7 @@ class ActorFactoryOnThreadsTest {
     CountDownLatch closing = new CountDownLatch(CLOSING_THREADS);
     Semaphore opening = new Semaphore(OPENING_THREADS);
     AtomicInteger excessOpens = new AtomicInteger();
-    ThreadedMember n1 = joined("n1", builder -> builder.actorFactory((actor, fence) -> {
+    ClusterMember n1 = joined("n1", builder -> builder.config(MembershipConfig.DEFAULT).actorFactory((actor, fence) -> {
       if (opening.tryAcquire()) {
         Thread.sleep(1);
         opening.release();
@@ -141,28 +147,28 @@ class ActorFactoryOnThreadsTest {
     Await.until("all are open", () -> open.size() == 1_000);
     assertThat(excessOpens).hasValue(0);
 
-    n1.link().cut();
+    cluster.node("n1").cutOff();
     Await.opened(closing);
     assertThat(threads).hasSize(CLOSING_THREADS);
     end.countDown();
 
     Await.until("all are closed", open::isEmpty);
-    n1.member().close();
-    Await.until(() -> "these threads end: " + n1.threads(), () -> n1.threads().isEmpty());
+    n1.close();
+    Await.until(() -> "these threads end: " + threadNames(n1), () -> threadNames(n1).isEmpty());
   }
 
   @Test
   void when_there_is_an_executor_for_actors_then_it_opens_and_closes_the_workers() throws Exception {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     Queue<String> threads = new ConcurrentLinkedQueue<>();
-    ThreadedMember n1 = joined("n1", builder -> builder.actorExecutor(own).actorFactory((actor, fence) -> {
+    ClusterMember n1 = joined("n1", builder -> builder.config(LONG_LEASE).actorExecutor(own).actorFactory((id, fence) -> {
       threads.add("open on " + Thread.currentThread().getName());
       return () -> threads.add("close on " + Thread.currentThread().getName());
     }));
     activate(n1, "shard-", 1);
     Await.until("it is open", () -> !threads.isEmpty());
 
-    n1.member().close();
+    n1.close();
     own.shutdown();
 
     assertThat(threads).containsOnly("open on own", "close on own");
@@ -170,19 +176,19 @@ class ActorFactoryOnThreadsTest {
 
   @Test
   void when_only_one_member_has_a_factory_then_all_actors_are_placed_there() throws Exception {
-    ThreadedMember n1 = joined("n1", builder -> builder);
-    ThreadedMember n2 = joined("n2", builder -> builder.actorFactory(this::open));
-    n1.awaitIn(2);
+    ClusterMember n1 = joined("n1", builder -> builder.config(LONG_LEASE));
+    ClusterMember n2 = joined("n2", builder -> builder.config(LONG_LEASE).actorFactory(this::open));
+    awaitActive(n1, 2);
 
     for (int i = 0; i < 4; i++) {
-      assertThat(Await.result(n1.member().actors().place(ActorId.of("shard-" + i))).host().node()).isEqualTo(n2.id());
+      assertThat(Await.result(n1.actors().place(ActorId.of("shard-" + i))).host().node()).isEqualTo(n2.node());
     }
   }
 
   @Test
   void when_a_member_has_a_factory_and_a_listener_then_it_does_not_start() {
     assertThatThrownBy(
-        () -> cluster.start("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
+        () -> joined("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
   }
 

@@ -1,5 +1,11 @@
 package dev.rollcall.runtime.dispatch;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
+import static dev.rollcall.runtime.TestMembers.nodeRecord;
+import static dev.rollcall.runtime.TestMembers.plainMember;
+import static dev.rollcall.runtime.TestMembers.threadNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,8 +14,8 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ThreadedCluster;
-import dev.rollcall.runtime.ThreadedMember;
+import dev.rollcall.runtime.MemberChecks;
+import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -23,11 +29,14 @@ import org.junit.jupiter.api.Test;
 
 /** What the application's code may do, and may do wrong, where a member calls it. */
 class ListenerTest {
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   private static void callsEverythingHarmless(ClusterMember member) {
@@ -45,45 +54,44 @@ class ListenerTest {
 
   @Test
   void eventsComeInTheirOrderOnOneThreadThatIsNotTheMembers() throws Exception {
-    ThreadedMember n1 = cluster.joined(1).get(0);
-    ThreadedMember n2 = cluster.start("n2");
-    Await.result(n2.member().join());
-    n1.listener().await("joined n2");
-    Await.result(n2.member().leave());
-    n1.listener().await("left n2");
-    Await.result(n1.member().leave());
-    n1.listener().await("left n1");
-    assertThat(n1.listener().events()).containsSubsequence("primaryElected n1", "viewChanged [n1]", "joined n1",
+    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n2 = cluster.start("n2", checks).member();
+    checks.listener(n1).await("joined n2");
+    Await.result(n2.leave());
+    checks.listener(n1).await("left n2");
+    Await.result(n1.leave());
+    checks.listener(n1).await("left n1");
+    assertThat(checks.listener(n1).events()).containsSubsequence("primaryElected n1", "viewChanged [n1]", "joined n1",
         "viewChanged [n1, n2]", "joined n2", "viewChanged [n1]", "left n2", "left n1");
-    assertThat(n1.listener().events()).filteredOn(e -> e.startsWith("joined")).hasSize(2);
-    assertThat(n1.listener().threads()).containsOnly("rollcall-test-n1-listener");
+    assertThat(checks.listener(n1).events()).filteredOn(e -> e.startsWith("joined")).hasSize(2);
+    assertThat(checks.listener(n1).threads()).containsOnly("rollcall-" + cluster.name() + "-n1-listener");
   }
 
   @Test
   void allMethodsMayBeCalledFromACallbackAndFromOthersMeanwhile() throws Exception {
     for (String last : List.of("leave", "close")) {
-      ThreadedMember n1 = cluster.start("n1");
+      ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
       CountDownLatch called = new CountDownLatch(1);
-      n1.listener().onEvent(event -> {
+      checks.listener(n1).onEvent(event -> {
         if (event.equals("joined n1")) {
-          callsEverythingHarmless(n1.member());
+          callsEverythingHarmless(n1);
           // A lock that the caller of this callback held would keep this thread waiting.
           Thread other = new Thread(() -> {
-            callsEverythingHarmless(n1.member());
-            end(n1.member(), last);
+            callsEverythingHarmless(n1);
+            end(n1, last);
             called.countDown();
           });
           other.start();
           Await.opened(called);
-          end(n1.member(), last);
+          end(n1, last);
         }
       });
-      n1.member().join();
+      n1.join();
       Await.opened(called);
-      Await.until("it is over", () -> last.equals("leave") ? n1.member().state() == NodeState.LEFT
-          : n1.threads().isEmpty());
-      n1.member().close();
-      Await.until("its threads end", () -> n1.threads().isEmpty());
+      Await.until("it is over", () -> last.equals("leave") ? n1.state() == NodeState.LEFT
+          : threadNames(n1).isEmpty());
+      n1.close();
+      Await.until("its threads end", () -> threadNames(n1).isEmpty());
     }
   }
 
@@ -97,19 +105,19 @@ class ListenerTest {
 
   @Test
   void aSlowListenerDelaysNoHeartbeatAndHearsAllInTheEnd() throws Exception {
-    ThreadedMember n1 = cluster.start("n1");
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     CountDownLatch slow = new CountDownLatch(1);
-    n1.listener().onEvent(event -> Await.opened(slow));
-    CompletableFuture<MembershipView> joined = n1.member().join();
-    cluster.awaitHeartbeats("n1", 20);
-    assertThat(n1.member().leaseLeft()).isPositive();
-    assertThat(n1.isPrimary()).isTrue();
+    checks.listener(n1).onEvent(event -> Await.opened(slow));
+    CompletableFuture<MembershipView> joined = n1.join();
+    awaitHeartbeats(cluster, "n1", 20);
+    Await.until("n1 is primary under a valid lease", () -> n1.isPrimary() && !n1.leaseLeft().isZero());
+    Await.until("the first callback has begun", () -> !checks.listener(n1).events().isEmpty());
     assertThat(joined).as("completes after what led there was told").isNotDone();
-    assertThat(n1.listener().events()).hasSize(1);
+    assertThat(checks.listener(n1).events()).hasSize(1);
     slow.countDown();
     Await.result(joined);
-    n1.listener().await("joined n1");
-    assertThat(n1.listener().wasToldTwoThingsAtOnce()).isFalse();
+    checks.listener(n1).await("joined n1");
+    assertThat(checks.listener(n1).wasToldTwoThingsAtOnce()).isFalse();
   }
 
   @Test
@@ -125,12 +133,12 @@ class ListenerTest {
           throw new StackOverflowError("a test's failure");
         });
     AtomicInteger events = new AtomicInteger();
-    ThreadedMember n1 = cluster.start("n1");
-    n1.listener().onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
-    Await.result(n1.member().join());
-    cluster.awaitHeartbeats("n1", 4);
-    Await.result(n1.member().leave());
-    assertThat(n1.listener().events()).contains("joined n1", "left n1");
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
+    checks.listener(n1).onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
+    Await.result(n1.join());
+    awaitHeartbeats(cluster, "n1", 4);
+    Await.result(n1.leave());
+    assertThat(checks.listener(n1).events()).contains("joined n1", "left n1");
     assertThat(events.get()).isGreaterThan(throwers.size());
   }
 
@@ -150,14 +158,14 @@ class ListenerTest {
         throw new AssertionError("a test's failure");
       }
     };
-    ThreadedMember n1 = cluster.start("n1", builder -> builder.metrics(metrics));
-    Await.result(n1.member().join());
-    long incarnation = cluster.incarnation("n1");
-    cluster.awaitHeartbeats("n1", 8);
-    assertThat(n1.isPrimary()).isTrue();
-    n1.listener().await("joined n1");
-    Await.result(n1.member().leave());
-    assertThat(cluster.incarnation("n1")).isZero();
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).metrics(metrics));
+    Await.result(n1.join());
+    long incarnation = nodeRecord(cluster.store(), n1).incarnation();
+    awaitHeartbeats(cluster, "n1", 8);
+    Await.until("n1 is primary", n1::isPrimary);
+    checks.listener(n1).await("joined n1");
+    Await.result(n1.leave());
+    assertThat(nodeRecord(cluster.store(), n1)).isNull();
     assertThat(incarnation).as("it joined once").isEqualTo(2);
     assertThat(calls.get()).isGreaterThan(10);
   }
@@ -165,36 +173,36 @@ class ListenerTest {
   @Test
   void futuresCompleteWhereTheListenerIsTold() throws Exception {
     CountDownLatch dependent = new CountDownLatch(1);
-    ThreadedMember n1 = cluster.start("n1");
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     // A listener that waits keeps the future from being complete before what depends on it is added.
-    n1.listener().onEvent(event -> Await.opened(dependent));
+    checks.listener(n1).onEvent(event -> Await.opened(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
-    CompletableFuture<MembershipView> joined = n1.member().join();
+    CompletableFuture<MembershipView> joined = n1.join();
     CompletableFuture<Void> then = joined.thenRun(() -> joinedOn.set(Thread.currentThread().getName()));
     dependent.countDown();
     Await.result(then);
-    assertThat(joinedOn.get()).isEqualTo("rollcall-test-n1-listener");
-    Await.result(n1.member().leave());
+    assertThat(joinedOn.get()).isEqualTo("rollcall-" + cluster.name() + "-n1-listener");
+    Await.result(n1.leave());
     // Who is gone is answered at once, as likely as not before what depends on the answer is added.
     for (int i = 0; i < 200; i++) {
       AtomicReference<String> answeredOn = new AtomicReference<>();
-      Await.result(n1.member().leave().thenRun(() -> answeredOn.set(Thread.currentThread().getName())));
-      assertThat(answeredOn.get()).isIn("rollcall-test-n1-listener", Thread.currentThread().getName());
+      Await.result(n1.leave().thenRun(() -> answeredOn.set(Thread.currentThread().getName())));
+      assertThat(answeredOn.get()).isIn("rollcall-" + cluster.name() + "-n1-listener", Thread.currentThread().getName());
     }
   }
 
   @Test
   void anExecutorThatRefusesLosesNoEventAndNoFuture() throws Exception {
-    ThreadedMember n1 = cluster.start("n1", builder -> builder.executor(task -> {
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.executor(task -> {
       throw new RejectedExecutionException("a test's failure");
-    }));
-    Await.result(n1.member().join());
-    n1.listener().await("joined n1");
-    CompletableFuture<MembershipView> again = n1.member().join();
+    }))).member();
+    Await.result(n1.join());
+    checks.listener(n1).await("joined n1");
+    CompletableFuture<MembershipView> again = n1.join();
     Await.result(again);
-    n1.link().cut();
-    CompletableFuture<Void> left = n1.member().leave();
-    n1.member().close();
+    cluster.node("n1").cutOff();
+    CompletableFuture<Void> left = n1.leave();
+    n1.close();
     assertThatThrownBy(() -> Await.result(left)).isInstanceOf(CancellationException.class);
   }
 }

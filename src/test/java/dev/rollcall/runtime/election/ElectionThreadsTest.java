@@ -1,20 +1,20 @@
 package dev.rollcall.runtime.election;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ThreadedCluster;
-import dev.rollcall.runtime.ThreadedMember;
+import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.TestCluster;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,179 +27,172 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Elections where threads of the application matter. */
 class ElectionThreadsTest {
-  /** No member loses its lease on a busy machine, so others lead only if a leader resigns. */
-  private static final MembershipConfig CALM = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(20)).build();
+  /** No lease expires during a test, so leadership changes only if a leader resigns. */
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
 
-  private final MemoryStore store = new MemoryStore();
-  private final ThreadedCluster cluster = new ThreadedCluster(store, CALM);
+  @AfterEach
+  void close() {
+    try (cluster) {
+      checks.close();
+    }
+  }
+
+  private ClusterMember member(int index) {
+    return cluster.nodes().get(index).member();
+  }
 
   private Election reports(int member) {
-    return cluster.members().get(member).member().election("reports");
+    return member(member).election("reports");
   }
 
   @Test
   void when_the_leader_is_closed_then_its_job_has_ended_and_another_leads_long_before_the_lease_is_over()
       throws Exception {
-    try (cluster) {
-      cluster.joined(2);
-      CountDownLatch begun = new CountDownLatch(1);
-      AtomicBoolean runs = new AtomicBoolean();
-      reports(0).whileLeading(() -> {
-        runs.set(true);
-        begun.countDown();
-        try {
-          Thread.sleep(60_000);
-        } catch (InterruptedException e) {
-          runs.set(false);
-        }
-      });
-      Await.opened(begun);
-      AtomicBoolean ranThen = new AtomicBoolean();
-      CompletableFuture<Void> other = reports(1).campaign().thenAccept(term -> ranThen.set(runs.get()));
-      cluster.members().get(0).member().close();
-      other.get(CALM.leaseDuration().toMillis() / 4, TimeUnit.MILLISECONDS);
-      assertThat(ranThen).isFalse();
-    }
+    cluster.start(2, checks);
+    CountDownLatch begun = new CountDownLatch(1);
+    AtomicBoolean runs = new AtomicBoolean();
+    reports(0).whileLeading(() -> {
+      runs.set(true);
+      begun.countDown();
+      try {
+        Thread.sleep(60_000);
+      } catch (InterruptedException e) {
+        runs.set(false);
+      }
+    });
+    Await.opened(begun);
+    AtomicBoolean ranThen = new AtomicBoolean();
+    CompletableFuture<Void> other = reports(1).campaign().thenAccept(term -> ranThen.set(runs.get()));
+    member(0).close();
+    other.get(LONG_LEASE.leaseDuration().toMillis() / 4, TimeUnit.MILLISECONDS);
+    assertThat(ranThen).isFalse();
   }
 
   @Test
   void when_a_job_resigns_then_it_must_not_wait_and_another_leads_once_it_has_ended() throws Exception {
-    try (cluster) {
-      cluster.joined(2);
-      CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-      CountDownLatch goesOn = new CountDownLatch(1);
-      reports(0).whileLeading(() -> {
-        CompletableFuture<Void> resigned = reports(0).resign();
-        try {
-          resigned.join();
-        } catch (IllegalStateException e) {
-          thrown.complete(e);
-        }
-        boolean interrupted = false;
-        while (!interrupted || goesOn.getCount() > 0) {
-          interrupted |= Thread.interrupted();
-          Thread.onSpinWait();
-        }
-      });
-      assertThat(Await.result(thrown)).hasMessageContaining("waits for a future");
-      CompletableFuture<Long> other = reports(1).campaign();
-      assertThatThrownBy(() -> other.get(300, TimeUnit.MILLISECONDS)).as("the job still runs")
-          .isInstanceOf(TimeoutException.class);
-      goesOn.countDown();
-      assertThat(Await.result(other)).isEqualTo(2);
-    }
+    cluster.start(2, checks);
+    CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+    CountDownLatch goesOn = new CountDownLatch(1);
+    reports(0).whileLeading(() -> {
+      CompletableFuture<Void> resigned = reports(0).resign();
+      try {
+        resigned.join();
+      } catch (IllegalStateException e) {
+        thrown.complete(e);
+      }
+      boolean interrupted = false;
+      while (!interrupted || goesOn.getCount() > 0) {
+        interrupted |= Thread.interrupted();
+        sleep(1);
+      }
+    });
+    assertThat(Await.result(thrown)).hasMessageContaining("waits for a future");
+    CompletableFuture<Long> other = reports(1).campaign();
+    assertThatThrownBy(() -> other.get(300, TimeUnit.MILLISECONDS)).as("the job still runs")
+        .isInstanceOf(TimeoutException.class);
+    goesOn.countDown();
+    assertThat(Await.result(other)).isEqualTo(2);
   }
 
   @Test
   void when_a_job_waits_until_its_member_has_left_then_it_learns_at_once_that_it_must_not() throws Exception {
-    try (cluster) {
-      cluster.joined(1);
-      CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-      reports(0).whileLeading(
-          () -> thrown.complete(catchThrowable(() -> cluster.members().get(0).member().leave().join())));
-      assertThat(Await.result(thrown)).hasMessageContaining("the job of an election");
-    }
+    cluster.start(1, checks);
+    CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+    reports(0).whileLeading(
+        () -> thrown.complete(catchThrowable(() -> member(0).leave().join())));
+    assertThat(Await.result(thrown)).hasMessageContaining("the job of an election");
   }
 
   @Test
   void when_a_job_outlasts_the_drain_timeout_then_its_member_leads_again_only_after_its_end() throws Exception {
-    try (cluster) {
-      cluster.start("n1",
-          builder -> builder.settings(MemberSettings.of(CALM).withDrainTimeout(Duration.ofMillis(300))));
-      Await.result(cluster.members().get(0).member().join());
-      CountDownLatch begun = new CountDownLatch(1);
-      CompletableFuture<Void> mayEnd = new CompletableFuture<>();
-      reports(0).whileLeading(() -> {
-        begun.countDown();
-        mayEnd.join(); // Ignores interrupts.
-      });
-      Await.opened(begun);
-      Await.result(reports(0).resign());
-      CompletableFuture<Long> again = reports(0).campaign();
-      assertThatThrownBy(() -> again.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
-      assertThat(Await.result(reports(0).leader())).as("so others can lead").isEmpty();
-      mayEnd.complete(null);
-      assertThat(Await.result(again)).isEqualTo(2);
-    }
+    MemberSettings settings = MemberSettings.of(LONG_LEASE).withDrainTimeout(Duration.ofMillis(300));
+    cluster.start("n1", checks.with(builder -> builder.settings(settings)));
+    CountDownLatch begun = new CountDownLatch(1);
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    reports(0).whileLeading(() -> {
+      begun.countDown();
+      mayEnd.join(); // Ignores interrupts.
+    });
+    Await.opened(begun);
+    Await.result(reports(0).resign());
+    CompletableFuture<Long> again = reports(0).campaign();
+    assertThatThrownBy(() -> again.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+    assertThat(Await.result(reports(0).leader())).as("so others can lead").isEmpty();
+    mayEnd.complete(null);
+    assertThat(Await.result(again)).isEqualTo(2);
   }
 
   @Test
   void when_a_listener_of_one_election_blocks_then_others_are_told() throws Exception {
-    try (cluster) {
-      cluster.joined(1);
-      CountDownLatch goesOn = new CountDownLatch(1);
-      reports(0).listen(new ElectionListener() {
-        @Override
-        public void gained(long term) {
-          Await.opened(goesOn);
-        }
-      });
-      Await.result(reports(0).campaign());
-      Await.result(cluster.members().get(0).member().election("bills").campaign());
-      CompletableFuture<Void> resigned = reports(0).resign();
-      assertThat(resigned).isNotDone();
-      goesOn.countDown();
-      Await.result(resigned);
-    }
+    cluster.start(1, checks);
+    CountDownLatch goesOn = new CountDownLatch(1);
+    reports(0).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        Await.opened(goesOn);
+      }
+    });
+    Await.result(reports(0).campaign());
+    Await.result(member(0).election("bills").campaign());
+    CompletableFuture<Void> resigned = reports(0).resign();
+    assertThat(resigned).isNotDone();
+    goesOn.countDown();
+    Await.result(resigned);
   }
 
   @Test
   void when_a_listener_does_not_end_its_work_then_others_lead_after_the_drain_timeout_and_only_the_fence_holds()
       throws Exception {
-    try (cluster) {
-      Duration drain = Duration.ofMillis(300);
-      cluster.start("n1", builder -> builder.settings(MemberSettings.of(CALM).withDrainTimeout(drain)));
-      cluster.start("n2");
-      for (ThreadedMember member : cluster.members()) {
-        Await.result(member.member().join());
+    Duration drain = Duration.ofMillis(300);
+    MemberSettings settings = MemberSettings.of(LONG_LEASE).withDrainTimeout(drain);
+    cluster.start("n1", checks.with(builder -> builder.settings(settings)));
+    cluster.start("n2", checks);
+    CountDownLatch goesOn = new CountDownLatch(1);
+    reports(0).listen(new ElectionListener() {
+      @Override
+      public void lost(long term) {
+        Await.opened(goesOn);
       }
-      CountDownLatch goesOn = new CountDownLatch(1);
-      reports(0).listen(new ElectionListener() {
-        @Override
-        public void lost(long term) {
-          Await.opened(goesOn);
-        }
-      });
-      Await.result(reports(0).campaign());
-      Fence old = reports(0).fence().orElseThrow();
-      CompletableFuture<Long> other = reports(1).campaign();
-      long began = System.nanoTime();
-      reports(0).resign();
-      assertThat(Await.result(other)).isEqualTo(2);
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(drain);
-      try (Transaction transaction = store.begin()) {
-        assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
-      }
-      goesOn.countDown();
+    });
+    Await.result(reports(0).campaign());
+    Fence old = reports(0).fence().orElseThrow();
+    CompletableFuture<Long> other = reports(1).campaign();
+    long began = System.nanoTime();
+    reports(0).resign();
+    assertThat(Await.result(other)).isEqualTo(2);
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(drain);
+    try (Transaction transaction = cluster.store().begin()) {
+      assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
     }
+    goesOn.countDown();
   }
 
   @Test
   void when_elections_are_used_once_then_the_member_forgets_them() throws Exception {
-    try (cluster) {
-      cluster.joined(1);
-      WeakReference<Election> used = new WeakReference<>(useOnce());
-      WeakReference<Election> led = new WeakReference<>(reports(0));
-      AtomicInteger gained = new AtomicInteger();
-      led.get().openWhileLeading(() -> {
-        gained.incrementAndGet();
-        return () -> {};
-      });
-      Await.until("it is forgotten", () -> {
-        System.gc();
-        return used.get() == null;
-      });
-      Await.until("the other is led, though nothing refers to it", () -> gained.get() == 1);
-      assertThat(led.get()).isSameAs(reports(0));
-    }
+    cluster.start(1, checks);
+    WeakReference<Election> used = new WeakReference<>(useOnce());
+    WeakReference<Election> led = new WeakReference<>(reports(0));
+    AtomicInteger gained = new AtomicInteger();
+    led.get().openWhileLeading(() -> {
+      gained.incrementAndGet();
+      return () -> {};
+    });
+    Await.until("it is forgotten", () -> {
+      System.gc();
+      return used.get() == null;
+    });
+    Await.until("the other is led, though nothing refers to it", () -> gained.get() == 1);
+    assertThat(led.get()).isSameAs(reports(0));
   }
 
   private Election useOnce() throws Exception {
-    Election once = cluster.members().get(0).member().election("once");
+    Election once = member(0).election("once");
     Await.result(once.campaign());
     Await.result(once.resign());
     return once;
@@ -228,50 +221,48 @@ class ElectionThreadsTest {
   @Test
   void when_many_threads_campaign_and_resign_then_services_run_at_one_member_at_a_time_and_in_the_end_at_one()
       throws Exception {
-    try (cluster) {
-      int members = cluster.joined(3).size();
-      Services[] jobs = {new Services(), new Services(), new Services()};
-      List<CompletableFuture<Void>> threads = new ArrayList<>();
-      for (int thread = 0; thread < 6; thread++) {
-        SplittableRandom random = new SplittableRandom(thread);
-        threads.add(CompletableFuture.runAsync(() -> {
-          for (int i = 0; i < 300; i++) {
-            int job = random.nextInt(jobs.length);
-            int member = random.nextInt(members);
-            Election election = job(member, job);
-            switch (random.nextInt(4)) {
-              case 0 -> election.campaign();
-              case 1 -> election.campaign().cancel(false);
-              case 2 -> election.resign();
-              default -> election.openWhileLeading(() -> jobs[job].start(member));
-            }
-            if (random.nextInt(8) == 0) {
-              sleep(random.nextInt(5));
-            }
+    int members = cluster.start(3, checks).size();
+    Services[] jobs = {new Services(), new Services(), new Services()};
+    List<CompletableFuture<Void>> threads = new ArrayList<>();
+    for (int thread = 0; thread < 6; thread++) {
+      SplittableRandom random = new SplittableRandom(thread);
+      threads.add(CompletableFuture.runAsync(() -> {
+        for (int i = 0; i < 300; i++) {
+          int job = random.nextInt(jobs.length);
+          int member = random.nextInt(members);
+          Election election = job(member, job);
+          switch (random.nextInt(4)) {
+            case 0 -> election.campaign();
+            case 1 -> election.campaign().cancel(false);
+            case 2 -> election.resign();
+            default -> election.openWhileLeading(() -> jobs[job].start(member));
           }
-        }, task -> new Thread(task).start()));
-      }
-      for (CompletableFuture<Void> thread : threads) {
-        Await.result(thread);
-      }
-      for (int job = 0; job < jobs.length; job++) {
-        Services services = jobs[job];
-        for (int member = 0; member < members; member++) {
-          Await.result(job(member, job).resign());
+          if (random.nextInt(8) == 0) {
+            sleep(random.nextInt(5));
+          }
         }
-        Await.until("all have ended", () -> services.count() == 0);
-        for (int member = 0; member < members; member++) {
-          int at = member;
-          job(member, job).openWhileLeading(() -> services.start(at));
-        }
-        Await.until("one runs", () -> services.count() == 1);
-        assertThat(services.ranApart).isFalse();
+      }, task -> new Thread(task).start()));
+    }
+    for (CompletableFuture<Void> thread : threads) {
+      Await.result(thread);
+    }
+    for (int job = 0; job < jobs.length; job++) {
+      Services services = jobs[job];
+      for (int member = 0; member < members; member++) {
+        Await.result(job(member, job).resign());
       }
+      Await.until("all have ended", () -> services.count() == 0);
+      for (int member = 0; member < members; member++) {
+        int at = member;
+        job(member, job).openWhileLeading(() -> services.start(at));
+      }
+      Await.until("one runs", () -> services.count() == 1);
+      assertThat(services.ranApart).isFalse();
     }
   }
 
   private Election job(int member, int job) {
-    return cluster.members().get(member).member().election("job-" + job);
+    return member(member).election("job-" + job);
   }
 
   private static void sleep(int millis) {

@@ -1,5 +1,7 @@
 package dev.rollcall.runtime.election;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,14 +9,13 @@ import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -34,21 +35,18 @@ import org.junit.jupiter.api.Test;
 
 /** Locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
 class LockThreadsTest {
-  private final ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), MembershipConfig.DEFAULT);
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final ClusterMember n1 = joined("n1");
-  private final ClusterMember n2 = joined("n2");
-
-  private ClusterMember joined(String id) {
-    ClusterMember member = cluster.start(id).member();
-    member.join().join();
-    return member;
-  }
+  private final ClusterMember n1 = cluster.start("n1", checks).member();
+  private final ClusterMember n2 = cluster.start("n2", checks).member();
 
   @AfterEach
   void close() {
     threads.shutdownNow();
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
   /** Returns a thread that waits for the lock, and completes the future with what that throws. */
@@ -140,13 +138,11 @@ class LockThreadsTest {
   @Test
   void when_the_holder_closes_its_member_then_it_is_told_and_can_still_close_the_lock() throws Exception {
     // With a short lease, because closing waits for the holder for a part of it.
-    try (ThreadedCluster hurried = new ThreadedCluster()) {
-      ClusterMember member = hurried.joined(1).get(0).member();
-      try (Held held = member.lock("stock").acquire()) {
-        member.close();
-        assertThat(held.isHeld()).isFalse();
-        held.lost().toCompletableFuture().get();
-      }
+    ClusterMember member = cluster.start("n3", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
+    try (Held held = member.lock("stock").acquire()) {
+      member.close();
+      assertThat(held.isHeld()).isFalse();
+      held.lost().toCompletableFuture().get();
     }
   }
 

@@ -1,96 +1,108 @@
 package dev.rollcall.runtime.membership;
 
+import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
+import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
+import static dev.rollcall.runtime.TestMembers.nodeRecord;
+import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.ThreadedCluster;
-import dev.rollcall.runtime.ThreadedMember;
+import dev.rollcall.testkit.StoreLink;
+import dev.rollcall.testkit.TestCluster;
+import dev.rollcall.testkit.TestNode;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** While a join waits, health says for what. */
 class JoinWaitTest {
-  private final ThreadedCluster cluster = new ThreadedCluster();
+  private final TestCluster cluster = new TestCluster(LONG_LEASE);
+  private final MemberChecks checks = new MemberChecks();
+  private final StoreLink link = new StoreLink(cluster.store());
 
   @AfterEach
   void close() {
-    cluster.close();
+    try (cluster) {
+      checks.close();
+    }
   }
 
-  private static String waitingFor(ThreadedMember member) {
-    return member.member().health().waitingFor().orElse("nothing");
+  private static String waitingFor(ClusterMember member) {
+    return member.health().waitingFor().orElse("nothing");
   }
 
-  private static void awaitWaitingFor(ThreadedMember member, String start) {
+  private static void awaitWaitingFor(ClusterMember member, String start) {
     Await.until(() -> "it waits for " + start + ", not for " + waitingFor(member),
         () -> waitingFor(member).startsWith(start));
   }
 
-  private static void awaitMember(ThreadedMember member, CompletableFuture<MembershipView> joined) throws Exception {
+  private static void awaitMember(ClusterMember member, CompletableFuture<MembershipView> joined) throws Exception {
     Await.result(joined);
-    assertThat(member.member().state()).isEqualTo(NodeState.ACTIVE);
+    assertThat(member.state()).isEqualTo(NodeState.ACTIVE);
     Await.until(() -> "it waits for nothing, not for " + waitingFor(member),
         () -> waitingFor(member).equals("nothing"));
   }
 
   @Test
   void a_join_waits_for_the_store() throws Exception {
-    ThreadedMember n1 = cluster.start("n1");
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
     assertThat(waitingFor(n1)).isEqualTo("nothing");
-    n1.link().cut();
-    var joined = n1.member().join();
+    link.cutOff();
+    var joined = n1.join();
     awaitWaitingFor(n1, "the store, which cannot be reached");
-    assertThat(n1.member().health().storeReachable()).isFalse();
-    n1.link().heal();
+    assertThat(n1.health().storeReachable()).isFalse();
+    link.heal();
     awaitMember(n1, joined);
   }
 
   @Test
   void a_join_waits_for_another_process_and_says_which_and_until_when() throws Exception {
-    cluster.joined(1);
-    ThreadedMember first = cluster.start("n2");
-    Await.result(first.member().join());
-    ThreadedMember second = cluster.start("n2");
-    var joined = second.member().join();
-    awaitWaitingFor(second, "another process of n2 lives: incarnation " + cluster.incarnation("n2")
+    cluster.start(1, checks);
+    TestNode first = cluster.start("n2", checks.with(builder -> builder.config(MEDIUM_LEASE).address("n2:7000")));
+    long incarnation = nodeRecord(cluster.store(), first.member()).incarnation();
+    ClusterMember second = checks.start(plainMember(cluster, "n2").config(MEDIUM_LEASE));
+    var joined = second.join();
+    awaitWaitingFor(second, "another process of n2 lives: incarnation " + incarnation
         + ", Active, address n2:7000; its latest heartbeat was seen at ");
     assertThat(waitingFor(second))
         .containsPattern(
             "; without another heartbeat, its record is taken over at \\d{4}-[-:.TZ\\d]+ at the earliest$");
-    assertThat(second.member().health().complaints()).extracting(Complaint::code).contains(Code.JOIN_WAITING);
-    first.link().pause();
+    assertThat(second.health().complaints()).extracting(Complaint::code).contains(Code.JOIN_WAITING);
+    first.hang();
     awaitMember(second, joined);
-    first.link().resume();
+    first.heal();
   }
 
   @Test
   void a_join_that_waits_for_another_process_says_so_when_the_store_is_away() throws Exception {
-    cluster.joined(1);
-    ThreadedMember second = cluster.start("n1");
-    var joined = second.member().join();
+    cluster.start(1, checks);
+    ClusterMember second = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
+    var joined = second.join();
     awaitWaitingFor(second, "another process");
-    second.link().cut();
+    link.cutOff();
     awaitWaitingFor(second, "the store");
-    assertThat(second.member().health().storeReachable()).isFalse();
-    second.link().heal();
+    assertThat(second.health().storeReachable()).isFalse();
+    link.heal();
     awaitWaitingFor(second, "another process");
-    assertThat(second.member().health().storeReachable()).isTrue();
+    Await.until("the store is reachable", () -> second.health().storeReachable());
     assertThat(joined).isNotDone();
   }
 
   @Test
   void a_join_waits_for_a_quorum_and_says_which_nodes_do_not_answer() throws Exception {
-    cluster.joined(2);
+    cluster.start(2, checks);
     SwitchedProbes links = new SwitchedProbes();
     links.cutFrom("n1", "n2");
-    ThreadedMember n3 = cluster.start("n3", builder -> builder.probes(links));
-    var joined = n3.member().join();
+    ClusterMember n3 = checks.start(plainMember(cluster, "n3").config(MEDIUM_LEASE).probes(links));
+    var joined = n3.join();
     awaitWaitingFor(n3, "a quorum: it reaches 1 of 3 living nodes, itself included, and needs 2; no answer from n1 n2");
     assertThat(joined).isNotDone();
     links.cutFrom("n1");
@@ -99,11 +111,11 @@ class JoinWaitTest {
 
   @Test
   void a_join_that_is_given_up_waits_for_nothing() throws Exception {
-    cluster.joined(1);
-    ThreadedMember second = cluster.start("n1");
-    second.member().join();
+    cluster.start(1, checks);
+    ClusterMember second = checks.start(plainMember(cluster, "n1"));
+    second.join();
     awaitWaitingFor(second, "another process");
-    Await.result(second.member().leave());
+    Await.result(second.leave());
     Await.until("it waits for nothing", () -> waitingFor(second).equals("nothing"));
   }
 }

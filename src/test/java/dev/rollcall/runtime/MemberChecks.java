@@ -1,0 +1,59 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.store.Store;
+import dev.rollcall.testkit.TestCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+
+/**
+ * Checks throughout a test that no two members are primary at once, and that the callbacks of a member never overlap.
+ * Pass it to {@link TestCluster} as the application. Members that the kit cannot provide (not yet joined, twins, on a
+ * {@link HookedLink} or another store) are started from their builders. Close it before the cluster.
+ */
+public final class MemberChecks implements TestCluster.Application, AutoCloseable {
+  private final Map<ClusterMember, RecordingListener> listeners = new ConcurrentHashMap<>();
+  private final List<String> violations = new CopyOnWriteArrayList<>();
+  private final ClaimSampler sampler = new ClaimSampler(listeners::keySet, List.of(), List.of(), violations::add);
+
+  @Override
+  public ClusterMember start(ClusterMember.Builder builder, Store store) {
+    return start(builder);
+  }
+
+  /** Starts a member without joining it, and replaces its membership listener with a {@link RecordingListener}. */
+  public ClusterMember start(ClusterMember.Builder builder) {
+    return start(builder, new RecordingListener());
+  }
+
+  ClusterMember start(ClusterMember.Builder builder, RecordingListener listener) {
+    ClusterMember member = builder.listener(listener).start();
+    listeners.put(member, listener);
+    return member;
+  }
+
+  /** Returns an application that starts a checked member with additional builder options. */
+  public TestCluster.Application with(UnaryOperator<ClusterMember.Builder> options) {
+    return (builder, store) -> start(options.apply(builder));
+  }
+
+  public RecordingListener listener(ClusterMember member) {
+    return listeners.get(member);
+  }
+
+  /** Closes all members, and fails the test if a check was violated. */
+  @Override
+  public void close() {
+    try (sampler) {
+      listeners.keySet().forEach(ClusterMember::close);
+    }
+    assertThat(violations).as("older terms claimed after newer ones").isEmpty();
+    listeners.forEach((member, listener) -> assertThat(listener.wasToldTwoThingsAtOnce())
+        .as("callbacks of %s overlapped", member.node()).isFalse());
+  }
+}

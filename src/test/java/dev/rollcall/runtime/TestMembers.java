@@ -1,0 +1,102 @@
+package dev.rollcall.runtime;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Complaint;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.testkit.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Configurations, waits and queries for tests of members on real threads. */
+public final class TestMembers {
+  /** A lease that does not expire on an overloaded machine. Use it unless the test waits for a timer of the member. */
+  public static final MembershipConfig LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofSeconds(30)).build();
+
+  /** A lease that survives a stall of two seconds, for tests that wait for one expiry but tolerate no other. */
+  public static final MembershipConfig MEDIUM_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build();
+
+  /** A lease for tests that still pass if it expires at any moment. */
+  public static final MembershipConfig SHORT_LEASE =
+      TestCluster.DEFAULT_CONFIG.withLeaseDuration(Duration.ofMillis(400));
+
+  private TestMembers() {}
+
+  /** Returns a builder for a member with a long lease that shares the cluster's store, but is not one of its nodes. */
+  public static ClusterMember.Builder plainMember(TestCluster cluster, String id) {
+    return plainMember(cluster, id, cluster.store());
+  }
+
+  public static ClusterMember.Builder plainMember(TestCluster cluster, String id, Store link) {
+    return ClusterMember.builder(cluster.name(), NodeId.of(id), link).config(LONG_LEASE);
+  }
+
+  /** Joins the member, and returns it after the callbacks of the join have run. */
+  public static ClusterMember join(ClusterMember member) throws Exception {
+    Await.result(member.join());
+    return member;
+  }
+
+  public static void awaitActive(ClusterMember member, int viewSize) {
+    Await.until(() -> member.node() + " is Active in a view of " + viewSize + ": " + member.health() + member.view(),
+        () -> member.state() == NodeState.ACTIVE && member.view().size() == viewSize && !member.leaseLeft().isZero());
+  }
+
+  static ClusterMember awaitPrimaryAmong(List<ClusterMember> members) {
+    return Await.present("a member is primary", () -> members.stream().filter(ClusterMember::isPrimary).findFirst());
+  }
+
+  public static void awaitComplaint(ClusterMember member, Complaint.Code code) {
+    Await.until(() -> member.node() + " reports " + code + ": " + member.health(),
+        () -> member.health().complainsOf(code));
+  }
+
+  static void awaitHealthy(ClusterMember member) {
+    Await.until(() -> member.node() + " is healthy: " + member.health(), () -> member.health().isHealthy());
+  }
+
+  /** Waits until the node has sent {@code count} more heartbeats. */
+  public static void awaitHeartbeats(TestCluster cluster, String id, int count) {
+    LongSupplier counter = () -> read(cluster.store(), cluster.name(),
+        registry -> registry.heartbeat(NodeId.of(id)).map(Heartbeat::counter).orElse(0L));
+    long target = counter.getAsLong() + count;
+    Await.until(id + " has sent " + count + " heartbeats", () -> counter.getAsLong() >= target);
+  }
+
+  /** Returns the stored record of the member's node, or null if there is none. */
+  public static NodeRecord nodeRecord(Store store, ClusterMember member) {
+    return read(store, member.cluster(), registry -> registry.record(member.node()));
+  }
+
+  static List<Long> incarnations(Store store, List<ClusterMember> members) {
+    return members.stream().map(member -> nodeRecord(store, member).incarnation()).toList();
+  }
+
+  static <T> T read(Store store, String cluster, Function<Registry, T> query) {
+    try (Transaction transaction = store.begin()) {
+      return query.apply(new Registry(transaction, new Keys(cluster)));
+    }
+  }
+
+  /** Returns the names of the live threads of the member, and of other processes with its node id. */
+  public static List<String> threadNames(ClusterMember member) {
+    return threadNames(member.cluster(), member.node());
+  }
+
+  static List<String> threadNames(String cluster, NodeId node) {
+    String prefix = "rollcall-" + cluster + "-" + node;
+    return Thread.getAllStackTraces().keySet().stream().filter(Thread::isAlive).map(Thread::getName)
+        .filter(name -> name.equals(prefix) || name.startsWith(prefix + "-")).sorted().toList();
+  }
+}
