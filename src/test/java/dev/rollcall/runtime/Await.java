@@ -13,12 +13,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what must come to hold, however busy the machine is. */
+/** Waits for conditions, with a timeout that is long enough for an overloaded machine. */
 public final class Await {
-  /** Nothing that works takes so long. */
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private static final long BETWEEN_POLLS_NANOS = 2_000_000;
+  private static final long POLL_NANOS = 2_000_000;
 
   private Await() {}
 
@@ -26,28 +25,26 @@ public final class Await {
     until(() -> what, holds);
   }
 
-  /**
-   * @param what is waited for, put into words only if it does not come
-   */
+  /** Waits until the condition holds. The description is computed only on a timeout. */
   public static void until(Supplier<String> what, BooleanSupplier holds) {
     within(PATIENCE, what, holds);
   }
 
-  /** As {@link #until}, for what comes by itself after a longer time too. */
+  /** Waits with a shorter timeout, for a condition that would eventually hold even if the code were wrong. */
   public static void within(Duration limit, Supplier<String> what, BooleanSupplier holds) {
     long end = System.nanoTime() + limit.toNanos();
     while (!holds.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
-        throw new AssertionError("waited in vain until " + what.get());
+        throw new AssertionError("timed out waiting until " + what.get());
       }
-      LockSupport.parkNanos(BETWEEN_POLLS_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
-  /** Lets so much time pass on the clock: for what must not happen, or only then. */
+  /** Sleeps for the given time, for example to check that an event does not occur. */
   static void pass(Duration time) {
     long end = System.nanoTime() + time.toNanos();
-    until("a clock goes on", () -> System.nanoTime() - end >= 0);
+    until("the time has passed", () -> System.nanoTime() - end >= 0);
   }
 
   /** Waits until the supplier returns a value, and returns that value. */
@@ -61,7 +58,7 @@ public final class Await {
     return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Waits without failing on an interrupt: the thread that waits is not the test's. */
+  /** Waits for the latch. An interrupt ends the wait without an exception, so callbacks can use this method. */
   public static void opened(CountDownLatch latch) {
     try {
       assertThat(latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as("opened in time").isTrue();

@@ -26,7 +26,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the store holds cannot be read, or is of a newer release. */
+/** Tests members on a store with damaged values, a newer format or mismatched settings. */
 class BadDataTest {
   private static final Bytes GARBAGE = Bytes.of((byte) 99, (byte) 1);
 
@@ -46,7 +46,7 @@ class BadDataTest {
   }
 
   @Test
-  void joiningDataOfANewerReleaseFailsWithItsType() throws Exception {
+  void a_join_fails_if_the_store_has_a_newer_format() throws Exception {
     Bytes newer = Bytes.of((byte) 1).concat(Bytes.bigEndian(2));
     put(keys.format(), newer);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
@@ -58,7 +58,7 @@ class BadDataTest {
   }
 
   @Test
-  void when_a_process_has_other_votes_then_its_join_fails_with_both_values() throws Exception {
+  void a_join_with_a_different_votes_setting_fails_and_reports_both_values() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     MembershipConfig odd = LONG_LEASE.withSuccessors(4).withVotes(3);
     ClusterMember n2 = checks.start(plainMember(cluster, "n2").config(odd));
@@ -73,7 +73,7 @@ class BadDataTest {
   }
 
   @Test
-  void joiningWhereARecordIsDamagedFailsWithItsTypeAndKey() {
+  void a_join_fails_on_a_damaged_node_record_and_names_its_key() {
     put(keys.node(NodeId.of("n2")), GARBAGE);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     assertThatThrownBy(() -> Await.result(n1.join())).hasCauseInstanceOf(DamagedValueException.class)
@@ -83,7 +83,7 @@ class BadDataTest {
   }
 
   @Test
-  void anActorWhosePlacementIsDamagedIsNotActivatedAndNotTriedAgain() throws Exception {
+  void activating_an_actor_with_a_damaged_placement_fails_and_is_not_retried() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     ActorId actor = ActorId.of("a");
     put(keys.actors().placement(actor), GARBAGE);
@@ -96,7 +96,7 @@ class BadDataTest {
   }
 
   @Test
-  void aHeartbeatThatIsDamagedKeepsWhoWatchesItFromNothingElse() throws Exception {
+  void a_damaged_heartbeat_does_not_stop_the_heartbeats_or_the_failover_of_other_members() throws Exception {
     List<TestNode> nodes = cluster.start(3, checks.with(builder -> builder.config(MEDIUM_LEASE)));
     cluster.awaitSettled();
     nodes.get(2).crash();

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Threads and executors that fail a member, and callbacks that wait, in real time. */
+/** Tests members on real threads whose executors, store, clock or callbacks throw or block. */
 class CallbackTest {
   private static final ActorId A = ActorId.of("a");
 
@@ -49,7 +49,7 @@ class CallbackTest {
   }
 
   @Test
-  void when_the_workers_executor_is_full_then_actors_run() throws Exception {
+  void actors_still_run_if_the_worker_executor_is_full() throws Exception {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Await.opened(full));
@@ -71,7 +71,7 @@ class CallbackTest {
   }
 
   @Test
-  void when_an_executor_is_shut_down_with_tasks_in_it_then_the_member_leaves() throws Exception {
+  void a_leave_completes_even_if_the_executor_is_shut_down_with_queued_tasks() throws Exception {
     ThreadPoolExecutor one = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
     ClusterMember n1 = join(cluster.start("n1", checks.with(builder -> builder.executor(one))).member());
     CountDownLatch occupied = new CountDownLatch(1);
@@ -89,12 +89,12 @@ class CallbackTest {
   }
 
   @Test
-  void when_an_executor_throws_an_error_once_then_nothing_is_lost() throws Exception {
+  void join_and_leave_complete_after_the_executor_has_thrown_an_error() throws Exception {
     AtomicBoolean fails = new AtomicBoolean(true);
     ExecutorService threads = Executors.newCachedThreadPool();
     ClusterMember n1 = join(cluster.start("n1", checks.with(builder -> builder.executor(task -> {
       if (fails.getAndSet(false)) {
-        throw new OutOfMemoryError("unable to create native thread: a test's failure");
+        throw new OutOfMemoryError("unable to create native thread: injected failure");
       }
       threads.execute(task);
     }))).member());
@@ -104,7 +104,7 @@ class CallbackTest {
   }
 
   @Test
-  void when_an_executor_runs_tasks_at_once_then_heartbeats_do_not_wait() throws Exception {
+  void a_blocked_listener_on_a_direct_executor_does_not_delay_heartbeats() throws Exception {
     CountDownLatch blocked = new CountDownLatch(1);
     ClusterMember n1 =
         checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).executor(Runnable::run).workers(Runnable::run));
@@ -121,12 +121,12 @@ class CallbackTest {
   }
 
   @Test
-  void when_the_store_throws_errors_then_neither_the_thread_nor_a_worker_ends() throws Exception {
+  void a_member_recovers_after_the_store_has_thrown_errors() throws Exception {
     ClusterMember n1 = join(checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE)));
     AtomicBoolean fails = new AtomicBoolean(true);
     link.onCall(call -> {
       if (fails.get()) {
-        throw new NoClassDefFoundError("a test's failure");
+        throw new NoClassDefFoundError("injected failure");
       }
     });
     CompletableFuture<Long> activated = n1.actors().activate(A);
@@ -134,16 +134,16 @@ class CallbackTest {
     awaitComplaint(n1, Code.LEASE_OVER);
     fails.set(false);
     awaitHealthy(n1);
-    Await.until("what is not known to have failed is tried again", () -> n1.actors().runs(A));
+    Await.until("the activation with an unknown outcome is retried", () -> n1.actors().runs(A));
     Await.result(n1.leave());
   }
 
   @Test
-  void when_the_clock_throws_then_no_thread_ends() throws Exception {
+  void a_member_recovers_after_its_clock_has_thrown_errors() throws Exception {
     AtomicBoolean fails = new AtomicBoolean();
     ClusterMember n1 = join(checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).clock(() -> {
       if (fails.get() && Thread.currentThread().getName().equals("rollcall-" + cluster.name() + "-n1")) {
-        throw new AssertionError("a test's failure");
+        throw new AssertionError("injected failure");
       }
       return System.nanoTime();
     })));
@@ -154,7 +154,7 @@ class CallbackTest {
   }
 
   @Test
-  void when_a_worker_throws_an_error_then_actors_run() throws Exception {
+  void actors_fail_over_even_if_a_migration_transaction_throws_an_error() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE)));
     for (int i = 0; i < 10; i++) {
@@ -163,7 +163,7 @@ class CallbackTest {
     AtomicBoolean fails = new AtomicBoolean(true);
     link.onCall(call -> {
       if (Thread.currentThread().getName().contains("-moves") && fails.getAndSet(false)) {
-        throw new NoClassDefFoundError("a test's failure");
+        throw new NoClassDefFoundError("injected failure");
       }
     });
     n1.close();
@@ -172,52 +172,52 @@ class CallbackTest {
   }
 
   @Test
-  void when_the_drain_throws_an_error_then_the_member_leaves() throws Exception {
+  void a_member_leaves_even_if_its_drain_hook_throws_an_error() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.drain(() -> {
-      throw new NoClassDefFoundError("a test's failure");
+      throw new NoClassDefFoundError("injected failure");
     }))).member();
-    // The time limit would be a minute.
+    // Without the error handling, the leave would wait for the drain timeout of one minute.
     n1.leave().get(30, TimeUnit.SECONDS);
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
   }
 
   @Test
-  void when_a_callback_waits_for_a_future_that_completes_after_it_then_that_fails_at_once() throws Exception {
+  void a_callback_that_would_deadlock_on_a_future_gets_an_exception() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
-    AtomicReference<List<CompletableFuture<?>>> asked = new AtomicReference<>();
+    AtomicReference<List<CompletableFuture<?>>> requests = new AtomicReference<>();
     AtomicReference<Throwable> failure = new AtomicReference<>();
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch returned = new CountDownLatch(1);
     checks.listener(n1).onEvent(event -> {
       if (event.equals("joined n1")) {
         CompletableFuture<Void> left = n1.leave();
-        asked.set(List.of(left, left.thenRun(() -> {}), n1.join()));
+        requests.set(List.of(left, left.thenRun(() -> {}), n1.join()));
         try {
-          asked.get().forEach(future -> assertThatThrownBy(future::join).isInstanceOf(IllegalStateException.class)
+          requests.get().forEach(future -> assertThatThrownBy(future::join).isInstanceOf(IllegalStateException.class)
               .hasMessageContaining("a listener of n1 waits for a future"));
-          asked.get().forEach(future -> assertThatThrownBy(() -> future.get(1, TimeUnit.DAYS))
+          requests.get().forEach(future -> assertThatThrownBy(() -> future.get(1, TimeUnit.DAYS))
               .isInstanceOf(IllegalStateException.class));
-          asked.get().forEach(future -> assertThatThrownBy(future::get).isInstanceOf(IllegalStateException.class));
+          requests.get().forEach(future -> assertThatThrownBy(future::get).isInstanceOf(IllegalStateException.class));
           Await.result(n1.actors().locate(A));
         } catch (Throwable e) {
           failure.set(e);
         }
-        told.countDown();
+        returned.countDown();
       }
     });
     n1.join();
-    Await.opened(told);
+    Await.opened(returned);
     assertThat(failure.get()).isNull();
-    for (CompletableFuture<?> future : asked.get()) {
+    for (CompletableFuture<?> future : requests.get()) {
       Await.result(future);
     }
   }
 
   @Test
-  void when_the_thread_has_died_then_the_member_says_so_and_leaves_no_future_open() {
+  void a_member_whose_thread_has_died_reports_it_and_fails_all_requests() {
     ManualMember manual = new ManualMember("n1", cluster.store(), Runnable::run, Runnable::run, Runnable::run,
         new LeastLoaded());
-    Thread stillborn = new Thread(() -> {});
-    MemberThread dead = new MemberThread(work -> stillborn, manual.core().failures);
+    Thread exitsImmediately = new Thread(() -> {});
+    MemberThread dead = new MemberThread(work -> exitsImmediately, manual.core().failures);
     manual.driver().join();
     manual.pass(ManualMember.CONFIG.leaseDuration());
     ClusterMember member = new RunningMember(manual.context(), manual.driver(), dead, PeerProbes.NONE, Duration.ZERO,

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Asks members all the time whether they are primary, run these actors and lead; {@link Claims} judges them. */
+/** Continuously samples the fences of members (primary role, actors, elections) and checks them with {@link Claims}. */
 final class ClaimSampler implements AutoCloseable {
-  private static final long BETWEEN_NANOS = 500_000;
+  private static final long INTERVAL_NANOS = 500_000;
 
   private final Supplier<? extends Collection<ClusterMember>> members;
   private final List<ActorId> actors;
@@ -25,11 +25,9 @@ final class ClaimSampler implements AutoCloseable {
   private final AtomicLong samples = new AtomicLong();
   private final AtomicLong seen = new AtomicLong();
   private final Thread thread = new Thread(this::run, "claim-sampler");
-  private volatile boolean over;
+  private volatile boolean stopped;
 
-  /**
-   * @param onViolation told on a thread of its own what is wrong
-   */
+  /** Starts the sampling thread, which passes each violation to {@code onViolation}. */
   ClaimSampler(Supplier<? extends Collection<ClusterMember>> members, List<ActorId> actors, List<String> elections,
       Consumer<String> onViolation) {
     this.members = members;
@@ -41,9 +39,9 @@ final class ClaimSampler implements AutoCloseable {
   }
 
   private void run() {
-    while (!over) {
+    while (!stopped) {
       members.get().forEach(this::sample);
-      LockSupport.parkNanos(BETWEEN_NANOS);
+      LockSupport.parkNanos(INTERVAL_NANOS);
     }
   }
 
@@ -70,19 +68,18 @@ final class ClaimSampler implements AutoCloseable {
     claims.add(subject, number, claimant, before, System.nanoTime()).forEach(onViolation);
   }
 
-  /** How often a member was asked. */
   long samples() {
     return samples.get();
   }
 
-  /** How often it claimed what it was asked about. */
+  /** Returns the number of samples in which the member held a fence. */
   long claims() {
     return seen.get();
   }
 
   @Override
   public void close() {
-    over = true;
+    stopped = true;
     try {
       thread.join(Await.PATIENCE.toMillis());
     } catch (InterruptedException e) {

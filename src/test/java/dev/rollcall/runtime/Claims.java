@@ -10,51 +10,42 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Judges claims to what one process at a time may hold, such as an office or an actor. The store numbers these. So a
- * claim with an older number that is made after one with a newer number is wrong: both held it at once. Not
- * thread-safe.
+ * Checks mutual exclusion for a role, actor or lock. Terms and epochs only increase, so a claim with an older number
+ * after one with a newer number shows that two processes were owners at once. Not thread-safe.
  */
 final class Claims {
-  /** Older numbers are forgotten; a claim that is older still is compared with the newer ones all the same. */
-  private static final int REMEMBERED = 64;
+  /** The number of terms kept per subject. A claim to an older term is still compared with the kept ones. */
+  private static final int MAX_TERMS = 64;
 
   private final Map<String, NavigableMap<Long, Claim>> claims = new HashMap<>();
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
 
-  /**
-   * The first claim that was seen with its number.
-   *
-   * @param byNanos an instant by which it was made
-   */
+  /** The first observed claim to a term or epoch, made no later than {@code byNanos}. */
   private record Claim(String claimant, long byNanos) {}
 
   /**
-   * A claim that was seen.
-   *
-   * @param number of the term or epoch
-   * @param beforeNanos an instant before it was asked for
-   * @param afterNanos an instant after that
-   * @return what is wrong, if nothing was with this subject before
+   * Records a claim to the term or epoch {@code number}, observed between the two instants. Returns the violations,
+   * unless one has already been reported for this subject.
    */
   List<String> add(String subject, long number, String claimant, long beforeNanos, long afterNanos) {
-    List<String> wrong = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     NavigableMap<Long, Claim> known = claims.computeIfAbsent(subject, any -> new TreeMap<>());
     Claim same = known.get(number);
     if (same != null && !same.claimant.equals(claimant)) {
-      wrong.add(number + " of " + subject + ": of " + same.claimant + ", but claimed by " + claimant);
+      violations.add(number + " of " + subject + ": of " + same.claimant + ", but claimed by " + claimant);
     }
     known.tailMap(number, false).forEach((newer, claim) -> {
       if (claim.byNanos - beforeNanos < 0) {
-        wrong.add(number + " of " + subject + ": claimed by " + claimant + " "
+        violations.add(number + " of " + subject + ": claimed by " + claimant + " "
             + (beforeNanos - claim.byNanos) / 1_000 + " us after " + newer + " by " + claim.claimant);
       }
     });
     if (same == null) {
       known.put(number, new Claim(claimant, afterNanos));
-      if (known.size() > REMEMBERED) {
+      if (known.size() > MAX_TERMS) {
         known.pollFirstEntry();
       }
     }
-    return wrong.isEmpty() || told.add(subject) ? wrong : List.of();
+    return violations.isEmpty() || reported.add(subject) ? violations : List.of();
   }
 }

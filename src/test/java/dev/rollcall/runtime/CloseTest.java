@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A member is closed at any moment: no thread is left, no future is left open, and nothing is claimed. */
+/** Tests that closing a member at any moment leaves no thread, pending future, lease or role behind. */
 class CloseTest {
   private static final int ROUNDS = 25;
   private static final int CALLS = 120;
@@ -37,8 +37,8 @@ class CloseTest {
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
   private final HookedLink link = new HookedLink(cluster.store());
-  private final List<CompletableFuture<?>> asked = new ArrayList<>();
-  private final RecordingListener heard = new RecordingListener();
+  private final List<CompletableFuture<?>> requests = new ArrayList<>();
+  private final RecordingListener listener = new RecordingListener();
 
   @AfterEach
   void close() {
@@ -47,7 +47,7 @@ class CloseTest {
     }
   }
 
-  /** Asks for this and that, until the member is closed. */
+  /** Calls join, resign and leave in turn until the member is closed, and once more afterwards. */
   private void use(ClusterMember member, CountDownLatch closed) {
     for (int i = 0; closed.getCount() > 0 && i < 10_000; i++) {
       CompletableFuture<?> future = switch (i % 4) {
@@ -55,13 +55,13 @@ class CloseTest {
         case 3 -> member.leave();
         default -> member.join();
       };
-      asked.add(future);
+      requests.add(future);
       Await.until("it is done or closed", () -> future.isDone() || closed.getCount() == 0);
     }
     Await.opened(closed);
-    asked.add(member.join());
-    asked.add(member.leave());
-    asked.add(member.resign());
+    requests.add(member.join());
+    requests.add(member.leave());
+    requests.add(member.resign());
   }
 
   private void assertGone(ClusterMember member, String as) throws Exception {
@@ -72,14 +72,14 @@ class CloseTest {
     assertThat(member.primary()).as(as).isEmpty();
     Await.within(Duration.ofSeconds(8), () -> as + ": these threads end: " + threadNames(member),
         () -> threadNames(member).isEmpty());
-    for (CompletableFuture<?> future : asked) {
-      ended(future);
+    for (CompletableFuture<?> future : requests) {
+      awaitCompletion(future);
     }
-    asked.clear();
+    requests.clear();
   }
 
-  /** In whatever way. */
-  private static void ended(CompletableFuture<?> future) throws Exception {
+  /** Waits until the future completes, normally or exceptionally. */
+  private static void awaitCompletion(CompletableFuture<?> future) throws Exception {
     try {
       Await.result(future);
     } catch (CancellationException | ExecutionException e) {
@@ -89,7 +89,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void whileItIsInACallToTheStore(long seed) throws Exception {
+  void closing_during_a_store_call_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, in a store call", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
@@ -122,7 +122,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void fromACallbackOfTheListener(long seed) throws Exception {
+  void closing_from_a_callback_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, in a callback", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
@@ -142,64 +142,63 @@ class CloseTest {
   }
 
   @Test
-  void whileTheStoreThrowsErrors() throws Exception {
+  void close_completes_all_futures_while_the_store_throws_errors() throws Exception {
     ClusterMember member = join(checks.start(plainMember(cluster, "n1", link)));
     CountDownLatch thrown = new CountDownLatch(1);
     link.onCall(call -> {
       thrown.countDown();
-      throw new AssertionError("a test's failure");
+      throw new AssertionError("injected failure");
     });
-    asked.add(member.leave());
+    requests.add(member.leave());
     Await.opened(thrown);
-    asked.add(member.join());
-    asked.add(member.actors().activate(ActorId.of("a")));
+    requests.add(member.join());
+    requests.add(member.actors().activate(ActorId.of("a")));
     member.close();
-    assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
+    assertThat(requests).as("complete when close() returns").allMatch(CompletableFuture::isDone);
     assertGone(member, "closed");
   }
 
   @Test
-  void whileItsListenerDoesNotReturn() throws Exception {
+  void close_completes_all_futures_while_the_listener_is_blocked() throws Exception {
     ClusterMember member = join(cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE))).member());
     CountDownLatch closed = new CountDownLatch(1);
     checks.listener(member).onEvent(event -> Await.opened(closed));
     cluster.node("n1").cutOff();
-    asked.add(member.leave());
+    requests.add(member.leave());
     member.close();
-    assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
+    assertThat(requests).as("complete when close() returns").allMatch(CompletableFuture::isDone);
     closed.countDown();
     assertGone(member, "closed");
   }
 
   @Test
-  void whileACallOfTheStoreDoesNotReturnAndItsExecutorLosesWhatItTakes() throws Exception {
+  void close_completes_all_futures_while_the_store_hangs_and_the_executors_drop_tasks() throws Exception {
     ClusterMember member =
         checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE).executor(task -> {}).workers(task -> {}));
     link.pause();
-    asked.add(member.join());
-    asked.add(member.leave());
-    asked.add(member.actors().locate(ActorId.of("a")));
+    requests.add(member.join());
+    requests.add(member.leave());
+    requests.add(member.actors().locate(ActorId.of("a")));
     member.close();
-    assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
-    asked.add(member.join());
-    asked.add(member.actors().locate(ActorId.of("a")));
-    assertThat(asked).as("complete at once").allMatch(CompletableFuture::isDone);
+    assertThat(requests).as("complete when close() returns").allMatch(CompletableFuture::isDone);
+    requests.add(member.join());
+    requests.add(member.actors().locate(ActorId.of("a")));
+    assertThat(requests).as("complete at once").allMatch(CompletableFuture::isDone);
     link.resume();
     assertGone(member, "closed");
   }
 
   @Test
-  void when_the_closing_thread_is_interrupted_then_the_listener_hears_the_end_before_close_returns() throws Exception {
+  void close_delivers_the_final_callbacks_even_on_an_interrupted_thread() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
     Thread.currentThread().interrupt();
     member.close();
     assertThat(Thread.interrupted()).as("it stays interrupted").isTrue();
-    assertThat(heard.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
+    assertThat(listener.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
   }
 
   @Test
-  void when_the_members_thread_waits_for_the_store_then_the_listener_hears_the_end_before_close_returns()
-      throws Exception {
+  void close_delivers_the_final_callbacks_even_while_the_store_hangs() throws Exception {
     // close() waits a third of the lease for the blocked thread, and at most as long for the listener.
     ClusterMember member = primaryWithAnActor(MembershipConfig.DEFAULT);
     CountDownLatch inside = new CountDownLatch(1);
@@ -210,38 +209,38 @@ class CloseTest {
     });
     Await.opened(inside);
     member.close();
-    assertThat(heard.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
+    assertThat(listener.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
     closed.countDown();
     assertGone(member, "closed");
-    assertThat(heard.events()).containsOnlyOnce("deactivated a 1", "leaseLost", "primaryLost n1");
+    assertThat(listener.events()).containsOnlyOnce("deactivated a 1", "leaseLost", "primaryLost n1");
   }
 
   @Test
-  void when_a_listener_closes_its_member_then_it_hears_the_end_after_that_call() throws Exception {
+  void a_listener_that_closes_its_member_gets_the_final_callbacks_after_it_returns() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
-    heard.onEvent(event -> {
+    listener.onEvent(event -> {
       if (event.equals("activated b 1")) {
         member.close();
       }
     });
     member.actors().activate(ActorId.of("b"));
-    heard.await("primaryLost n1");
-    assertThat(heard.events()).containsOnlyOnce("deactivated a 1", "deactivated b 1", "leaseLost")
+    listener.await("primaryLost n1");
+    assertThat(listener.events()).containsOnlyOnce("deactivated a 1", "deactivated b 1", "leaseLost")
         .containsSubsequence("activated b 1", "leaseLost");
   }
 
   private ClusterMember primaryWithAnActor(MembershipConfig config) throws Exception {
     ClusterMember member =
-        checks.start(plainMember(cluster, "n1", link).config(config).actorListener(heard), heard);
+        checks.start(plainMember(cluster, "n1", link).config(config).actorListener(listener), listener);
     Await.result(member.join());
-    heard.await("primaryElected n1");
+    listener.await("primaryElected n1");
     Await.result(member.actors().activate(ActorId.of("a")));
-    heard.await("activated a 1");
+    listener.await("activated a 1");
     return member;
   }
 
   @Test
-  void aMemberThatWasClosedWithoutLeavingSaysThatItsNodeWillBeFailed() throws Exception {
+  void a_member_that_is_closed_without_leaving_reports_the_failed_state() throws Exception {
     ClusterMember member = cluster.start("n1", checks).member();
     ClusterMember left = cluster.start("n2", checks).member();
     Await.result(left.leave());
@@ -256,7 +255,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void afterAnyTime(long seed) throws Exception {
+  void closing_at_a_random_time_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, at a random time", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {

@@ -5,35 +5,31 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The two clocks of one process, which run faster or slower than time, as a test says. Thread-safe. */
+/** The monotonic clock and the wall clock of one process, each with an adjustable rate. Thread-safe. */
 final class DriftingClock implements LongSupplier, InstantSource {
   private final long originMillis = System.currentTimeMillis();
-  private Hand monotonic;
-  private Hand wall;
+  private LinearClock monotonic;
+  private LinearClock wall;
 
-  /** A clock that showed {@code nanos} at {@code sinceNanos}, and runs so much faster than time from then on. */
-  private record Hand(long sinceNanos, long nanos, double rate) {
+  /** A clock that read {@code nanos} at the real time {@code sinceNanos}, and has advanced at {@code rate} since. */
+  private record LinearClock(long sinceNanos, long nanos, double rate) {
     long at(long now) {
       return nanos + (long) ((now - sinceNanos) * rate);
     }
   }
 
-  /** Both run as fast as time. */
+  /** Creates clocks that run at the rate of real time. */
   DriftingClock() {
     long now = System.nanoTime();
-    monotonic = new Hand(now, now, 1);
-    wall = new Hand(now, 0, 1);
+    monotonic = new LinearClock(now, now, 1);
+    wall = new LinearClock(now, 0, 1);
   }
 
-  /**
-   * From now on the clocks run at these rates.
-   *
-   * @param ofMonotonic 0 for a machine that is suspended
-   */
-  synchronized void run(double ofMonotonic, double ofWall) {
+  /** Sets the rates of both clocks. A monotonic rate of 0 simulates a suspended machine. */
+  synchronized void run(double monotonicRate, double wallRate) {
     long now = System.nanoTime();
-    monotonic = new Hand(now, monotonic.at(now), ofMonotonic);
-    wall = new Hand(now, wall.at(now), ofWall);
+    monotonic = new LinearClock(now, monotonic.at(now), monotonicRate);
+    wall = new LinearClock(now, wall.at(now), wallRate);
   }
 
   @Override

@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a member ends, its listener hears the end of all that it was told to have begun, and hears it once. */
+/** Tests that a member that stops reports the loss of its actors, lease and primary exactly once. */
 class EndOfEventsTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
-  private static final String[] ALL = {"deactivated a 1", "leaseLost", "primaryLost n1"};
+  private static final String[] FINAL_EVENTS = {"deactivated a 1", "leaseLost", "primaryLost n1"};
 
-  private final HookedLink way = new HookedLink(new MemoryStore());
-  private final ManualMember n1 = new ManualMember("n1", way);
+  private final HookedLink link = new HookedLink(new MemoryStore());
+  private final ManualMember n1 = new ManualMember("n1", link);
 
   @BeforeEach
   void a_primary_runs_an_actor() {
@@ -28,26 +28,26 @@ class EndOfEventsTest {
   }
 
   @Test
-  void when_a_member_is_closed_then_its_actors_its_lease_and_the_primary_are_over() {
+  void closing_reports_the_loss_of_actors_lease_and_primary() {
     n1.driver().close();
-    assertThat(n1.listener().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
   @Test
-  void when_the_members_thread_does_not_end_then_the_thread_that_closes_it_tells_the_end() {
+  void the_closing_thread_delivers_the_final_events_if_the_member_thread_is_stuck() {
     n1.claimsNothing();
     assertThat(n1.driver().deliverFinalEvents().getCount()).isZero();
-    assertThat(n1.listener().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     n1.driver().close();
-    assertThat(n1.listener().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
   @Test
-  void when_a_member_learns_something_while_it_is_closed_then_nothing_begins() {
+  void no_event_is_delivered_after_the_final_events() {
     List<Runnable> late = new ArrayList<>();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (late.isEmpty()) {
         late.add(() -> {});
         n1.claimsNothing();
@@ -63,7 +63,7 @@ class EndOfEventsTest {
   }
 
   @Test
-  void when_a_member_has_left_then_nothing_is_left_to_end() {
+  void closing_after_a_leave_delivers_no_further_events() {
     n1.driver().leave();
     n1.pass(POLL);
     assertThat(n1.listener().events()).containsExactlyInAnyOrder("deactivated a 1", "left n1", "primaryLost n1");
@@ -73,30 +73,30 @@ class EndOfEventsTest {
   }
 
   @Test
-  void when_a_leave_is_complete_then_the_listener_has_heard_all_of_it() {
-    ManualMember n2 = new ManualMember("n2", way);
+  void a_leave_completes_only_after_its_events_are_delivered() {
+    ManualMember n2 = new ManualMember("n2", link);
     ManualMember.join(n2);
-    List<String> heard = new ArrayList<>();
-    n2.driver().leave().thenRun(() -> heard.addAll(n2.listener().events()));
+    List<String> delivered = new ArrayList<>();
+    n2.driver().leave().thenRun(() -> delivered.addAll(n2.listener().events()));
     n2.pass(POLL);
-    assertThat(heard).contains("primaryElected n1", "left n2", "primaryLost n1");
+    assertThat(delivered).contains("primaryElected n1", "left n2", "primaryLost n1");
   }
 
   @Test
-  void when_the_lease_was_over_before_then_that_is_told_once() {
-    way.cut();
+  void closing_does_not_report_an_expired_lease_again() {
+    link.cut();
     n1.pass(LEASE.multipliedBy(2));
     n1.driver().close();
-    assertThat(n1.listener().events()).containsOnlyOnce(ALL);
-    way.heal();
+    assertThat(n1.listener().events()).containsOnlyOnce(FINAL_EVENTS);
+    link.heal();
   }
 
   @Test
-  void when_the_listener_throws_at_one_end_then_it_still_hears_the_others() {
+  void all_final_events_are_delivered_even_if_the_listener_throws() {
     n1.listener().onEvent(event -> {
-      throw new IllegalStateException("a test's failure");
+      throw new IllegalStateException("injected failure");
     });
     n1.driver().close();
-    assertThat(n1.listener().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
   }
 }

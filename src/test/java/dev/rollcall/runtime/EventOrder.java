@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Judges the order in which one member tells its events. */
+/** Checks that one member invokes its callbacks in a legal order. */
 final class EventOrder implements MembershipListener, ActorListener {
   private enum Held { YES, NO, EITHER }
 
@@ -21,9 +21,9 @@ final class EventOrder implements MembershipListener, ActorListener {
   private final Consumer<String> onViolation;
   private MembershipView view = MembershipView.NONE;
   private long newestView;
-  /** Of the latest view's changes, those that were not told yet. */
-  private final Set<NodeId> comes = new HashSet<>();
-  private final Set<NodeId> goes = new HashSet<>();
+  /** The nodes that joined or departed in the latest view and whose callbacks are still pending. */
+  private final Set<NodeId> pendingJoins = new HashSet<>();
+  private final Set<NodeId> pendingDepartures = new HashSet<>();
   private PrimaryInfo primary;
   private long newestTerm;
   private Held lease = Held.YES;
@@ -38,30 +38,31 @@ final class EventOrder implements MembershipListener, ActorListener {
 
   private void require(boolean right, String event, Object... about) {
     if (!right) {
-      onViolation.accept(self + " is told " + event + " out of order: " + Arrays.toString(about));
+      onViolation.accept(self + " received " + event + " out of order: " + Arrays.toString(about));
     }
   }
 
   @Override
   public void viewChanged(MembershipView before, MembershipView after) {
-    require(comes.isEmpty() && goes.isEmpty(), "viewChanged before all changes of the last", comes, goes);
+    require(pendingJoins.isEmpty() && pendingDepartures.isEmpty(), "viewChanged before all changes of the last",
+        pendingJoins, pendingDepartures);
     require(before.number() == view.number(), "viewChanged", "before", before.number(), "last", view.number());
     require(after.number() > newestView, "viewChanged", "after", after.number(), "newest", newestView);
     if (before.number() == 0) {
-      comes.add(self);
+      pendingJoins.add(self);
     } else {
-      comes.addAll(after.membersWithout(before));
-      comes.addAll(after.restartedSince(before));
+      pendingJoins.addAll(after.membersWithout(before));
+      pendingJoins.addAll(after.restartedSince(before));
     }
-    goes.addAll(after.restartedSince(before));
-    goes.addAll(before.membersWithout(after));
+    pendingDepartures.addAll(after.restartedSince(before));
+    pendingDepartures.addAll(before.membersWithout(after));
     view = after;
     newestView = after.number();
   }
 
   @Override
   public void joined(NodeId node, MembershipView of) {
-    require(comes.remove(node) && of.number() == view.number(), "joined", node, of.number(), view.number());
+    require(pendingJoins.remove(node) && of.number() == view.number(), "joined", node, of.number(), view.number());
   }
 
   @Override
@@ -75,7 +76,7 @@ final class EventOrder implements MembershipListener, ActorListener {
   }
 
   private void gone(String event, NodeId node) {
-    if (goes.remove(node)) {
+    if (pendingDepartures.remove(node)) {
       return;
     }
     require(node.equals(self), event, node, "in view", view.number());
@@ -90,9 +91,10 @@ final class EventOrder implements MembershipListener, ActorListener {
     end();
   }
 
-  /** The incarnation is over. The next one begins without a view; it may have had a lease, or lost it, unheard. */
+  /** Ends the incarnation. The next one starts without a view, and may gain or lose a lease without a callback. */
   private void end() {
-    require(comes.isEmpty() && goes.isEmpty(), "of its end before all changes of a view", comes, goes);
+    require(pendingJoins.isEmpty() && pendingDepartures.isEmpty(), "its own departure before all changes of a view",
+        pendingJoins, pendingDepartures);
     view = MembershipView.NONE;
     lease = Held.EITHER;
   }
@@ -130,7 +132,7 @@ final class EventOrder implements MembershipListener, ActorListener {
 
   @Override
   public void missed(int events) {
-    require(false, "that it missed", events, "events, though it does not block for so long");
+    require(false, "missed", events, "the listener never blocks long enough to miss events");
   }
 
   @Override
@@ -142,7 +144,7 @@ final class EventOrder implements MembershipListener, ActorListener {
     newestEpochs.put(actor, epoch);
   }
 
-  /** The listener threw something when told that the actor is activated: {@code deactivated} may come, and need not. */
+  /** Records that the {@code activated} callback threw, which makes {@code deactivated} optional. */
   void threwAt(ActorId actor) {
     unstarted.put(actor, running.remove(actor));
   }

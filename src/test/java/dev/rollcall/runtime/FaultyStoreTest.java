@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Conflicts, unknown outcomes and lost calls in the steps of members. */
+/** Tests members whose transactions conflict, have unknown outcomes or find the store unavailable. */
 class FaultyStoreTest {
-  private static final double TROUBLE = 0.2;
+  private static final double FAULT_PROBABILITY = 0.2;
   private static final int MEMBERS = 4;
   private static final int TURNS = 50;
 
@@ -54,7 +54,7 @@ class FaultyStoreTest {
   }
 
   private FaultScript script(SplittableRandom random) {
-    return transaction -> calm.get() || random.nextDouble() >= TROUBLE ? Fault.NONE : fault(random);
+    return transaction -> calm.get() || random.nextDouble() >= FAULT_PROBABILITY ? Fault.NONE : fault(random);
   }
 
   private static Fault fault(SplittableRandom random) {
@@ -68,7 +68,7 @@ class FaultyStoreTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void whateverTheStepsMeetTheClusterEndsConsistent(long seed) throws Exception {
+  void the_cluster_converges_after_joins_and_leaves_with_random_store_faults(long seed) throws Exception {
     String repeat = Seeds.announce("FaultyStoreTest", seed);
     SplittableRandom random = new SplittableRandom(seed);
     // The short lease keeps backoffs short. The long timeout keeps a stalled member from being failed.
@@ -97,7 +97,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void aPrimaryThatLeavesClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
+  void a_leaving_primary_holds_no_role_while_its_commit_is_unresolved() throws Exception {
     ClusterMember primary = join(checks.start(plainMember(cluster, "n1", link)));
     cluster.start("n2", checks);
     cluster.start("n3", checks);
@@ -107,7 +107,7 @@ class FaultyStoreTest {
     CompletableFuture<Void> left = primary.leave();
     unsettled.assertClaimsNothing();
     assertThat(primary.health().leaseLeft()).as("its record may be gone").isZero();
-    // The leave was applied, so others go on.
+    // The leave was committed, so another member becomes primary.
     cluster.awaitPrimary();
     assertThat(primary.health().settled()).isFalse();
     assertThat(left).isNotDone();
@@ -116,7 +116,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void aPrimaryThatResignsClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
+  void a_resigning_primary_holds_no_role_while_its_commit_is_unresolved() throws Exception {
     SwitchedProbes links = new SwitchedProbes();
     ClusterMember primary = join(checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).probes(links)));
     cluster.start("n2", checks);
@@ -126,7 +126,7 @@ class FaultyStoreTest {
     Unsettled unsettled = new Unsettled(primary, keys.primary());
     links.cutFrom("n2", "n3");
     unsettled.assertClaimsNothing();
-    // The resignation was applied, so others go on.
+    // The resignation was committed, so another member becomes primary.
     ClusterMember successor = cluster.awaitPrimary().member();
     unsettled.end();
     Await.until("it knows that it resigned", () -> primary.health().settled()
@@ -134,7 +134,7 @@ class FaultyStoreTest {
     assertThat(primary.isPrimary()).as("without a quorum").isFalse();
   }
 
-  /** Loses the reply to the commit that writes a key, and the store from then on. */
+  /** Drops the reply to the commit that writes a given key, and then cuts the member off from the store. */
   private final class Unsettled {
     private final ClusterMember member;
     private final CountDownLatch committing = new CountDownLatch(1);

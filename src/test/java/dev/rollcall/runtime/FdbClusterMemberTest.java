@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that run by themselves on a FoundationDB that stops answering. */
+/** Tests members on real threads against a FoundationDB server that stops responding. */
 @FdbCluster.Needed
 class FdbClusterMemberTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
@@ -32,7 +32,7 @@ class FdbClusterMemberTest {
   Path directory;
 
   @Test
-  void when_a_server_does_not_answer_for_longer_than_a_lease_then_nobody_is_failed() throws Exception {
+  void a_store_outage_longer_than_a_lease_fails_no_member() throws Exception {
     try (FdbServer server = FdbServer.orNotRun("FdbClusterMemberTest: outage", directory)) {
       FdbOptions options = FdbOptions.DEFAULT.withClusterFile(server.clusterFile()).withPrefix(Bytes.EMPTY);
       try (Store store = FdbStore.open(options); MemberChecks checks = new MemberChecks()) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an application wrote behind fences, in the order of the commits. The store keeps it under versionstamped keys, so
- * writes of unknown outcome and late ones are there, too. Judges that no stale write comes after a newer one. {@link
- * #append} may be called by any thread, the rest by one.
+ * A log of fenced writes in commit order, which checks that no stale write follows a newer one. The log is stored under
+ * versionstamped keys, so it includes late commits and those with an unknown outcome. Only {@link #append} is
+ * thread-safe.
  */
 final class FencedWrites {
   private static final Bytes PREFIX = Bytes.utf8("writes/");
@@ -21,13 +21,7 @@ final class FencedWrites {
   private final Map<String, Write> newest = new HashMap<>();
   private long checked;
 
-  /**
-   * One write.
-   *
-   * @param subject what the fence is for
-   * @param number the term or epoch of the fence
-   * @param writer the process
-   */
+  /** A write by the process {@code writer}, fenced with the term or epoch {@code number} of a role or actor. */
   record Write(String subject, long number, String writer) {
     private Bytes encode() {
       return Bytes.utf8(subject + " " + number + " " + writer);
@@ -43,26 +37,22 @@ final class FencedWrites {
     transaction.setVersionstampedKey(PREFIX, Bytes.EMPTY, write.encode());
   }
 
-  /** Judges what was written since the last call, and removes it from the store. */
+  /** Checks and removes the writes committed since the last call, and returns the violations. */
   List<String> check(Store store) {
-    List<String> wrong = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     try (Transaction transaction = store.begin()) {
       List<KeyValue> entries = transaction.snapshot().getRange(KeyRange.prefix(PREFIX));
       for (KeyValue entry : entries) {
-        wrong.addAll(add(Write.decode(entry.value())));
+        violations.addAll(add(Write.decode(entry.value())));
         transaction.clear(entry.key());
       }
       checked += entries.size();
       transaction.tryCommit();
     }
-    return wrong;
+    return violations;
   }
 
-  /**
-   * The next write that was committed.
-   *
-   * @return what is wrong with it
-   */
+  /** Checks the next committed write, and returns its violations. */
   List<String> add(Write write) {
     Write before = newest.get(write.subject);
     if (before != null && before.number > write.number) {
@@ -73,7 +63,7 @@ final class FencedWrites {
         ? List.of() : List.of("two writers with one fence: " + write + " after " + before);
   }
 
-  /** How many writes were judged. */
+  /** Returns the number of writes checked so far. */
   long checked() {
     return checked;
   }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A member keeps nothing of a future that its caller has cancelled, while what was asked for still waits. */
+/** Tests that a member does not retain the future of a pending request that its caller has cancelled. */
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 
@@ -33,14 +33,14 @@ class GivenUpRequestsTest {
     }
   }
 
-  private static WeakReference<CompletableFuture<?>> givenUp(Supplier<CompletableFuture<?>> request) {
+  private static WeakReference<CompletableFuture<?>> cancelled(Supplier<CompletableFuture<?>> request) {
     CompletableFuture<?> future = request.get();
     assertThat(future.cancel(false)).as("it still waited").isTrue();
     return new WeakReference<>(future);
   }
 
   private static void assertNotKept(String what, Supplier<CompletableFuture<?>> request) {
-    WeakReference<?> future = givenUp(request);
+    WeakReference<?> future = cancelled(request);
     Await.until("the future of " + what + " is collected", () -> {
       System.gc();
       return future.refersTo(null);
@@ -48,7 +48,7 @@ class GivenUpRequestsTest {
   }
 
   @Test
-  void when_a_join_is_cancelled_then_it_is_not_kept_and_the_member_still_joins() {
+  void a_cancelled_join_future_is_garbage_collected_and_the_member_still_joins() {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE));
     link.cut();
     assertNotKept("join", n1::join);
@@ -57,7 +57,7 @@ class GivenUpRequestsTest {
   }
 
   @Test
-  void when_a_leave_is_cancelled_then_it_is_not_kept_and_the_member_still_leaves() throws Exception {
+  void a_cancelled_leave_future_is_garbage_collected_and_the_member_still_leaves() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     cluster.node("n1").cutOff();
     assertNotKept("leave", n1::leave);
@@ -66,7 +66,7 @@ class GivenUpRequestsTest {
   }
 
   @Test
-  void when_requests_for_actors_are_cancelled_before_they_begin_then_their_futures_are_not_kept() {
+  void the_futures_of_cancelled_actor_requests_are_garbage_collected() {
     Actors actors = checks.start(plainMember(cluster, "n1").workers(task -> {})).actors();
     assertNotKept("activate", () -> actors.activate(A));
     assertNotKept("place", () -> actors.place(A));
@@ -75,26 +75,26 @@ class GivenUpRequestsTest {
   }
 
   @Test
-  void when_requests_for_actors_are_cancelled_before_they_begin_then_only_deactivate_is_still_done() {
-    List<Runnable> orders = new ArrayList<>();
-    ManualMember n1 = new ManualMember("n1", cluster.store(), Runnable::run, orders::add, Runnable::run,
+  void a_cancelled_deactivation_still_runs_but_a_cancelled_activation_does_not() {
+    List<Runnable> tasks = new ArrayList<>();
+    ManualMember n1 = new ManualMember("n1", cluster.store(), Runnable::run, tasks::add, Runnable::run,
         new LeastLoaded());
     ManualMember.join(n1);
     Actors actors = n1.driver().actors();
     CompletableFuture<Long> activated = actors.activate(A);
-    runAll(orders);
+    runAll(tasks);
     assertThat(activated).isCompleted();
     actors.deactivate(A).cancel(false);
     actors.activate(ActorId.of("b")).cancel(false);
-    runAll(orders);
+    runAll(tasks);
     assertThat(actors.running()).isEmpty();
     assertThat(n1.listener().events()).contains("deactivated a 1").doesNotContain("activated b 1");
   }
 
-  /** Also those that are added meanwhile. */
-  private static void runAll(List<Runnable> orders) {
-    while (!orders.isEmpty()) {
-      orders.remove(0).run();
+  /** Runs the queued tasks, including those that they enqueue. */
+  private static void runAll(List<Runnable> tasks) {
+    while (!tasks.isEmpty()) {
+      tasks.remove(0).run();
     }
   }
 }

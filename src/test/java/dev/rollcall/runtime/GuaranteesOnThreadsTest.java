@@ -22,12 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The guarantees of docs/concepts/guarantees.md that are about threads. Each test blocks one for good, and measures no time. */
+/** Tests the threading guarantees of docs/concepts/guarantees.md by blocking threads, without measuring time. */
 class GuaranteesOnThreadsTest {
-  /** Outlasts each test, so that others lead only if a leader resigns. */
-  private static final MembershipConfig CALM = MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
+  /** A lease that outlasts each test, so that leadership changes only if a leader resigns. */
+  private static final MembershipConfig VERY_LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
 
-  private final TestCluster cluster = new TestCluster(CALM);
+  private final TestCluster cluster = new TestCluster(VERY_LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
   private final CountDownLatch testEnds = new CountDownLatch(1);
 
@@ -42,7 +43,7 @@ class GuaranteesOnThreadsTest {
     return member.election("reports");
   }
 
-  /** Returns once the job runs. The future completes when it is interrupted. */
+  /** Starts a leader job and waits until it runs. The returned future completes when the job is interrupted. */
   private static CompletableFuture<Void> lead(Election election, Runnable afterInterrupt) {
     CountDownLatch begun = new CountDownLatch(1);
     CompletableFuture<Void> interrupted = new CompletableFuture<>();
@@ -60,7 +61,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void when_a_call_to_the_store_hangs_then_the_job_is_interrupted_as_the_lease_expires() throws Exception {
+  void lease_expiry_interrupts_a_job_even_while_a_store_call_hangs() throws Exception {
     HookedLink link = new HookedLink(cluster.store());
     ClusterMember n1 = join(checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE)));
     CompletableFuture<Void> interrupted = lead(reports(n1), () -> {});
@@ -73,7 +74,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void when_a_job_is_slow_to_end_then_other_jobs_are_interrupted_and_listeners_notified() throws Exception {
+  void a_job_that_is_slow_to_stop_delays_neither_other_jobs_nor_listeners() throws Exception {
     Election reports = reports(cluster.start("n1", checks).member());
     lead(reports, () -> Await.opened(testEnds));
     CompletableFuture<Void> second = lead(reports, () -> {});
@@ -95,7 +96,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void when_the_workers_are_busy_then_elections_and_hand_overs_go_on() throws Exception {
+  void elections_and_handovers_proceed_while_the_worker_executor_is_stuck() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.workers(task -> {}))).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.hostsActors(true))).member();
     ClusterMember n3 =
@@ -113,8 +114,8 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void when_a_callback_closes_its_member_and_waits_for_requests_then_they_end() throws Exception {
-    ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(CALM));
+  void requests_complete_in_a_callback_that_has_closed_its_member() throws Exception {
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(VERY_LONG_LEASE));
     CompletableFuture<Long> earlier = n1.election("bills").campaign();
     CompletableFuture<List<Boolean>> failed = new CompletableFuture<>();
     checks.listener(n1).onEvent(event -> {
@@ -132,11 +133,11 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void when_a_callback_waits_for_the_activation_of_another_actor_then_that_starts_only_afterwards() throws Exception {
-    RecordingListener heard = new RecordingListener();
-    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.actorListener(heard))).member();
+  void actor_callbacks_do_not_overlap_when_one_waits_for_another_activation() throws Exception {
+    RecordingListener listener = new RecordingListener();
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.actorListener(listener))).member();
     Actors actors = n1.actors();
-    heard.onEvent(event -> {
+    listener.onEvent(event -> {
       if (event.startsWith("activated parent")) {
         actors.activate(ActorId.of(event.split(" ", -1)[1].replace("parent", "child"))).join();
       }
@@ -144,15 +145,15 @@ class GuaranteesOnThreadsTest {
 
     for (int i = 0; i < 50; i++) {
       actors.activate(ActorId.of("parent" + i));
-      heard.await("activated child" + i + " 1");
+      listener.await("activated child" + i + " 1");
     }
 
-    assertThat(heard.wasToldTwoThingsAtOnce()).isFalse();
+    assertThat(listener.wasToldTwoThingsAtOnce()).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"after resign", "in a job", "in a callback"})
-  void when_a_leader_is_closed_then_another_leads_without_waiting_for_the_lease(String when) throws Exception {
+  void a_closed_leader_is_replaced_without_waiting_for_its_lease(String when) throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks).member();
     lead(reports(n1), () -> {});

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The guarantees of docs/concepts/guarantees.md, in virtual time. The callbacks of n1 wait until {@link #listen} is called. */
+/**
+ * Tests the guarantees of docs/concepts/guarantees.md in virtual time. The callbacks of n1 stay queued until
+ * {@link #runCallbacks} is called.
+ */
 class GuaranteesTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");
@@ -37,10 +40,10 @@ class GuaranteesTest {
   private static final Duration SOON = Duration.ofSeconds(1);
 
   private final MemoryStore store = new MemoryStore();
-  private final HookedLink way = new HookedLink(store);
+  private final HookedLink link = new HookedLink(store);
   private final Queue<Runnable> calls = new ArrayDeque<>();
   private final ManualMember n1 =
-      new ManualMember("n1", way, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
+      new ManualMember("n1", link, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
   private final ManualMember n2 = new ManualMember("n2", store);
   private final Actors actors = n1.driver().actors();
   private final Actors others = n2.driver().actors();
@@ -49,11 +52,11 @@ class GuaranteesTest {
   @BeforeEach
   void both_are_members() {
     ManualMember.join(n2, n1);
-    listen();
+    runCallbacks();
     n1.listener().clear();
   }
 
-  private void listen() {
+  private void runCallbacks() {
     while (!calls.isEmpty()) {
       calls.remove().run();
     }
@@ -68,28 +71,28 @@ class GuaranteesTest {
   }
 
   private void on(String event, Runnable action) {
-    n1.listener().onEvent(heard -> {
-      if (heard.equals(event)) {
+    n1.listener().onEvent(delivered -> {
+      if (delivered.equals(event)) {
         action.run();
       }
     });
   }
 
   @Test
-  void when_an_actor_is_deactivated_while_it_is_elsewhere_then_a_later_activation_is_not_affected() {
+  void a_refused_deactivation_does_not_affect_a_later_activation() {
     others.activate(A).join();
     assertThatThrownBy(() -> actors.deactivate(A).join()).hasMessageContaining("NOT_PLACED_HERE");
 
     others.move(A, n1.context().self()).join();
     pass(SOON);
-    listen();
+    runCallbacks();
     pass(LEASE);
 
     assertThat(actors.running()).containsEntry(A, 2L);
   }
 
   @Test
-  void when_a_callback_moves_another_actor_then_that_starts_elsewhere_only_after_its_stop_callback() {
+  void an_actor_moved_by_a_callback_starts_elsewhere_only_after_its_stop_callback() {
     actors.activate(A).join();
     List<Boolean> ranElsewhere = new ArrayList<>();
     on("activated b 1", () -> {
@@ -99,7 +102,7 @@ class GuaranteesTest {
     });
 
     actors.activate(B).join();
-    listen();
+    runCallbacks();
     pass(SOON);
 
     assertThat(ranElsewhere).containsExactly(false);
@@ -107,23 +110,23 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_a_callback_waits_until_another_actor_has_moved_then_it_invokes_the_stop_callback_itself() {
+  void a_callback_that_waits_for_a_move_runs_the_stop_callback_of_that_actor_inline() {
     actors.activate(A).join();
-    List<String> heardByThen = new ArrayList<>();
+    List<String> deliveredByThen = new ArrayList<>();
     on("activated b 1", () -> {
       actors.move(A, n2.context().self()).join();
-      heardByThen.addAll(n1.listener().events());
+      deliveredByThen.addAll(n1.listener().events());
     });
 
     actors.activate(B).join();
-    listen();
+    runCallbacks();
 
-    assertThat(heardByThen).containsExactly("activated a 1", "activated b 1", "deactivated a 1");
+    assertThat(deliveredByThen).containsExactly("activated a 1", "activated b 1", "deactivated a 1");
     assertThat(n1.listener().events()).containsOnlyOnce("deactivated a 1");
   }
 
   @Test
-  void when_a_callback_waits_until_its_own_actor_is_deactivated_then_the_release_does_not_wait_for_it() {
+  void a_callback_can_wait_for_the_deactivation_of_its_own_actor() {
     List<Optional<Placement>> found = new ArrayList<>();
     on("activated a 1", () -> {
       actors.deactivate(A).join();
@@ -131,40 +134,40 @@ class GuaranteesTest {
     });
 
     actors.activate(A).join();
-    listen();
+    runCallbacks();
 
     assertThat(found).containsExactly(Optional.empty());
     assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1");
   }
 
   @Test
-  void when_a_deactivation_is_in_doubt_and_an_activation_follows_then_no_epoch_starts_twice() {
+  void an_activation_after_an_unresolved_deactivation_starts_a_new_epoch() {
     actors.activate(A).join();
-    listen();
-    way.cut();
+    runCallbacks();
+    link.cut();
     actors.deactivate(A);
-    listen();
-    way.heal();
+    runCallbacks();
+    link.heal();
 
     assertThat(actors.activate(A).join()).isEqualTo(2);
-    listen();
+    runCallbacks();
 
     assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
   }
 
   @Test
-  void when_the_lease_expires_then_queued_starts_wait_until_it_is_regained() {
+  void queued_actor_starts_wait_until_an_expired_lease_is_regained() {
     activate(3);
-    way.cut();
+    link.cut();
     n1.pass(LEASE.plus(SOON));
-    listen();
+    runCallbacks();
     assertThat(n1.listener().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
 
     List<ActorId> resumed = new ArrayList<>();
     on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
-    way.heal();
+    link.heal();
     n1.pass(LEASE);
-    listen();
+    runCallbacks();
 
     assertThat(resumed).as("they would be started twice").isEmpty();
     assertThat(actors.running()).hasSize(3);
@@ -173,53 +176,53 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_many_callbacks_of_actors_are_queued_then_the_loss_of_the_lease_overtakes_them() {
+  void the_lease_lost_callback_overtakes_queued_actor_callbacks() {
     activate(Events.MAX_PENDING + 1);
-    listen();
+    runCallbacks();
     n1.listener().clear();
     actors.running().keySet().forEach(actors::deactivate);
-    way.cut();
+    link.cut();
     n1.pass(LEASE.plus(SOON));
-    way.heal();
+    link.heal();
     n1.pass(LEASE);
 
-    listen();
+    runCallbacks();
 
-    List<String> heard = n1.listener().events().stream().filter(event -> !event.startsWith("primary")).toList();
-    assertThat(heard).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MAX_PENDING + 3);
+    List<String> delivered = n1.listener().events().stream().filter(event -> !event.startsWith("primary")).toList();
+    assertThat(delivered).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MAX_PENDING + 3);
   }
 
   @Test
-  void when_other_events_are_dropped_then_those_of_the_lease_are_not() {
+  void lease_events_are_not_dropped_when_the_event_queue_overflows() {
     MemberContext member = n1.core();
     IntStream.rangeClosed(0, Events.MAX_PENDING)
         .forEach(i -> member.events.publish("evicted", MembershipListener::evicted));
 
     member.events.enqueueForLease("leaseLost", MembershipListener::leaseLost).run();
-    listen();
+    runCallbacks();
 
     assertThat(n1.listener().events()).endsWith("evicted", "leaseLost", "missed 1");
   }
 
   @Test
-  void when_a_heartbeat_is_answered_just_after_the_lease_has_expired_then_that_is_reported_and_the_term_rises() {
+  void a_heartbeat_reply_just_after_expiry_counts_as_a_lost_lease_and_starts_a_new_term() {
     reports.campaign();
     pass(SOON);
-    way.tells(outcome -> {
-      way.tells(later -> later);
+    link.tells(outcome -> {
+      link.tells(later -> later);
       n1.pauses(n1.driver().health().leaseLeft().plusMillis(1));
       return outcome;
     });
 
     pass(LEASE);
-    listen();
+    runCallbacks();
 
     assertThat(n1.listener().events()).containsSubsequence("leaseLost", "leaseRegained");
     assertThat(reports.fence().orElseThrow().token()).isEqualTo(2);
   }
 
   @Test
-  void when_a_leader_resigns_and_queues_a_service_at_once_then_that_opens_only_in_the_next_term() {
+  void a_service_registered_right_after_resigning_opens_only_in_the_next_term() {
     Queue<Runnable> work = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, Runnable::run, work::add, Runnable::run, new LeastLoaded());
     Election bills = n3.driver().election("bills");
@@ -245,9 +248,9 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_one_actor_is_slow_to_stop_then_the_others_of_a_leaving_member_move_at_once() {
+  void an_actor_that_is_slow_to_stop_does_not_delay_the_handover_of_the_others() {
     activate(10);
-    listen();
+    runCallbacks();
     List<Integer> moved = new ArrayList<>();
     on("deactivated a9 1", () -> {
       pass(SOON);
@@ -256,7 +259,7 @@ class GuaranteesTest {
 
     n1.driver().leave();
     pass(SOON);
-    listen();
+    runCallbacks();
     pass(SOON);
 
     assertThat(moved).containsExactly(9);
@@ -264,7 +267,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_an_actor_is_activated_while_its_member_leaves_then_that_is_refused() {
+  void a_leaving_member_refuses_activations() {
     actors.activate(A).join();
     n1.driver().leave();
     pass(SOON);
@@ -274,7 +277,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_the_member_reaches_a_terminal_state_then_its_campaigns_fail_until_it_joins_again() {
+  void campaigns_of_an_evicted_member_fail_until_it_joins_again() {
     n2.driver().election("reports").campaign();
     pass(SOON);
     CompletableFuture<Long> waiting = reports.campaign();
@@ -292,9 +295,9 @@ class GuaranteesTest {
   }
 
   @Test
-  void when_an_operator_has_removed_the_placement_of_a_running_actor_then_activating_it_starts_it_anew() {
+  void activating_a_running_actor_whose_placement_was_removed_restarts_it() {
     actors.activate(A).join();
-    listen();
+    runCallbacks();
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, n1.context().keys());
       placements.vacate(A, 0);
@@ -302,7 +305,7 @@ class GuaranteesTest {
     });
 
     CompletableFuture<Long> again = actors.activate(A);
-    listen();
+    runCallbacks();
 
     assertThat(again).isCompletedWithValue(2L);
     assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");

@@ -17,7 +17,7 @@ import dev.rollcall.testkit.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Each thing that can be wrong with a member shows under its code, and no longer once it is right again. */
+/** Tests that each health issue is reported with its code, and is cleared when its cause ends. */
 class HealthTest {
   private final TestCluster cluster = new TestCluster(SHORT_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -37,7 +37,7 @@ class HealthTest {
   }
 
   @Test
-  void a_store_that_is_away_and_the_lease_that_ends_meanwhile() throws Exception {
+  void a_store_outage_and_the_expired_lease_are_reported_until_the_store_is_back() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     awaitHealthy(n1);
     cluster.node("n1").cutOff();
@@ -49,7 +49,7 @@ class HealthTest {
   }
 
   @Test
-  void a_store_that_is_closed() throws Exception {
+  void a_closed_store_is_reported_as_a_failed_step() throws Exception {
     ClusterMember n1 = joined();
     link.onCall(call -> {
       throw new IllegalStateException("the store is closed");
@@ -66,7 +66,7 @@ class HealthTest {
   }
 
   @Test
-  void a_step_that_nobody_knows_the_outcome_of() throws Exception {
+  void an_unknown_commit_outcome_is_reported_until_it_is_resolved() throws Exception {
     ClusterMember n1 = joined();
     link.tells(outcome -> {
       link.cut();
@@ -79,7 +79,7 @@ class HealthTest {
   }
 
   @Test
-  void a_store_that_is_slow() throws Exception {
+  void a_slow_store_is_reported_until_it_recovers() throws Exception {
     ClusterMember n1 = joined();
     link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
@@ -92,7 +92,7 @@ class HealthTest {
   }
 
   @Test
-  void probes_that_fail() throws Exception {
+  void failing_probes_are_reported_until_they_recover() throws Exception {
     SwitchedProbes probes = new SwitchedProbes();
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(LONG_LEASE).probes(probes))).member();
     awaitHealthy(n1);

@@ -21,23 +21,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** One member's way to a store, which a test can cut, or stop the member on. Thread-safe. */
+/**
+ * One member's link to a shared store, whose calls a test can intercept, fail or block. Reads through a snapshot view
+ * are not intercepted. Thread-safe.
+ */
 public final class HookedLink extends ForwardingStore {
-  /** The name of the call that begins a transaction; others bear the names of their methods. */
+  /** The name of the call that begins a transaction. Other calls are named after their transaction methods. */
   public static final String BEGIN = "begin";
 
   private final AtomicLong calls = new AtomicLong();
   private volatile boolean cut;
   private volatile CountDownLatch stop;
   private volatile Consumer<Call> onCall = call -> {};
-  private volatile UnaryOperator<CommitOutcome> told = outcome -> outcome;
+  private volatile UnaryOperator<CommitOutcome> outcomes = outcome -> outcome;
   private volatile UnaryOperator<CompletableFuture<?>> watches = watch -> watch;
 
-  /**
-   * A call that is about to be made.
-   *
-   * @param name of the method, or {@link #BEGIN}
-   */
+  /** A store call that is about to be made. Its name is a method name or {@link #BEGIN}. */
   public record Call(String name, List<?> arguments) {
     public boolean isWriteOf(Bytes key) {
       return name.equals("set") && arguments.get(0).equals(key);
@@ -48,7 +47,7 @@ public final class HookedLink extends ForwardingStore {
     super(store);
   }
 
-  /** From now on no transaction reaches the store. */
+  /** Makes store calls throw {@link StoreUnavailableException} until {@link #heal}. */
   public void cut() {
     cut = true;
   }
@@ -57,7 +56,7 @@ public final class HookedLink extends ForwardingStore {
     cut = false;
   }
 
-  /** Whoever calls the store from now on does not return from that before {@link #resume}. */
+  /** Blocks store calls until {@link #resume}, regardless of their timeouts. */
   public void pause() {
     stop = new CountDownLatch(1);
   }
@@ -68,17 +67,17 @@ public final class HookedLink extends ForwardingStore {
     stopped.countDown();
   }
 
-  /** Has something done before each call, on the thread that calls. */
+  /** Sets a hook that runs on the calling thread before each store call. */
   public void onCall(Consumer<Call> hook) {
     onCall = hook;
   }
 
-  /** Has the member told something else of its commits than what came of them. */
+  /** Sets a function that replaces the outcome of each commit, after the store has executed it. */
   public void tells(UnaryOperator<CommitOutcome> change) {
-    told = change;
+    outcomes = change;
   }
 
-  /** Gives the member something else for each new watch than what the store gives. */
+  /** Sets a function that replaces the future of each new watch. */
   public void watches(UnaryOperator<CompletableFuture<?>> change) {
     watches = change;
   }
@@ -87,7 +86,7 @@ public final class HookedLink extends ForwardingStore {
     return calls.get();
   }
 
-  private void pass(String name, Object... arguments) {
+  private void intercept(String name, Object... arguments) {
     calls.incrementAndGet();
     onCall.accept(new Call(name, Arrays.asList(arguments)));
     CountDownLatch stopped = stop;
@@ -95,13 +94,13 @@ public final class HookedLink extends ForwardingStore {
       Await.opened(stopped);
     }
     if (cut) {
-      throw StoreUnavailableException.withoutStackTrace("the way to the store is cut");
+      throw StoreUnavailableException.withoutStackTrace("the link to the store is cut");
     }
   }
 
   @Override
   protected void beforeBegin() {
-    pass(BEGIN);
+    intercept(BEGIN);
   }
 
   @Override
@@ -126,105 +125,105 @@ public final class HookedLink extends ForwardingStore {
 
     @Override
     protected Bytes get(ReadView view, Bytes key) {
-      pass("get", key);
+      intercept("get", key);
       return view.get(key);
     }
 
     @Override
     protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
-      pass("getAll", keys);
+      intercept("getAll", keys);
       return view.getAll(keys);
     }
 
     @Override
     protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
-      pass("getRange", range, limit, reverse);
+      intercept("getRange", range, limit, reverse);
       return view.getRange(range, limit, reverse);
     }
 
     @Override
     protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
-      pass("prefetch", reads);
+      intercept("prefetch", reads);
       view.prefetch(reads);
     }
 
     @Override
     public ReadView snapshot() {
-      pass("snapshot");
+      intercept("snapshot");
       return delegate.snapshot();
     }
 
     @Override
     public void set(Bytes key, Bytes value) {
-      pass("set", key, value);
+      intercept("set", key, value);
       delegate.set(key, value);
     }
 
     @Override
     public void clear(Bytes key) {
-      pass("clear", key);
+      intercept("clear", key);
       delegate.clear(key);
     }
 
     @Override
     public void clearRange(KeyRange range) {
-      pass("clearRange", range);
+      intercept("clearRange", range);
       delegate.clearRange(range);
     }
 
     @Override
     public void add(Bytes key, long delta) {
-      pass("add", key, delta);
+      intercept("add", key, delta);
       delegate.add(key, delta);
     }
 
     @Override
     public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
-      pass("setVersionstampedKey", prefix, suffix, value);
+      intercept("setVersionstampedKey", prefix, suffix, value);
       delegate.setVersionstampedKey(prefix, suffix, value);
     }
 
     @Override
     public void addReadConflict(KeyRange range) {
-      pass("addReadConflict", range);
+      intercept("addReadConflict", range);
       delegate.addReadConflict(range);
     }
 
     @Override
     public void addReadConflict(Bytes key) {
-      pass("addReadConflict", key);
+      intercept("addReadConflict", key);
       delegate.addReadConflict(key);
     }
 
     @Override
     public void addWriteConflict(KeyRange range) {
-      pass("addWriteConflict", range);
+      intercept("addWriteConflict", range);
       delegate.addWriteConflict(range);
     }
 
     @Override
     public void addWriteConflict(Bytes key) {
-      pass("addWriteConflict", key);
+      intercept("addWriteConflict", key);
       delegate.addWriteConflict(key);
     }
 
     @Override
     @SuppressWarnings("unchecked") // A watch completes without a value.
     public CompletableFuture<Void> watch(Bytes key) {
-      pass("watch", key);
+      intercept("watch", key);
       return (CompletableFuture<Void>) watches.apply(delegate.watch(key));
     }
 
     @Override
     public void commit() {
-      pass("commit");
+      intercept("commit");
       delegate.commit();
     }
 
     @Override
     public CommitOutcome tryCommit() {
-      pass("tryCommit");
-      return told.apply(delegate.tryCommit());
+      intercept("tryCommit");
+      return outcomes.apply(delegate.tryCommit());
     }
 
     @Override

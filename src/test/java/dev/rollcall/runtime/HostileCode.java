@@ -35,17 +35,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * One member's application. Its code throws, blocks, calls the member back, and loses tasks, at random. Before that,
- * {@link EventOrder} judges what the member tells it. Thread-safe.
+ * Application code for one member that randomly throws, blocks, calls back into the member and drops tasks. Each
+ * callback is first checked by {@link EventOrder}. Thread-safe.
  */
 final class HostileCode {
-  /** Of what it throws. */
+  /** The message of every injected exception. */
   static final String MESSAGE = "hostile code";
 
   private static final int BLOCKED_MILLIS = 1_200;
 
-  /** What it hears only after what a torture is to have brought about. */
-  private static final Map<String, Trouble> NEWS = Map.of("superseded", Trouble.SUPERSEDED, "activated",
+  /** The callbacks that each torture run must trigger, with the counter for each. */
+  private static final Map<String, Trouble> COUNTED_CALLBACKS = Map.of("superseded", Trouble.SUPERSEDED, "activated",
       Trouble.ACTIVATED, "deactivated", Trouble.DEACTIVATED, "suspected", Trouble.SUSPECTED, "failed", Trouble.FAILED,
       "leaseLost", Trouble.LEASE_LOST, "leaseRegained", Trouble.LEASE_REGAINED, "primaryElected", Trouble.ELECTED);
 
@@ -57,9 +57,9 @@ final class HostileCode {
   private final ScheduledExecutorService later;
   private final boolean hasActorExecutor;
   private final EventOrder order;
-  /** With an executor of their own, calls about actors have no order with other events. */
+  /** Checks actor callbacks, which are not ordered with other events if they have their own executor. */
   private final EventOrder orderOfActors;
-  /** What calls are under way about: an actor, or the node. */
+  /** The actors, or the node, for which a callback is running. */
   private final Set<Object> inside = ConcurrentHashMap.newKeySet();
   private volatile TortureMember member;
 
@@ -72,11 +72,11 @@ final class HostileCode {
     this.threads = threads;
     this.later = later;
     this.hasActorExecutor = random.nextBoolean();
-    this.order = new EventOrder(node, log::wrong);
-    this.orderOfActors = hasActorExecutor ? new EventOrder(node, log::wrong) : order;
+    this.order = new EventOrder(node, log::violation);
+    this.orderOfActors = hasActorExecutor ? new EventOrder(node, log::violation) : order;
   }
 
-  /** Adds this code to a member. Its executors are its own or the member's, at random. */
+  /** Installs the callbacks in the builder, and a random subset of the faulty executors. */
   ClusterMember.Builder addTo(ClusterMember.Builder builder) {
     Object listener = Proxy.newProxyInstance(MembershipListener.class.getClassLoader(),
         new Class<?>[] {MembershipListener.class, ActorListener.class}, listener());
@@ -91,7 +91,7 @@ final class HostileCode {
     return random.nextBoolean() ? builder.workers(this::execute) : builder;
   }
 
-  /** From now on this is the member that its code calls back. */
+  /** Sets the member that the callbacks call back into. */
   void serves(TortureMember served) {
     member = served;
   }
@@ -133,10 +133,10 @@ final class HostileCode {
       boolean isOfActor = method.getDeclaringClass() == ActorListener.class;
       Object about = isOfActor && hasActorExecutor ? args[0] : node;
       if (!inside.add(about)) {
-        log.wrong(node + " is told two things at once, the second " + method.getName());
+        log.violation(node + " has overlapping callbacks; the second is " + method.getName());
       }
       try {
-        hear(isOfActor ? orderOfActors : order, method, args);
+        onCallback(isOfActor ? orderOfActors : order, method, args);
       } finally {
         inside.remove(about);
       }
@@ -144,14 +144,14 @@ final class HostileCode {
     };
   }
 
-  private void hear(EventOrder judge, Method method, Object[] args) throws Exception {
-    log.tell(node.value(), member + " " + method.getName() + " " + (args == null ? "" : Arrays.toString(args)));
+  private void onCallback(EventOrder checker, Method method, Object[] args) throws Exception {
+    log.event(node.value(), member + " " + method.getName() + " " + (args == null ? "" : Arrays.toString(args)));
     synchronized (order) {
-      method.invoke(judge, args);
+      method.invoke(checker, args);
     }
-    Trouble news = NEWS.get(method.getName());
-    if (news != null) {
-      log.count(news);
+    Trouble counter = COUNTED_CALLBACKS.get(method.getName());
+    if (counter != null) {
+      log.count(counter);
     }
     mayBlock(0.03, Trouble.LISTENER_BLOCKS);
     if (happens(0.1) && member != null) {
@@ -160,7 +160,7 @@ final class HostileCode {
     if (happens(0.1)) {
       if (method.getName().equals("activated")) {
         synchronized (order) {
-          judge.threwAt((ActorId) args[0]);
+          checker.threwAt((ActorId) args[0]);
         }
       }
       fail(Trouble.LISTENER_THROWS);
@@ -174,9 +174,9 @@ final class HostileCode {
       case 0 -> called.health().complaints();
       case 1 -> ask(called::details);
       case 2 -> ask(() -> called.details(node));
-      case 3 -> caller.askedToChange("activate", called.actors().activate(ActorId.of("actor1")));
-      case 4 -> caller.asked("join", called.join());
-      case 5 -> caller.asked("leave", called.leave());
+      case 3 -> caller.trackActorChange("activate", called.actors().activate(ActorId.of("actor1")));
+      case 4 -> caller.track("join", called.join());
+      case 5 -> caller.track("leave", called.leave());
       default -> waitFor(caller, called.join());
     }
   }
@@ -185,19 +185,19 @@ final class HostileCode {
     try {
       call.run();
     } catch (StoreUnavailableException e) {
-      // Its call, and the store is away.
+      // Expected: the call reads the store, which may be unavailable.
     }
   }
 
   private void waitFor(TortureMember caller, CompletableFuture<?> joined) throws InterruptedException {
     log.count(Trouble.LISTENER_WAITS);
-    caller.asked("join", joined);
+    caller.track("join", joined);
     try {
       joined.get(Await.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (IllegalStateException | ExecutionException e) {
-      // To wait for it here is refused at once; or it has failed, or was cancelled.
+      // Expected: waiting in a callback is refused, or the join has failed or was cancelled.
     } catch (TimeoutException e) {
-      log.wrong(node + ": its listener waits forever for a join");
+      log.violation(node + ": its listener waits forever for a join");
     }
   }
 
@@ -213,7 +213,7 @@ final class HostileCode {
     return new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
-        log.tell(node.value(), member + " " + action + " " + result);
+        log.event(node.value(), member + " " + action + " " + result);
         failNowAndThen();
       }
 

@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What members with the default settings cost the store while nothing happens. */
+/** Tests the store load of idle members with the default settings. */
 class IdleMemberTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void when_nothing_happens_then_a_member_polls_once_after_each_heartbeat_and_does_no_more() {
-    HookedLink way = new HookedLink(new MemoryStore());
+  void an_idle_member_only_sends_heartbeats_and_polls_once_after_each() {
+    HookedLink link = new HookedLink(new MemoryStore());
     ManualMember[] members = Stream.of("n1", "n2", "n3")
-        .map(id -> new ManualMember(id, way, MemberSettings.of(ManualMember.CONFIG))).toArray(ManualMember[]::new);
+        .map(id -> new ManualMember(id, link, MemberSettings.of(ManualMember.CONFIG))).toArray(ManualMember[]::new);
     ManualMember.join(members);
     for (ManualMember member : members) {
       member.driver().actors().activate(ActorId.of("of-" + member.context().self())).join();
@@ -28,7 +28,7 @@ class IdleMemberTest {
     ManualMember.pass(LEASE.multipliedBy(3), members);
     List<Integer> before = Stream.of(members).map(member -> member.measured().size()).toList();
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
+    link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int leases = 20;
     ManualMember.pass(LEASE.multipliedBy(leases), members);
     int heartbeats = 0;

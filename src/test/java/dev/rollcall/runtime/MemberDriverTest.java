@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member does with what it learns, in a time of the test's. */
+/** Tests how a member reacts to outages, pauses and changes in the store, in virtual time. */
 class MemberDriverTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   private static final NodeId N1 = NodeId.of("n1");
@@ -38,7 +38,7 @@ class MemberDriverTest {
   private ManualMember n2;
 
   @BeforeEach
-  void twoJoinAndTheFirstIsPrimary() {
+  void join_two_members() {
     n1 = joined("n1", store);
     n2 = joined("n2", store);
   }
@@ -55,7 +55,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_primary_that_follows_another_is_told_of_after_the_loss_of_that_one() {
+  void a_new_primary_is_reported_after_the_loss_of_the_previous_one() {
     PrimaryRecord before = registry().primary();
     assertThat(before.holder().orElseThrow().node()).isEqualTo(N1);
     PrimaryRecord.Holder next = new PrimaryRecord.Holder(n2.context().self(), n2.driver().process().incarnation(), 2);
@@ -67,7 +67,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_is_always_late_itself_then_it_replaces_a_silent_primary_but_fails_it_only_after_twice_the_time() {
+  void a_member_that_keeps_pausing_replaces_a_silent_primary_but_waits_twice_as_long_to_fail_it() {
     Duration timeout = ManualMember.CONFIG.failureTimeout();
     Duration pause = LEASE.multipliedBy(11).dividedBy(20);
     long began = n2.context().clock().getAsLong();
@@ -89,16 +89,13 @@ class MemberDriverTest {
   }
 
   @Test
-  void heartbeats_are_an_interval_apart_however_long_each_takes() {
+  void slow_transactions_do_not_stretch_the_heartbeat_interval() {
     HookedStore slow = new HookedStore(store);
-    ManualMember n3 = new ManualMember("n3", slow, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded());
-    n3.driver().join();
-    n3.pass(Duration.ofSeconds(1));
+    ManualMember n3 = joined("n3", slow);
     takesTime(slow, n3);
     long before = beats();
     int intervals = 40;
-    ManualMember.pass(
-        ManualMember.SETTINGS.heartbeatInterval().multipliedBy(intervals), n1, n2, n3);
+    ManualMember.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(intervals), n1, n2, n3);
     assertThat(beats() - before).isGreaterThanOrEqualTo(intervals);
   }
 
@@ -114,7 +111,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_that_is_closed_runs_no_actor_though_its_lease_goes_on() {
+  void a_closed_member_runs_no_actor_even_before_its_lease_expires() {
     ActorId actor = ActorId.of("cart");
     assertThat(n2.driver().actors().activate(actor)).isCompleted();
     assertThat(n2.driver().actors().runs(actor)).isTrue();
@@ -123,24 +120,24 @@ class MemberDriverTest {
     assertThat(n2.driver().actors().fence(actor)).isEmpty();
   }
 
-  /** Nobody knows whether such a step was applied; this one was. */
+  /** An exception from a commit leaves its outcome unknown. In this test, the commit was applied. */
   @Test
-  void a_primary_whose_leave_ends_with_an_exception_claims_nothing_afterwards() {
-    HookedLink way = new HookedLink(new MemoryStore());
-    ManualMember alone = joined("n1", way);
+  void a_primary_holds_no_role_after_the_commit_of_its_leave_throws() {
+    HookedLink link = new HookedLink(new MemoryStore());
+    ManualMember alone = joined("n1", link);
     assertThat(alone.driver().process().believesPrimary()).isTrue();
     AtomicBoolean leaves = new AtomicBoolean();
     AtomicInteger claims = new AtomicInteger();
-    way.onCall(call -> {
+    link.onCall(call -> {
       leaves.compareAndSet(false, call.isWriteOf(KEYS.node(N1)));
       if (leaves.get() && alone.driver().process().believesPrimary()) {
         claims.incrementAndGet();
       }
     });
-    way.tells(outcome -> {
+    link.tells(outcome -> {
       if (leaves.get()) {
-        way.tells(any -> any);
-        throw new IllegalStateException("a test's failure");
+        link.tells(any -> any);
+        throw new IllegalStateException("injected failure");
       }
       return outcome;
     });
@@ -151,7 +148,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_that_another_process_has_superseded_stays_out() {
+  void a_superseded_member_does_not_rejoin() {
     ManualMember twin = joined("n1", store);
     Duration enough = ManualMember.CONFIG.failureTimeout().multipliedBy(3);
     ManualMember.pass(enough, n2, twin);
@@ -162,14 +159,14 @@ class MemberDriverTest {
         .doesNotContain("failed n1", "leaseRegained");
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(twin.listener().events()).doesNotContain("superseded", "leaseLost");
-    // Also when the other process is gone.
+    // The superseded process does not rejoin even after its twin has stopped.
     ManualMember.pass(enough, n1, n2);
     assertThat(n1.driver().process().isRunning()).isFalse();
     assertThat(registry().record(N1).state()).isEqualTo(NodeState.FAILED);
   }
 
   @Test
-  void a_lease_that_ends_while_a_step_waits_for_the_store_is_told_of_at_once() {
+  void a_lease_that_expires_during_a_store_call_is_reported_immediately() {
     HookedStore slow = new HookedStore(store);
     ManualMember n3 = joined("n3", slow);
     n3.pauses(ManualMember.SETTINGS.heartbeatInterval());
@@ -179,7 +176,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_that_leaves_has_lost_no_lease() {
+  void a_graceful_leave_does_not_report_a_lost_lease() {
     n2.driver().leave();
     n2.pass(LEASE.multipliedBy(2));
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
@@ -187,7 +184,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_join_ends_under_a_live_lease() {
+  void a_join_completes_only_with_a_valid_lease() {
     HookedLink slow = new HookedLink(store);
     ManualMember n3 = new ManualMember("n3", slow);
     slow.onCall(call -> {
@@ -204,18 +201,18 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_the_store_is_away_then_a_member_tries_ever_more_rarely_and_goes_on_soon_after_it_is_back() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
+  void a_member_backs_off_during_a_store_outage_and_recovers_soon_after_it() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
     n3.pass(LEASE);
-    way.cut();
+    link.cut();
     n3.pass(LEASE);
     assertThat(n3.driver().health().complaints()).extracting(Complaint::code)
         .contains(Complaint.Code.STORE_UNREACHABLE, Complaint.Code.LEASE_OVER);
-    long before = way.calls();
+    long before = link.calls();
     n3.pass(LEASE.multipliedBy(2));
-    assertThat(way.calls() - before).as("about one each second").isBetween(20L, 60L);
-    way.heal();
+    assertThat(link.calls() - before).as("about one each second").isBetween(20L, 60L);
+    link.heal();
     n3.pass(ManualMember.CONFIG.longestBackoff());
     assertThat(n3.driver().health().leaseLeft()).isPositive();
     assertThat(n3.listener().events()).containsSubsequence("leaseLost", "leaseRegained").containsOnlyOnce("leaseLost");
@@ -226,18 +223,18 @@ class MemberDriverTest {
     for (int i = 0; i < 1_000 && n3.measured().size() == steps; i++) {
       n3.pass(Duration.ofMillis(10));
     }
-    way.cut();
+    link.cut();
     for (int i = 0; i < 1_000 && n3.driver().health().storeReachable(); i++) {
       n3.pass(Duration.ofMillis(10));
     }
     assertThat(n3.driver().health().storeReachable()).as("a poll found that").isFalse();
-    way.heal();
+    link.heal();
     n3.pass(Duration.ofMillis(50));
     assertThat(n3.driver().health().storeReachable()).isTrue();
   }
 
   @Test
-  void when_a_machine_was_suspended_then_its_member_renews_the_lease_at_once_and_keeps_its_role() {
+  void a_member_renews_its_lease_and_keeps_its_role_after_a_machine_suspension() {
     for (ManualMember member : List.of(n1, n2)) {
       member.pass(LEASE);
       member.isSuspended(LEASE);
@@ -245,18 +242,19 @@ class MemberDriverTest {
       assertThat(member.driver().process().isPrimary(member.context().reading())).isFalse();
       member.pass(Duration.ofMillis(1));
       assertThat(member.driver().health().leaseLeft()).isPositive();
-      assertThat(member.listener().events()).containsSubsequence("leaseLost", "leaseRegained").doesNotContain("failed n1");
+      assertThat(member.listener().events()).containsSubsequence("leaseLost", "leaseRegained")
+          .doesNotContain("failed n1");
     }
     assertThat(n1.driver().process().isPrimary(n1.context().reading())).isTrue();
   }
 
   @Test
-  void when_the_outcome_of_a_step_is_unknown_then_the_member_claims_the_older_lease_until_it_is_settled() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
+  void a_heartbeat_with_an_unknown_outcome_does_not_extend_the_lease_until_it_is_resolved() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
     ManualMember.pass(LEASE, n1, n2, n3);
-    way.tells(outcome -> {
-      way.cut();
+    link.tells(outcome -> {
+      link.cut();
       return CommitOutcome.Unknown.INSTANCE;
     });
     n3.pass(LEASE.dividedBy(2));
@@ -266,27 +264,27 @@ class MemberDriverTest {
     assertThat(n3.driver().health().leaseLeft()).isLessThan(LEASE.dividedBy(2));
     n3.pass(LEASE);
     assertThat(n3.listener().events()).contains("leaseLost");
-    way.tells(outcome -> outcome);
-    way.heal();
+    link.tells(outcome -> outcome);
+    link.heal();
     n3.pass(LEASE.dividedBy(3).plus(ManualMember.CONFIG.longestBackoff()));
     assertThat(n3.driver().health().settled()).isTrue();
     assertThat(n3.listener().events()).contains("leaseRegained");
   }
 
   @Test
-  void when_members_start_together_then_their_heartbeats_are_spread_over_the_interval() {
+  void the_first_heartbeat_is_jittered_over_the_heartbeat_interval() {
     assertThat(firstBeatAfter(0.9).minus(firstBeatAfter(0.1)))
         .isBetween(ManualMember.SETTINGS.heartbeatInterval().dividedBy(2), ManualMember.SETTINGS.heartbeatInterval());
   }
 
-  /** How long after its join, where chance draws this number. */
+  /** Returns the time from a join to the first heartbeat, for the given value of the random source. */
   private static Duration firstBeatAfter(double random) {
     MemoryStore store = new MemoryStore();
     ManualMember alone = new ManualMember("n3", store);
     alone.draws(random);
     alone.driver().join();
     alone.pass(LEASE);
-    // The second time is no different.
+    // Measure a second join, because the jitter must apply to it too.
     alone.driver().leave();
     alone.pass(LEASE);
     alone.driver().join();
@@ -297,7 +295,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_was_paused_then_it_says_for_how_long() {
+  void health_reports_the_length_of_a_process_pause() {
     n2.pass(Duration.ofSeconds(1));
     n2.pauses(LEASE);
     n2.pass(Duration.ofMillis(1));
@@ -306,24 +304,24 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_takes_steps_then_its_metrics_hear_of_each_and_how_long_it_took() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
+  void metrics_record_the_result_and_duration_of_each_step() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
     assertThat(n3.measured()).contains("NodeJoin performed 0", "NodeJoinComplete performed 0");
     assertThat(n3.counted()).filteredOn(event -> !event.equals("changed"))
         .containsExactlyElementsOf(n3.listener().events().stream().map(event -> event.split(" ")[0]).toList());
-    way.onCall(call -> n3.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 7 : 0)));
+    link.onCall(call -> n3.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 7 : 0)));
     n3.pass(LEASE.dividedBy(2));
     assertThat(n3.measured()).contains("SendHeartbeat performed 7");
-    way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     n3.pass(LEASE.dividedBy(2));
     assertThat(n3.measured()).contains("SendHeartbeat unknown 7");
-    way.cut();
+    link.cut();
     n3.pass(LEASE);
-    way.tells(outcome -> outcome);
-    way.heal();
+    link.tells(outcome -> outcome);
+    link.heal();
     n3.pass(LEASE);
-    way.cut();
+    link.cut();
     n3.pass(LEASE);
     assertThat(n3.measured()).contains("SendHeartbeat store_unavailable 0")
         .noneMatch(line -> line.startsWith("paused"));
@@ -335,7 +333,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_has_nothing_to_do_for_long_then_it_was_not_paused() {
+  void a_long_idle_period_is_not_reported_as_a_pause() {
     n2.driver().leave();
     n2.pass(LEASE);
     n2.pauses(Duration.ofHours(1));
@@ -345,7 +343,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_many_outcomes_were_unknown_then_a_later_one_is_settled_as_soon_as_the_first() {
+  void the_backoff_for_resolving_unknown_outcomes_resets_after_a_success() {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n3 = joined("n3", new ScriptedStore(store, transaction -> fault.get()));
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
@@ -362,7 +360,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_may_wait_without_end_then_it_works_all_the_same() {
+  void a_member_works_with_practically_infinite_timeouts() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     ManualMember n3 = new ManualMember("n3", store,
         ManualMember.SETTINGS.withRefreshInterval(endless).withDrainTimeout(endless).withForgetAfter(endless));
@@ -375,31 +373,25 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_the_store_is_back_but_a_heartbeat_is_damaged_then_the_member_complains_only_of_that() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
-    way.cut();
+  void a_damaged_heartbeat_is_not_reported_as_an_unreachable_store() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
+    link.cut();
     n3.pass(LEASE.dividedBy(2));
     assertThat(n3.driver().health().storeReachable()).isFalse();
     Bytes heartbeat = KEYS.heartbeat(n3.context().self());
     StoreFixture.commit(store, t -> t.set(heartbeat, Bytes.of((byte) 9)));
-    way.heal();
+    link.heal();
     n3.pass(LEASE.dividedBy(4));
     assertThat(n3.driver().health().storeReachable()).isTrue();
     assertThat(n3.complainsOf(Complaint.Code.DAMAGED_KEY)).isTrue();
   }
 
-  private static AtomicInteger transactions(HookedLink way) {
-    AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
-    return begun;
-  }
-
   @Test
-  void when_the_store_is_away_then_only_heartbeats_ask_for_it() {
-    HookedLink way = new HookedLink(store);
+  void only_heartbeats_call_the_store_during_an_outage() {
+    HookedLink link = new HookedLink(store);
     Duration poll = ManualMember.SETTINGS.pollInterval();
-    ManualMember n3 = new ManualMember("n3", way, ManualMember.SETTINGS.withForgetAfter(poll), new SwitchedProbes());
+    ManualMember n3 = new ManualMember("n3", link, ManualMember.SETTINGS.withForgetAfter(poll), new SwitchedProbes());
     for (ManualMember member : List.of(n1, n2)) {
       member.driver().leave();
       member.pass(LEASE);
@@ -410,9 +402,10 @@ class MemberDriverTest {
     ActorId damaged = ActorId.of("a");
     StoreFixture.commit(store, t -> t.set(KEYS.actors().placement(damaged), Bytes.of((byte) 9)));
     assertThat(n3.driver().actors().activate(damaged)).isCompletedExceptionally();
-    way.cut();
+    link.cut();
     n3.pass(poll.plusMillis(100));
-    AtomicInteger begun = transactions(way);
+    AtomicInteger begun = new AtomicInteger();
+    link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int before = n3.measured().size();
     n3.pass(LEASE.dividedBy(2));
     assertThat(begun.get()).isPositive().isEqualTo(n3.measured().size() - before);
@@ -420,63 +413,63 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_part_of_a_member_fails_then_it_is_tried_again_ever_more_rarely_and_the_others_go_on() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
+  void a_failing_task_is_retried_with_backoff_while_heartbeats_continue() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
     List<Long> tries = new ArrayList<>();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch")) {
         tries.add(n3.context().clock().getAsLong());
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
     });
-    tellOfArrivals(n3);
+    signalArrivals(n3);
     ManualMember.pass(LEASE.multipliedBy(10), n1, n2, n3);
     assertThat(tries).as("once a poll in the end").hasSizeBetween(75, 90);
     assertThat(n3.listener().events()).doesNotContain("leaseLost");
-    way.onCall(call -> {});
+    link.onCall(call -> {});
     ManualMember.pass(LEASE.multipliedBy(4), n1, n2, n3);
     tries.clear();
-    way.onCall(call -> {
+    link.onCall(call -> {
       if (call.name().equals("watch")) {
         tries.add(n3.context().clock().getAsLong());
         if (tries.size() == 1) {
-          throw new IllegalStateException("a test's failure");
+          throw new IllegalStateException("injected failure");
         }
       }
     });
-    tellOfArrivals(n3);
+    signalArrivals(n3);
     ManualMember.pass(LEASE, n1, n2, n3);
     assertThat(Duration.ofNanos(tries.get(1) - tries.get(0))).as("the first pause is short")
         .isLessThan(Duration.ofMillis(10));
   }
 
-  /** Tells the member that actors have arrived, so that it polls and sets a new watch. */
-  private void tellOfArrivals(ManualMember member) {
+  /** Signals to the member that actors have arrived, so that it polls and sets a new watch. */
+  private void signalArrivals(ManualMember member) {
     StoreFixture.commit(store, t -> t.add(KEYS.actors().arrived(member.context().self()), 1));
   }
 
   @Test
-  void when_another_part_finds_the_store_away_then_a_heartbeat_soon_asks_for_it_again() {
-    HookedLink way = new HookedLink(store);
-    ManualMember n3 = joined("n3", way);
+  void an_outage_found_by_another_task_triggers_an_early_heartbeat() {
+    HookedLink link = new HookedLink(store);
+    ManualMember n3 = joined("n3", link);
     ManualMember.pass(LEASE, n1, n2, n3);
     int steps = n3.measured().size();
     ManualMember.timeUntil(() -> n3.measured().size() > steps, Duration.ofMillis(1), n3);
-    way.cut();
-    // A watch tells n3 of the new view, which it then cannot read.
+    link.cut();
+    // A watch notifies n3 of the new view, which n3 then cannot read.
     n2.driver().leave();
     n2.pass(Duration.ofMillis(1));
     n3.pass(Duration.ofMillis(1));
     assertThat(n3.driver().health().storeReachable()).isFalse();
-    way.heal();
+    link.heal();
     n3.pass(Duration.ofMillis(20));
     assertThat(n3.driver().health().storeReachable()).isTrue();
     assertThat(n3.driver().process().view().size()).isEqualTo(2);
   }
 
   @Test
-  void when_its_probes_fail_then_a_member_says_so() {
+  void health_reports_failing_probes() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     ManualMember.join(n3);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Members that run by themselves. */
+/** Tests members on real threads, on both the embedded store and FoundationDB. */
 @FdbCluster.OrEmbedded
 class MembersOnAnyStoreTest {
   private final FdbCluster.Place place;
@@ -71,7 +71,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void when_members_join_and_leave_then_the_others_are_told() throws Exception {
+  void members_are_notified_when_others_join_and_leave() throws Exception {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     checks.listener(members.get(0)).await("joined n3");
     ClusterMember primary = awaitPrimaryAmong(members);
@@ -84,7 +84,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void when_a_primary_is_closed_then_it_is_succeeded_and_its_next_process_is_a_member_again() throws Exception {
+  void a_closed_primary_is_replaced_and_rejoins_after_a_restart() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = awaitPrimaryAmong(members);
     String id = primary.node().toString();
@@ -100,7 +100,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void when_a_paused_primary_wakes_up_then_it_is_fenced_and_joins_again() throws Exception {
+  void a_primary_paused_beyond_the_failure_timeout_is_failed_and_rejoins() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember paused = awaitPrimaryAmong(members);
     String id = paused.node().toString();
@@ -119,7 +119,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void when_a_paused_primary_wakes_up_before_the_failure_timeout_then_it_has_lost_only_the_office() throws Exception {
+  void a_primary_that_resumes_before_the_failure_timeout_loses_only_its_role() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE.withFailureTimeout(Duration.ofMinutes(5)));
     ClusterMember paused = awaitPrimaryAmong(members);
     String id = paused.node().toString();
@@ -136,7 +136,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void when_a_primary_resigns_then_it_stays_a_member_and_another_takes_the_office() throws Exception {
+  void a_primary_that_resigns_is_replaced_and_stays_a_member() throws Exception {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     ClusterMember former = awaitPrimaryAmong(members);
     Await.result(former.resign());

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Nodes without processes, which come and go as a test wants. Remembers what happened. */
+/** Writes joins, leaves and failures of simulated nodes directly to the store, and records these changes. */
 public final class OtherNodes {
   private final Store store;
   private final Keys keys;
@@ -36,14 +36,14 @@ public final class OtherNodes {
     return List.copyOf(changes);
   }
 
-  /** Lets some of five nodes come or go, one after the other. */
-  public void changeSome(int most) {
-    for (int i = random.nextInt(most); i > 0; i--) {
+  /** Applies a random number of membership changes, below the given bound, to five nodes. */
+  public void changeSome(int bound) {
+    for (int i = random.nextInt(bound); i > 0; i--) {
       change(NodeId.of("m" + random.nextInt(5)));
     }
   }
 
-  /** Lets a node join if it is no member; else it leaves or is failed. */
+  /** Joins the node if it is not a member. Otherwise, randomly removes it or marks it as failed. */
   public void change(NodeId node) {
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, keys);

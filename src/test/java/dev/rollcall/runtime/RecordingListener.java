@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Writes down what listeners are told, as {@code event about}, and whether they were ever told two things at once. */
+/** Records each callback as a line such as {@code joined n1}, and detects overlapping callbacks. */
 public final class RecordingListener implements MembershipListener, ActorListener {
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<MembershipChange> changes = new CopyOnWriteArrayList<>();
@@ -22,12 +22,12 @@ public final class RecordingListener implements MembershipListener, ActorListene
   private volatile Consumer<String> onEvent = event -> {};
   private volatile MembershipListener next = MembershipListener.SILENT;
 
-  /** Has something done within each call. */
+  /** Sets a hook that runs inside each recorded callback. */
   public void onEvent(Consumer<String> hook) {
     onEvent = hook;
   }
 
-  /** Has another listener hear of joined nodes and views, too. */
+  /** Also forwards {@code joined} and {@code viewChanged} to the given listener. */
   public void forwardTo(MembershipListener listener) {
     next = listener;
   }
@@ -36,12 +36,12 @@ public final class RecordingListener implements MembershipListener, ActorListene
     return List.copyOf(events);
   }
 
-  /** The changes of members that it was told, besides the events. */
+  /** Returns the changes passed to {@link #changed}, which are not part of {@link #events}. */
   public List<MembershipChange> changes() {
     return List.copyOf(changes);
   }
 
-  /** The names of the threads it was called on, one an event. */
+  /** Returns the name of the calling thread for each event. */
   public List<String> threads() {
     return List.copyOf(threads);
   }
@@ -51,7 +51,7 @@ public final class RecordingListener implements MembershipListener, ActorListene
   }
 
   public void await(String event) {
-    Await.until(() -> event + " is heard, besides " + events, () -> events.contains(event));
+    Await.until(() -> event + " is delivered; events so far: " + events, () -> events.contains(event));
   }
 
   public void clear() {
@@ -59,7 +59,7 @@ public final class RecordingListener implements MembershipListener, ActorListene
     changes.clear();
   }
 
-  private void tell(String event, Object about) {
+  private void record(String event, Object about) {
     String line = (event + " " + about).strip();
     concurrent |= inside.getAndIncrement() > 0;
     try {
@@ -73,28 +73,28 @@ public final class RecordingListener implements MembershipListener, ActorListene
 
   @Override
   public void joined(NodeId node, MembershipView view) {
-    tell("joined", node);
+    record("joined", node);
     next.joined(node, view);
   }
 
   @Override
   public void left(NodeId node, MembershipView view) {
-    tell("left", node);
+    record("left", node);
   }
 
   @Override
   public void suspected(NodeId node) {
-    tell("suspected", node);
+    record("suspected", node);
   }
 
   @Override
   public void failed(NodeId node, MembershipView view) {
-    tell("failed", node);
+    record("failed", node);
   }
 
   @Override
   public void viewChanged(MembershipView before, MembershipView after) {
-    tell("viewChanged", after.members());
+    record("viewChanged", after.members());
     next.viewChanged(before, after);
   }
 
@@ -105,51 +105,51 @@ public final class RecordingListener implements MembershipListener, ActorListene
 
   @Override
   public void primaryElected(PrimaryInfo primary) {
-    tell("primaryElected", primary.node());
+    record("primaryElected", primary.node());
   }
 
   @Override
   public void primaryLost(PrimaryInfo former) {
-    tell("primaryLost", former.node());
+    record("primaryLost", former.node());
   }
 
   @Override
   public void leaseLost() {
-    tell("leaseLost", "");
+    record("leaseLost", "");
   }
 
   @Override
   public void leaseRegained() {
-    tell("leaseRegained", "");
+    record("leaseRegained", "");
   }
 
   @Override
   public void damaged(String key, String problem) {
-    tell("damaged", key);
+    record("damaged", key);
   }
 
   @Override
   public void superseded() {
-    tell("superseded", "");
+    record("superseded", "");
   }
 
   @Override
   public void evicted() {
-    tell("evicted", "");
+    record("evicted", "");
   }
 
   @Override
   public void missed(int events) {
-    tell("missed", events);
+    record("missed", events);
   }
 
   @Override
   public void activated(ActorId actor, long epoch) {
-    tell("activated", actor + " " + epoch);
+    record("activated", actor + " " + epoch);
   }
 
   @Override
   public void deactivated(ActorId actor, long epoch) {
-    tell("deactivated", actor + " " + epoch);
+    record("deactivated", actor + " " + epoch);
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member tells its application before it joins, as a member, and once it is closed. */
+/** Tests the getters and threads of a member before it joins, while it is active, and after it is closed. */
 class RunningMemberTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -50,7 +50,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void before_it_joins_it_claims_nothing() {
+  void a_member_has_no_view_lease_or_role_before_it_joins() {
     assertThat(n1.cluster()).isEqualTo("c");
     assertThat(n1.node()).isEqualTo(N1);
     assertThat(n1.config()).isEqualTo(MembershipConfig.DEFAULT);
@@ -61,7 +61,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void as_a_member_it_shows_what_it_holds() throws Exception {
+  void an_active_member_reports_its_view_lease_role_and_details() throws Exception {
     assertThat(Await.result(n1.join())).isEqualTo(n1.view());
     Await.until("it is primary", n1::isPrimary);
     assertThat(n1.state()).isEqualTo(NodeState.ACTIVE);
@@ -78,7 +78,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void when_it_is_closed_then_it_claims_nothing_and_answers_at_once() throws Exception {
+  void a_closed_member_holds_no_role_and_cancels_requests_immediately() throws Exception {
     Await.result(n1.join());
     Await.until("it is primary", n1::isPrimary);
     try (ClusterMember n2 = ClusterMember.builder("c", N2, store).start()) {
@@ -115,7 +115,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void its_threads_bear_its_name_do_not_keep_the_process_alive_and_end_with_it() throws Exception {
+  void member_threads_are_named_daemons_that_end_on_close() throws Exception {
     Await.result(n1.join());
     for (int i = 0; i < 5; i++) {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
@@ -132,7 +132,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void it_lists_the_details_of_members_only_but_finds_those_of_every_node() throws Exception {
+  void a_joining_node_is_not_listed_in_the_details_but_can_be_looked_up() throws Exception {
     Await.result(n1.join());
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, new Keys("c")).putRecord(N2,
         new NodeRecord(NodeState.JOINING, 9, "host:2")));

@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual lists the events, health issues and settings that there are. */
+/** Checks the manual's tables of events, health issues and settings against the code. */
 class RuntimePageTest {
   private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  /** The first cells of the rows of the table in this section, without its head. */
+  /** Returns the table rows under the heading, without the header row. */
   private static List<String> rows(String page, String heading) throws IOException {
     List<String> lines = Files.readAllLines(DOCS.resolve(page));
     List<String> section = lines.subList(lines.indexOf(heading) + 1, lines.size());
@@ -34,7 +34,7 @@ class RuntimePageTest {
   }
 
   @Test
-  void theTableOfEventsIsThatOfTheListeners() throws IOException {
+  void the_manual_lists_every_listener_callback() throws IOException {
     TreeSet<String> listed = rows("guides/members.md", "## Events").stream().map(row -> row.split("\\|")[1])
         .flatMap(cell -> CODE.matcher(cell).results().map(found -> found.group(1)))
         .collect(Collectors.toCollection(TreeSet::new));
@@ -44,14 +44,14 @@ class RuntimePageTest {
   }
 
   @Test
-  void theTableOfComplaintsIsThatOfTheCode() throws IOException {
+  void the_manual_lists_every_health_issue_code() throws IOException {
     List<String> listed = rows("guides/health-and-metrics.md", "## Health").stream().map(row -> row.split("`")[1])
         .filter(name -> name.matches("[A-Z_]+")).toList();
     assertThat(listed).isEqualTo(Stream.of(Complaint.Code.values()).map(Complaint.Code::name).toList());
   }
 
   @Test
-  void theTableOfSettingsIsThatOfTheCodeWithItsDefaults() throws Exception {
+  void the_manual_lists_every_member_setting_with_its_default() throws Exception {
     MembershipConfig config = MembershipConfig.DEFAULT;
     MemberSettings defaults = MemberSettings.of(config);
     List<String> rows = rows("reference/settings.md", "## Member settings");
@@ -63,14 +63,14 @@ class RuntimePageTest {
     }
   }
 
-  private static Object parsed(String told, MembershipConfig config) {
-    Matcher part = Pattern.compile("lease(?: / (\\d+))?").matcher(told);
+  private static Object parsed(String documented, MembershipConfig config) {
+    Matcher part = Pattern.compile("lease(?: / (\\d+))?").matcher(documented);
     if (part.matches()) {
       return config.leaseDuration().dividedBy(part.group(1) == null ? 1 : Long.parseLong(part.group(1)));
     }
-    if (told.endsWith(" day")) {
-      return Duration.ofDays(Long.parseLong(told.replace(" day", "")));
+    if (documented.endsWith(" day")) {
+      return Duration.ofDays(Long.parseLong(documented.replace(" day", "")));
     }
-    return told.equals("on") ? true : Duration.ofMinutes(Long.parseLong(told.replace(" min", "")));
+    return documented.equals("on") ? true : Duration.ofMinutes(Long.parseLong(documented.replace(" min", "")));
   }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What earlier builds left in a store opens, and they can read what this build writes. */
+/** Tests that this build reads the data of earlier builds, and encodes values as they do. */
 class StoredDataTest {
   private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written by db8543a.
   private static final String WITH_JOURNAL = "format-1-with-journal"; // By e7b0a50f.
@@ -53,8 +53,8 @@ class StoredDataTest {
   private static final List<ActorId> PLACED =
       IntStream.rangeClosed(2, 12).mapToObj(i -> ActorId.of("cart-" + i)).sorted().toList();
 
-  /** Decodes a value and encodes it again, by the key's path below the cluster. */
-  private static final Map<String, BinaryOperator<Bytes>> WRITTEN_AGAIN = Map.of(
+  /** Functions that decode and re-encode a value, indexed by the key's path within the cluster. */
+  private static final Map<String, BinaryOperator<Bytes>> REENCODERS = Map.of(
       "nodes", (key, value) -> NodeRecord.decode(key, value).encode(),
       "heartbeats", (key, value) -> Heartbeat.decode(key, value).encode(),
       "receipts", (key, value) -> Receipt.decode(key, value).encode(),
@@ -92,7 +92,7 @@ class StoredDataTest {
       WITHOUT_TAGS + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
       WITH_JOURNAL + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
       WITH_ELECTIONS + "; [(gw, ACTIVE), (n1, ACTIVE), (n2, ACTIVE), (n4, ACTIVE)]"})
-  void when_an_earlier_build_stored_a_cluster_then_its_status_is_read_and_nothing_is_defective(String name,
+  void a_cluster_stored_by_an_earlier_build_is_readable_and_has_no_defects(String name,
       String nodes) throws IOException {
     MemoryStore store = open(name);
     ClusterStatus status = status(store);
@@ -103,14 +103,14 @@ class StoredDataTest {
 
   @ParameterizedTest
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71"})
-  void when_an_earlier_build_kept_a_journal_then_all_its_events_are_read(String name, long events) throws IOException {
+  void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_TAGS, WITH_JOURNAL, WITH_ELECTIONS})
-  void when_a_member_takes_over_what_an_earlier_build_stored_then_it_runs_all_actors(String name) throws IOException {
+  void a_member_takes_over_all_actors_stored_by_an_earlier_build(String name) throws IOException {
     MemoryStore store = open(name);
     ClusterStatus before = status(store);
     ManualMember n2 = new ManualMember(KEYS, "n2", store);
@@ -127,7 +127,7 @@ class StoredDataTest {
   }
 
   @Test
-  void when_a_member_campaigns_in_elections_that_an_earlier_build_stored_then_their_terms_go_on() throws IOException {
+  void election_terms_continue_from_those_of_an_earlier_build() throws IOException {
     MemoryStore store = open(WITH_ELECTIONS);
     ManualMember n2 = new ManualMember(KEYS, "n2", store);
     n2.driver().join();
@@ -141,8 +141,7 @@ class StoredDataTest {
   }
 
   @Test
-  void when_a_member_takes_over_the_workers_and_locks_of_an_earlier_build_then_they_open_and_their_terms_go_on()
-      throws IOException {
+  void a_member_takes_over_the_workers_and_lock_terms_of_an_earlier_build() throws IOException {
     MemoryStore store = open(WITH_LOCKS);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
     List<ActorId> opened = new ArrayList<>();
@@ -163,18 +162,17 @@ class StoredDataTest {
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
-  /** So members of that build can run beside members of this one. */
+  /** Identical encodings let members of both builds run side by side during a rolling upgrade. */
   @ParameterizedTest
   @CsvSource({
       WITH_JOURNAL + ", nodes heartbeats receipts primary actors journal",
       WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
-  void when_this_build_writes_what_an_earlier_one_stored_then_the_bytes_are_the_same(String name, String kinds)
-      throws IOException {
+  void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
-    entries(name).forEach((key, value) -> WRITTEN_AGAIN.forEach((kind, writtenAgain) -> {
+    entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {
       if ((Keys.describe(key) + "/").startsWith("cluster/orders/" + kind + "/")) {
-        assertThat(writtenAgain.apply(key, value)).as(Keys.describe(key)).isEqualTo(value);
+        assertThat(reencoder.apply(key, value)).as(Keys.describe(key)).isEqualTo(value);
         compared.add(kind);
       }
     }));

@@ -7,32 +7,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Links between one member and its peers, which a test cuts and heals. Thread-safe. */
+/** Fake peer probes for which a test decides which peers answer. Thread-safe. */
 public final class SwitchedProbes implements PeerProbes {
-  private volatile Set<NodeId> away = Set.of();
+  private volatile Set<NodeId> unreachable = Set.of();
   private volatile Optional<String> complaint = Optional.empty();
   private volatile Map<NodeId, String> probed = Map.of();
   private volatile boolean onlyTheProbed;
   private volatile long incarnation;
   private volatile boolean closed;
-  /** The peers with a result while the others hold their answers; null if none does. */
+  /** The peers that still have a probe result after {@link #holdAnswers}; null if no answers are withheld. */
   private volatile Set<NodeId> held;
 
-  /** From now on these peers do not answer, and all others do. */
+  /** Makes the given peers unreachable, and all others reachable. */
   public void cutFrom(String... peers) {
-    away = Set.copyOf(Arrays.stream(peers).map(NodeId::of).toList());
+    unreachable = Set.copyOf(Arrays.stream(peers).map(NodeId::of).toList());
   }
 
   public void heal() {
     cutFrom();
   }
 
-  /** From now on there is a result only for the peers that the member probes. */
+  /** Restricts probe results to the peers that the member probes. */
   public void knowOnlyTheProbed() {
     onlyTheProbed = true;
   }
 
-  /** From now on peers that were not probed before do not answer, until {@link #answerAll}. */
+  /** Withholds the results of newly probed peers until {@link #answerAll}. */
   public void holdAnswers() {
     held = Set.copyOf(probed.keySet());
   }
@@ -41,12 +41,12 @@ public final class SwitchedProbes implements PeerProbes {
     held = null;
   }
 
-  /** The peers that the member probes, with their addresses. */
+  /** Returns the peers that the member probes, with their addresses. */
   public Map<NodeId, String> probed() {
     return probed;
   }
 
-  /** The incarnation that the member answers with. */
+  /** Returns the incarnation with which the member answers probes. */
   public long incarnation() {
     return incarnation;
   }
@@ -78,7 +78,7 @@ public final class SwitchedProbes implements PeerProbes {
   public Optional<Boolean> answered(NodeId peer) {
     Set<NodeId> known = held;
     return onlyTheProbed && !probed.containsKey(peer) || known != null && !known.contains(peer) ? Optional.empty()
-        : Optional.of(!away.contains(peer));
+        : Optional.of(!unreachable.contains(peer));
   }
 
   @Override

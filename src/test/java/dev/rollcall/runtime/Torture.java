@@ -32,9 +32,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Members with real threads, on one store, to which everything happens that a member is to live through; and all that
- * may never happen is watched. {@link #run} makes trouble; {@link #end} ends it, and judges whether all are well again.
- * The seed decides what is done, but not when the threads run: the same seed is not the same run.
+ * Injects random faults into members on real threads while checking safety. {@link #run} injects the faults;
+ * {@link #end} heals them and checks recovery. The seed determines the random choices but not thread scheduling, so
+ * runs with the same seed differ.
  */
 final class Torture implements AutoCloseable {
   static final int NODES = 11;
@@ -42,14 +42,14 @@ final class Torture implements AutoCloseable {
   private static final double MAX_DRIFT = 0.05;
 
   private static final String NAME = "torture";
-  private static final int MOST = 15;
-  private static final int FEWEST = 5;
+  private static final int MAX_PROCESSES = 15;
+  private static final int MIN_PROCESSES = 5;
   private static final int BETWEEN_STEPS_MILLIS = 120;
   private static final int TROUBLE_MILLIS = 2_500;
-  private static final Duration LONGEST_REJOIN_DELAY = Duration.ofSeconds(2);
+  private static final Duration MAX_REJOIN_DELAY = Duration.ofSeconds(2);
   private static final Duration FORGET_AFTER = Duration.ofSeconds(4);
-  /** For those kinds of trouble that have not come up by then. */
-  private static final Duration LONGER = Duration.ofSeconds(60);
+  /** The maximum extension of a run in which some kind of fault has not occurred yet. */
+  private static final Duration MAX_EXTENSION = Duration.ofSeconds(60);
 
   private final Random random;
   private final TortureLog log = new TortureLog();
@@ -60,8 +60,8 @@ final class Torture implements AutoCloseable {
   private final ScheduledExecutorService later = Executors.newScheduledThreadPool(2);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ClaimSampler sampler = new ClaimSampler(
-      () -> members.stream().map(TortureMember::member).toList(), actors, TortureElections.ALL, log::wrong);
-  private final WholeCluster whole = new WholeCluster(members, actors, store, new Keys(NAME));
+      () -> members.stream().map(TortureMember::member).toList(), actors, TortureElections.ALL, log::violation);
+  private final RecoveryCheck recoveryCheck = new RecoveryCheck(members, actors, store, new Keys(NAME));
   private final TortureUsers users = new TortureUsers(members, actors, store, log);
   private final TortureLocks locks = new TortureLocks(members, log);
   private final ClusterObserver observer;
@@ -87,15 +87,15 @@ final class Torture implements AutoCloseable {
         + " were claims, " + users.writes() + " fenced writes, recovered in " + recovery.toMillis() + " ms; " + log;
   }
 
-  /** Starts so many members without any trouble, and waits until they are a cluster whose primary runs all actors. */
-  void startCalmly(int count) {
+  /** Starts members without faults, and waits until they form a cluster whose primary runs all actors. */
+  void startWithoutFaults(int count) {
     calm = true;
     leaseMillis = List.of(MEDIUM_LEASE.leaseDuration().toMillis());
     nodes().limit(count).forEach(this::start);
-    await(whole::missing);
+    await(recoveryCheck::missing);
     TortureMember primary = primary();
-    actors.forEach(actor -> primary.askedToChange("activate " + actor, primary.member().actors().activate(actor)));
-    await(whole::missing);
+    actors.forEach(actor -> primary.trackActorChange("activate " + actor, primary.member().actors().activate(actor)));
+    await(recoveryCheck::missing);
   }
 
   String locksInUse() {
@@ -111,15 +111,15 @@ final class Torture implements AutoCloseable {
         () -> members.stream().filter(member -> member.member().isPrimary()).findFirst());
   }
 
-  /** Makes trouble for so long, and longer where some kind of it has not come up; or until something is wrong. */
+  /** Injects faults for the given time, or longer until every kind has occurred. Stops at the first violation. */
   void run(Duration time) {
     nodes().forEach(this::start);
     Random ofUsers = new Random(random.nextLong());
     users.start(ofUsers);
     locks.start(ofUsers);
     long began = System.nanoTime();
-    for (long past = 0; past < time.toNanos() || !log.missing().isEmpty() && past < time.plus(LONGER).toNanos(); past =
-        System.nanoTime() - began) {
+    for (long past = 0; past < time.toNanos() || !log.missing().isEmpty() && past < time.plus(MAX_EXTENSION).toNanos();
+        past = System.nanoTime() - began) {
       step();
       users.check();
       if (!log.findings().isEmpty()) {
@@ -132,23 +132,23 @@ final class Torture implements AutoCloseable {
   private void step() {
     steps++;
     switch (random.nextInt(20)) {
-      case 0 -> one(member -> members.size() > FEWEST).ifPresent(member -> close(member, Trouble.CRASHED));
+      case 0 -> one(member -> members.size() > MIN_PROCESSES).ifPresent(member -> close(member, Trouble.CRASHED));
       case 1, 2, 3 -> startMissing();
-      case 4 -> one(member -> members.size() < MOST && processesOf(member.node()) == 1).ifPresent(member -> {
+      case 4 -> one(member -> members.size() < MAX_PROCESSES && processesOf(member.node()) == 1).ifPresent(member -> {
         log.count(Trouble.TWIN);
         start(member.node());
       });
       case 5 -> one(member -> member.member().state() == NodeState.ACTIVE).ifPresent(member -> {
         log.count(Trouble.LEFT);
-        member.asked("leave", member.member().leave());
+        member.track("leave", member.member().leave());
       });
       case 6, 7, 8 -> one(TortureMember::isOut).ifPresent(member -> {
         log.count(Trouble.REJOINED);
-        member.asked("join", member.member().join());
+        member.track("join", member.member().join());
       });
       case 9 -> one(any -> true).ifPresent(member -> forAWhile(member, Trouble.CUT,
-          one -> one.way().cut(), TortureMember::mend));
-      case 10 -> one(member -> members.size() > FEWEST).ifPresent(member -> forAWhile(member, Trouble.VANISHED,
+          one -> one.link().cut(), TortureMember::reconnect));
+      case 10 -> one(member -> members.size() > MIN_PROCESSES).ifPresent(member -> forAWhile(member, Trouble.VANISHED,
           TortureMember::vanish, vanished -> close(vanished, Trouble.CRASHED)));
       case 11, 12 -> one(any -> true).ifPresent(member -> forAWhile(member, Trouble.PAUSED,
           TortureMember::pause, TortureMember::resume));
@@ -160,7 +160,7 @@ final class Torture implements AutoCloseable {
       });
       case 16 -> one(member -> member.member().isPrimary()).ifPresent(member -> {
         log.count(Trouble.RESIGNED);
-        member.asked("resign", member.member().resign());
+        member.track("resign", member.member().resign());
       });
       default -> locks.interrupt(steps);
     }
@@ -175,7 +175,7 @@ final class Torture implements AutoCloseable {
     return members.stream().filter(member -> member.node().equals(node)).count();
   }
 
-  /** How fast a clock runs: of any two, none more than {@link #MAX_DRIFT} faster than the other. */
+  /** Returns a random clock rate. Any two rates differ by at most {@link #MAX_DRIFT}. */
   private double rate() {
     return 1 + MAX_DRIFT * random.nextInt(3) / 2;
   }
@@ -183,10 +183,10 @@ final class Torture implements AutoCloseable {
   private void forAWhile(
       TortureMember member, Trouble trouble, Consumer<TortureMember> begin, Consumer<TortureMember> finish) {
     log.count(trouble);
-    log.tell(member.node().value(), member + " " + trouble);
+    log.event(member.node().value(), member + " " + trouble);
     begin.accept(member);
     later.schedule(() -> {
-      log.tell(member.node().value(), member + " " + trouble + " ends");
+      log.event(member.node().value(), member + " " + trouble + " ends");
       finish.accept(member);
     }, random.nextInt(TROUBLE_MILLIS), TimeUnit.MILLISECONDS);
   }
@@ -199,7 +199,7 @@ final class Torture implements AutoCloseable {
     return IntStream.rangeClosed(1, NODES).mapToObj(i -> NodeId.of("t" + i));
   }
 
-  /** The shortest timeout that is legal for its lease. */
+  /** Returns a configuration with a random lease, and a failure timeout close to the shortest legal one. */
   private MembershipConfig config() {
     long lease = leaseMillis.get(random.nextInt(leaseMillis.size()));
     Duration timeout = Duration.ofNanos((long) Math.ceil(lease * 1e6 * 1.1 * (1 + MAX_DRIFT)) + 1)
@@ -215,37 +215,37 @@ final class Torture implements AutoCloseable {
     log.count(Trouble.STARTED);
     DriftingClock clock = new DriftingClock();
     clock.run(rate(), rate());
-    HookedLink way = new HookedLink(troubledStore());
+    HookedLink link = new HookedLink(troubledStore());
     HostileCode code = new HostileCode(node, new Random(random.nextLong()), log, () -> calm, threads, later);
     MembershipConfig config = config();
     MemberSettings settings = MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(2))
-        .withRejoinDelay(LONGEST_REJOIN_DELAY).withForgetAfter(FORGET_AFTER);
+        .withRejoinDelay(MAX_REJOIN_DELAY).withForgetAfter(FORGET_AFTER);
     ClusterMember member =
-        code.addTo(ClusterMember.builder(NAME, node, way)).clock(clock).wallClock(clock).config(config)
+        code.addTo(ClusterMember.builder(NAME, node, link)).clock(clock).wallClock(clock).config(config)
             .settings(settings).start();
-    TortureMember process = new TortureMember(++started, member, way, clock, code, log);
+    TortureMember process = new TortureMember(++started, member, link, clock, code, log);
     code.serves(process);
-    log.tell(node.value(), process + " starts with lease " + config.leaseDuration());
+    log.event(node.value(), process + " starts with lease " + config.leaseDuration());
     process.elections().begin();
     members.add(process);
-    process.asked("join", member.join());
+    process.track("join", member.join());
   }
 
-  /** Closing it takes its turn: a member may be closed by its time and by the end of the trouble. */
+  /** Closes a member. Synchronized, because a scheduled crash can race with the end of the run. */
   private synchronized void close(TortureMember member, Trouble trouble) {
     if (!member.isClosed()) {
       log.count(trouble);
-      log.tell(member.node().value(), member + " closes");
+      log.event(member.node().value(), member + " closes");
       member.close();
       members.remove(member);
-      // Its threads end.
+      // Unblock the member's threads so that they can end.
       member.resume();
     }
   }
 
   /**
-   * Ends all trouble, and waits until those that run are a whole cluster again. Then all leave, and nothing is left.
-   * What does not come true in time is wrong.
+   * Heals all faults and waits for recovery. Then makes all members leave, and checks that no request or thread
+   * remains. A wait that times out is a violation.
    */
   void end() {
     calm = true;
@@ -258,39 +258,35 @@ final class Torture implements AutoCloseable {
         close(member, Trouble.CRASHED);
       }
     }
-    while (members.size() < FEWEST) {
+    while (members.size() < MIN_PROCESSES) {
       startMissing();
     }
     members.forEach(member -> member.elections().resign());
     long began = System.nanoTime();
     await(() -> {
-      // Also one that learns only now that a twin, which is closed, superseded it.
+      // This includes a member that learns only now that a twin, since closed, has superseded it.
       members.stream().filter(TortureMember::isOut)
-          .forEach(member -> member.asked("join", member.member().join()));
-      return whole.missing();
+          .forEach(member -> member.track("join", member.member().join()));
+      return recoveryCheck.missing();
     });
     await(() -> TortureElections.missing(members));
     await(this::locksInUse);
-    await(() -> whole.unknownTo(observer));
+    await(() -> recoveryCheck.unknownTo(observer));
     recovery = Duration.ofNanos(System.nanoTime() - began);
-    members.forEach(member -> await(() -> whole.complaints(member)));
+    members.forEach(member -> await(() -> recoveryCheck.complaints(member)));
     users.check();
-    members.forEach(member -> member.asked("leave", member.member().leave()));
-    await(whole::open);
+    members.forEach(member -> member.track("leave", member.member().leave()));
+    await(recoveryCheck::open);
     List.copyOf(members).forEach(member -> close(member, Trouble.CRASHED));
     await(() -> nodes().flatMap(node -> threadNames(NAME, node).stream()).collect(Collectors.joining(" ")));
   }
 
-  /**
-   * Waits until this is empty.
-   *
-   * @param missing what there is to wait for
-   */
+  /** Waits until the description of unmet conditions is empty, and records a violation on a timeout. */
   private void await(Supplier<String> missing) {
     try {
       Await.until(missing, () -> missing.get().isEmpty());
     } catch (AssertionError e) {
-      log.wrong("after the trouble: " + e.getMessage());
+      log.violation("during recovery: " + e.getMessage());
     }
   }
 

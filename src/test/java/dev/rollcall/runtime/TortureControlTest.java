@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@link TortureTest} would notice: each of its checks is shown what it must not let pass. */
+/** Negative controls for {@link TortureTest}: each of its checks must detect a deliberate violation. */
 class TortureControlTest {
   private static final NodeId SELF = NodeId.of("t1");
   private static final NodeId OTHER = NodeId.of("t2");
@@ -34,13 +34,13 @@ class TortureControlTest {
   private static final PrimaryInfo SECOND = new PrimaryInfo(OTHER, 2, 2, Instant.EPOCH);
 
   @Test
-  void a_clock_beyond_the_drift_that_is_allowed_makes_two_primaries_and_runs_actors_twice() {
+  void excessive_clock_drift_is_detected_as_two_primaries_and_duplicate_actors() {
     try (Torture torture = new Torture(1)) {
-      torture.startCalmly(4);
+      torture.startWithoutFaults(4);
       assertThat(torture.log().findings()).isEmpty();
       TortureMember primary = torture.primary();
       primary.clock().run(0.1, 0.1);
-      primary.way().cut();
+      primary.link().cut();
       Await.until(() -> "two primaries and an actor that runs twice are seen, not " + torture.log().findings(),
           () -> isSeen(torture, "of primary: claimed by " + primary.node())
               && isSeen(torture, "of actor1: claimed by " + primary.node()));
@@ -48,21 +48,21 @@ class TortureControlTest {
   }
 
   @Test
-  void only_a_change_of_an_actor_may_end_without_a_known_outcome() {
+  void an_unknown_outcome_is_accepted_only_for_requests_that_change_an_actor() {
     try (Torture torture = new Torture(1)) {
-      torture.startCalmly(1);
+      torture.startWithoutFaults(1);
       CompletableFuture<Void> unknown = CompletableFuture.failedFuture(new OutcomeUnknownException("not known yet"));
-      torture.primary().askedToChange("activate", unknown);
+      torture.primary().trackActorChange("activate", unknown);
       assertThat(torture.log().findings()).isEmpty();
-      torture.primary().asked("join", unknown);
+      torture.primary().track("join", unknown);
       assertThat(torture.log().findings()).singleElement().asString().contains("join ended with");
     }
   }
 
   @Test
-  void a_lock_or_a_queue_entry_that_is_left_behind_is_found() {
+  void a_leaked_lock_or_queue_entry_is_detected() {
     try (Torture torture = new Torture(1)) {
-      torture.startCalmly(3);
+      torture.startWithoutFaults(3);
       assertThat(torture.locksInUse()).isEmpty();
 
       torture.members().forEach(process -> process.member().lock("a").acquireAsync());
@@ -74,7 +74,7 @@ class TortureControlTest {
   @ParameterizedTest
   @CsvSource({"t1, 2, two unclosed holders", "t2, 2, 1 of the lock a: claimed by t1", "t2, 1, but claimed by t2",
       "t2, 2, held after it was closed"})
-  void a_lock_that_is_always_held_is_found(String second, long term, String finding) {
+  void a_lock_that_always_claims_to_be_held_is_detected(String second, long term, String finding) {
     TortureLog log = new TortureLog();
     try (TortureLocks locks = new TortureLocks(List.of(), log)) {
       locks.hold("t1", "a", alwaysHeld(1), () -> locks.hold(second, "a", alwaysHeld(term), () -> {}));
@@ -94,7 +94,7 @@ class TortureControlTest {
   }
 
   @Test
-  void an_older_claim_is_wrong_after_a_newer_one_and_not_before() {
+  void a_claim_to_an_older_term_is_a_violation_only_after_a_newer_claim() {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 2, "t2#2", 20, 30)).isEmpty();
     assertThat(claims.add("primary", 1, "t1#1", 10, 40)).as("may have been before").isEmpty();
@@ -103,14 +103,14 @@ class TortureControlTest {
   }
 
   @Test
-  void two_claims_to_one_term_are_wrong_whenever_they_are_made() {
+  void two_claimants_of_one_term_are_always_a_violation() {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 1, "t1#1", 10, 20)).isEmpty();
     assertThat(claims.add("primary", 1, "t2#2", 10, 20)).isNotEmpty();
   }
 
   @Test
-  void a_stale_write_is_found_in_what_the_store_holds() {
+  void a_committed_write_with_a_stale_fence_is_detected() {
     MemoryStore store = new MemoryStore();
     FencedWrites writes = new FencedWrites();
     write(store, new Write("primary", 1, "t1#1"));
@@ -136,7 +136,7 @@ class TortureControlTest {
     }
   }
 
-  /** Events in an order in which no member may tell them. */
+  /** Illegal sequences of callbacks. */
   enum Forged {
     JOINED_TWICE(order -> order.joined(SELF, ALONE)),
     JOINED_BEFORE_THE_VIEW_CHANGED(order -> order.joined(OTHER, BOTH)),
@@ -192,21 +192,21 @@ class TortureControlTest {
   @ParameterizedTest
   @EnumSource
   void events_out_of_order_are_found(Forged forged) {
-    List<String> wrong = new ArrayList<>();
-    EventOrder order = new EventOrder(SELF, wrong::add);
+    List<String> violations = new ArrayList<>();
+    EventOrder order = new EventOrder(SELF, violations::add);
     order.viewChanged(MembershipView.NONE, ALONE);
     order.joined(SELF, ALONE);
-    assertThat(wrong).isEmpty();
+    assertThat(violations).isEmpty();
     forged.events.accept(order);
-    assertThat(wrong).isNotEmpty();
+    assertThat(violations).isNotEmpty();
   }
 
   @Test
-  void what_is_wrong_is_told_with_the_latest_events_of_the_nodes_that_it_names() {
+  void a_violation_is_reported_with_the_latest_events_of_the_nodes_it_names() {
     TortureLog log = new TortureLog();
-    log.tell("t1", "t1/1 leaves");
-    log.tell("t11", "t11/2 joins");
-    log.wrong("t1/1 does not answer");
+    log.event("t1", "t1/1 leaves");
+    log.event("t11", "t11/2 joins");
+    log.violation("t1/1 does not answer");
     assertThat(log.findings()).singleElement().asString().contains("t1/1 leaves").doesNotContain("t11");
     assertThat(log.missing()).isNotEmpty();
   }

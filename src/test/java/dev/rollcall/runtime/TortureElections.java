@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * What one member of a {@link Torture} does with elections. It stands for {@link #STEADY} from its start, with a job
- * that throws and outlasts the lead at random. For the others it stands and resigns as its users please. Thread-safe.
+ * The election workload of one member in a {@link Torture}. The member always campaigns for {@link #STEADY}, with a job
+ * that randomly throws or outlasts its term. It enters and leaves the other elections at random. Thread-safe.
  */
 final class TortureElections {
   static final String STEADY = "steady";
-  static final List<String> PASSING = List.of("job1", "job2", "job3");
-  static final List<String> ALL = Stream.concat(Stream.of(STEADY), PASSING.stream()).toList();
+  static final List<String> OCCASIONAL = List.of("job1", "job2", "job3");
+  static final List<String> ALL = Stream.concat(Stream.of(STEADY), OCCASIONAL.stream()).toList();
 
   private final TortureMember process;
   private final HostileCode code;
@@ -43,33 +43,36 @@ final class TortureElections {
   private void job() throws InterruptedException {
     try {
       if (jobs.incrementAndGet() > 1) {
-        log.wrong(process + " runs its job twice");
+        log.violation(process + " runs its job twice");
       }
       code.mayFail(0.3, Trouble.JOB_THROWS);
       Thread.sleep(Long.MAX_VALUE);
     } finally {
-      code.mayBlock(0.3, Trouble.JOB_GOES_ON);
+      code.mayBlock(0.3, Trouble.JOB_OUTLASTS_TERM);
       jobs.decrementAndGet();
     }
   }
 
-  /** Does one thing that a user may do with an election. */
+  /** Makes one random call on a random election. */
   void use(Random random) {
-    Election election = election(PASSING.get(random.nextInt(PASSING.size())));
+    Election election = election(OCCASIONAL.get(random.nextInt(OCCASIONAL.size())));
     switch (random.nextInt(5)) {
       case 0, 1 -> election.campaign();
       case 2 -> election.campaign().cancel(true);
-      case 3 -> process.asked("resign from " + election.name(), election.resign());
-      default -> process.asked("leader of " + election.name(), election.leader());
+      case 3 -> process.track("resign from " + election.name(), election.resign());
+      default -> process.track("leader of " + election.name(), election.leader());
     }
   }
 
-  /** Stands for no election but the steady one. */
+  /** Resigns from all elections except {@link #STEADY}. */
   void resign() {
-    PASSING.forEach(name -> process.asked("resign from " + name, election(name).resign()));
+    OCCASIONAL.forEach(name -> process.track("resign from " + name, election(name).resign()));
   }
 
-  /** What is missing until one leads the steady election and runs the job, and the store has no leader of any other. */
+  /**
+   * Returns an empty string if exactly one member leads {@link #STEADY} and runs its job, and no other election has a
+   * leader. Otherwise, describes the unmet condition.
+   */
   static String missing(Collection<TortureMember> members) {
     List<TortureMember> leaders =
         members.stream().filter(member -> member.member().election(STEADY).isLeader()).toList();
@@ -78,12 +81,12 @@ final class TortureElections {
       return "one leads and runs the job, not " + leaders + " and " + working + "; ";
     }
     ClusterMember any = leaders.get(0).member();
-    List<String> led = PASSING.stream().flatMap(name -> any.election(name).leader()
+    List<String> led = OCCASIONAL.stream().flatMap(name -> any.election(name).leader()
         .thenApply(leader -> leader.map(found -> name + " by " + found)).join().stream()).toList();
-    return led.isEmpty() ? "" : "no election is led that nobody stands for, not " + led + "; ";
+    return led.isEmpty() ? "" : "no election without candidates has a leader, not " + led + "; ";
   }
 
-  /** Judges that the lead is gained and lost in turns, and that terms do not fall. */
+  /** Checks that {@code gained} and {@code lost} alternate, and that terms never decrease. */
   private final class Order implements ElectionListener {
     private final String name;
     /** The latest term; negative once it is lost. */
@@ -96,19 +99,19 @@ final class TortureElections {
     @Override
     public void gained(long term) {
       long before = latest.getAndSet(term);
-      heard("gained", term, before <= 0 && term >= -before, Trouble.LEAD_GAINED);
+      onCallback("gained", term, before <= 0 && term >= -before, Trouble.LEAD_GAINED);
     }
 
     @Override
     public void lost(long term) {
-      heard("lost", term, latest.getAndSet(-term) == term, Trouble.LEAD_LOST);
+      onCallback("lost", term, latest.getAndSet(-term) == term, Trouble.LEAD_LOST);
     }
 
-    private void heard(String event, long term, boolean isInOrder, Trouble news) {
-      log.count(news);
-      log.tell(process.node().value(), process + " " + event + " " + name + " " + term);
+    private void onCallback(String event, long term, boolean isInOrder, Trouble counter) {
+      log.count(counter);
+      log.event(process.node().value(), process + " " + event + " " + name + " " + term);
       if (!isInOrder) {
-        log.wrong(process + " is told " + event + " " + term + " of " + name + " out of order");
+        log.violation(process + " received " + event + " " + term + " of " + name + " out of order");
       }
       code.mayBlock(0.03, Trouble.LISTENER_BLOCKS);
       code.mayFail(0.1, Trouble.LISTENER_THROWS);

@@ -37,7 +37,7 @@ final class TortureLocks implements AutoCloseable {
   private final Set<String> unclosed = ConcurrentHashMap.newKeySet();
   private final Claims claims = new Claims();
   private final AtomicLong grants = new AtomicLong();
-  private volatile boolean over;
+  private volatile boolean stopped;
 
   TortureLocks(List<TortureMember> members, TortureLog log) {
     this.members = members;
@@ -57,9 +57,9 @@ final class TortureLocks implements AutoCloseable {
   }
 
   private void contend(Random random) {
-    while (!over) {
+    while (!stopped) {
       List<TortureMember> running = List.copyOf(members);
-      // Mostly the first ones, so that threads also meet at one member.
+      // Prefer the first members, so that threads also contend within one member.
       TortureMember process = running.get(random.nextInt(1 + random.nextInt(running.size())));
       String name = NAMES.get(random.nextInt(NAMES.size()));
       try {
@@ -67,7 +67,7 @@ final class TortureLocks implements AutoCloseable {
         Optional<Held> held = request(process.member().lock(name), random);
         log.count(held.isPresent() ? Trouble.LOCK_ACQUIRED : Trouble.LOCK_BUSY);
         if (held.isPresent()) {
-          hold(process.toString(), name, held.get(), () -> LockSupport.parkNanos(aWhile(random).toNanos()));
+          hold(process.toString(), name, held.get(), () -> LockSupport.parkNanos(randomDuration(random).toNanos()));
         }
       } catch (InterruptedException e) {
         log.count(Trouble.LOCK_INTERRUPTED);
@@ -77,14 +77,14 @@ final class TortureLocks implements AutoCloseable {
         Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
         if (!(cause instanceof IllegalStateException || cause instanceof StoreUnavailableException)
             || cause.toString().contains("not reentrant")) {
-          log.wrong("a user of the lock " + name + " at " + process + " got " + cause);
+          log.violation("a user of the lock " + name + " at " + process + " got " + cause);
         }
       }
     }
   }
 
-  /** Mostly short, but may be as long as a lease. */
-  private static Duration aWhile(Random random) {
+  /** Returns a random duration that is usually short, but can be as long as a lease. */
+  private static Duration randomDuration(Random random) {
     return Duration.ofNanos(random.nextLong(1_000_000_000L >> random.nextInt(14)));
   }
 
@@ -93,8 +93,9 @@ final class TortureLocks implements AutoCloseable {
     return switch (random.nextInt(4)) {
       case 0 -> lock.tryAcquire();
       case 1 -> Optional.of(lock.acquire());
-      case 2 -> Optional.of(lock.acquire(aWhile(random)));
-      default -> Optional.of(await(lock.acquireAsync(), random.nextBoolean() ? aWhile(random) : Duration.ofDays(1)));
+      case 2 -> Optional.of(lock.acquire(randomDuration(random)));
+      default ->
+        Optional.of(await(lock.acquireAsync(), random.nextBoolean() ? randomDuration(random) : Duration.ofDays(1)));
     };
   }
 
@@ -111,13 +112,13 @@ final class TortureLocks implements AutoCloseable {
     }
   }
 
-  /** Checks the holder before and after its work, and closes it. */
+  /** Checks mutual exclusion before and after the work, and then releases the lock. */
   void hold(String process, String name, Held held, Runnable work) {
     String place = "the lock " + name + " at " + process;
     String holder = process + " in grant " + grants.incrementAndGet();
     try (held) {
       if (!unclosed.add(place)) {
-        log.wrong(place + " has two unclosed holders");
+        log.violation(place + " has two unclosed holders");
       }
       claim(name, held, holder);
       work.run();
@@ -125,23 +126,23 @@ final class TortureLocks implements AutoCloseable {
       unclosed.remove(place);
     }
     if (held.isHeld()) {
-      log.wrong(place + " is held after it was closed");
+      log.violation(place + " is held after it was closed");
     }
   }
 
   private synchronized void claim(String name, Held held, String holder) {
     long before = System.nanoTime();
     if (held.isHeld()) {
-      claims.add("the lock " + name, held.term(), holder, before, System.nanoTime()).forEach(log::wrong);
+      claims.add("the lock " + name, held.term(), holder, before, System.nanoTime()).forEach(log::violation);
     }
   }
 
-  /** Makes no more requests. Those that wait are not given up. */
+  /** Stops making new lock requests, without cancelling pending ones. */
   void stop() {
-    over = true;
+    stopped = true;
   }
 
-  /** Returns what is missing until all requests have ended, and no live process holds a lock or is in its queue. */
+  /** Describes the pending requests, and the live processes that hold or await a lock. Empty if there are none. */
   String missing(Store store, Keys keys) {
     List<String> left = new ArrayList<>();
     threads.stream().filter(Thread::isAlive).forEach(thread -> left.add(thread.getName() + " waits"));

@@ -17,31 +17,31 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a torture did, kind by kind; the latest events of each node; and what was found wrong. Thread-safe. */
+/** The fault counts, latest events per node, and violations of a {@link Torture} run. Thread-safe. */
 final class TortureLog {
   /** Events kept for each node. */
-  private static final int LATEST = 40;
-  private static final int MOST_FINDINGS = 100;
+  private static final int MAX_EVENTS = 40;
+  private static final int MAX_FINDINGS = 100;
 
-  /** Nodes of a torture have names of this form. */
+  /** Matches the node ids in the description of a violation. */
   private static final Pattern NODE = Pattern.compile("\\bt\\d+\\b");
 
-  /** Each is to happen in each torture. */
+  /** The faults and outcomes that must each occur at least once in a run. */
   enum Trouble {
-    // of the store
+    // Store faults
     CALL_DELAYED, REPLY_DELAYED, UNAVAILABLE, CONFLICT, UNKNOWN_COMMITTED, UNKNOWN_NOT_COMMITTED, COMMITTED_LATE,
     WATCH_LOST, WATCH_FAILED,
-    // of processes and machines
+    // Process and machine faults
     STARTED, CRASHED, LEFT, REJOINED, CUT, VANISHED, PAUSED, TWIN, CLOCKS_DRIFTED, SUSPENDED, RESIGNED,
-    // of the application's code
+    // Faults in application code
     LISTENER_THROWS, LISTENER_BLOCKS, LISTENER_CALLS_BACK, LISTENER_WAITS, DRAIN_HANGS, METRICS_THROW, PLACEMENT_THROWS,
     PLACEMENT_BLOCKS, PLACEMENT_IS_NONSENSE, TASK_REFUSED, TASK_DELAYED, TASK_LOST, TASK_DONE_BY_CALLER,
-    JOB_THROWS, JOB_GOES_ON,
-    // what comes of it
+    JOB_THROWS, JOB_OUTLASTS_TERM,
+    // Resulting callbacks
     SUSPECTED, FAILED, SUPERSEDED, LEASE_LOST, LEASE_REGAINED, ELECTED, ACTIVATED, DEACTIVATED, LEAD_GAINED, LEAD_LOST,
-    // of those who lock
+    // Outcomes of lock requests
     LOCK_ACQUIRED, LOCK_BUSY, LOCK_TIMED_OUT, LOCK_INTERRUPTED, LOCK_CANCELLED,
-    // of those who write
+    // Outcomes of fenced writes
     WRITTEN_BY_PRIMARY, WRITTEN_BY_ACTOR, STALE_PRIMARY_REFUSED, STALE_ACTOR_REFUSED
   }
 
@@ -65,26 +65,26 @@ final class TortureLog {
     return (System.nanoTime() - beganNanos) / 1_000_000;
   }
 
-  /** Something happened to a node. */
-  void tell(String node, String what) {
+  /** Appends an event to the node's recent history. */
+  void event(String node, String what) {
     Deque<Event> events = latest.computeIfAbsent(node, any -> new ArrayDeque<>());
     synchronized (events) {
       events.add(new Event(millis(), what));
-      if (events.size() > LATEST) {
+      if (events.size() > MAX_EVENTS) {
         events.remove();
       }
     }
   }
 
-  /** Something is wrong; it names the nodes that are involved. */
-  void wrong(String what) {
-    if (findings.size() >= MOST_FINDINGS) {
+  /** Records a violation, with the latest events of each node that its description names. */
+  void violation(String what) {
+    if (findings.size() >= MAX_FINDINGS) {
       return;
     }
     StringBuilder text = new StringBuilder("at " + millis() + " ms: " + what);
     Matcher nodes = NODE.matcher(what);
-    for (Set<String> told = new TreeSet<>(); nodes.find();) {
-      if (told.add(nodes.group())) {
+    for (Set<String> reported = new TreeSet<>(); nodes.find();) {
+      if (reported.add(nodes.group())) {
         text.append("\n  latest of ").append(nodes.group()).append(':');
         latestOf(nodes.group()).forEach(event -> text.append("\n  ").append(event));
       }
@@ -103,13 +103,13 @@ final class TortureLog {
     return List.copyOf(findings);
   }
 
-  /** The troubles that have not happened. */
+  /** Returns the faults and outcomes that have not occurred yet. */
   Set<Trouble> missing() {
     return Arrays.stream(Trouble.values()).filter(trouble -> !counts.containsKey(trouble))
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Trouble.class)));
   }
 
-  /** How often each trouble happened. */
+  /** Returns the count of each fault and outcome. */
   @Override
   public String toString() {
     return new TreeMap<>(counts).entrySet().stream()

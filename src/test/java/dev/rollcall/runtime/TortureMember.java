@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** One process of a {@link Torture}: a member, what is around it, and what it was asked for. Thread-safe. */
+/** One process of a {@link Torture}: a member with its store link, clocks and pending requests. Thread-safe. */
 final class TortureMember {
   private final int number;
   private final ClusterMember member;
-  private final HookedLink way;
+  private final HookedLink link;
   private final DriftingClock clock;
   private final TortureLog log;
   private final TortureElections elections;
@@ -23,14 +23,12 @@ final class TortureMember {
   private volatile boolean vanishing;
   private volatile boolean closed;
 
-  /**
-   * @param number that no other process of the torture has
-   */
-  TortureMember(int number, ClusterMember member, HookedLink way, DriftingClock clock, HostileCode code,
+  /** Creates a process whose {@code number} is unique within the run. */
+  TortureMember(int number, ClusterMember member, HookedLink link, DriftingClock clock, HostileCode code,
       TortureLog log) {
     this.number = number;
     this.member = member;
-    this.way = way;
+    this.link = link;
     this.clock = clock;
     this.log = log;
     this.elections = new TortureElections(this, code, log);
@@ -44,8 +42,8 @@ final class TortureMember {
     return member.node();
   }
 
-  HookedLink way() {
-    return way;
+  HookedLink link() {
+    return link;
   }
 
   DriftingClock clock() {
@@ -60,93 +58,93 @@ final class TortureMember {
     return closed;
   }
 
-  /** Whether it is cut off from the store for good. */
+  /** Returns whether the process is permanently cut off from the store. */
   boolean isVanishing() {
     return vanishing;
   }
 
-  /** Gives the store back, unless it is gone for good. */
-  void mend() {
+  /** Heals the store link, unless the process is permanently cut off. */
+  void reconnect() {
     if (!vanishing) {
-      way.heal();
+      link.heal();
     }
   }
 
-  /** Ends all trouble of its own that can be ended. */
+  /** Ends the temporary faults of this process: a cut link, a pause and clock drift. */
   void heal() {
-    mend();
+    reconnect();
     resume();
     clock.run(1, 1);
   }
 
   void vanish() {
     vanishing = true;
-    way.cut();
+    link.cut();
   }
 
   boolean isOut() {
     return member.state() == NodeState.LEFT && open.isEmpty();
   }
 
-  /** The member was asked for this, and is to complete it. */
-  void asked(String what, CompletableFuture<?> future) {
-    asked(what, future, TortureMember::isExpected);
+  /** Tracks a request that the member must eventually complete. */
+  void track(String what, CompletableFuture<?> future) {
+    track(what, future, TortureMember::isExpected);
   }
 
-  /** The member was asked to change where an actor runs, and may answer that the outcome is not known yet. */
-  void askedToChange(String what, CompletableFuture<?> future) {
-    asked(what, future, failure -> isExpected(failure) || failure instanceof OutcomeUnknownException);
+  /** Tracks a request that changes an actor's placement, which may also fail with an unknown outcome. */
+  void trackActorChange(String what, CompletableFuture<?> future) {
+    track(what, future, failure -> isExpected(failure) || failure instanceof OutcomeUnknownException);
   }
 
-  /** The member was asked to place an actor, and may also pass on that its strategy threw or returned null. */
-  void askedToPlace(String what, CompletableFuture<?> future) {
-    asked(what, future, failure -> isExpected(failure) || failure instanceof OutcomeUnknownException
+  /** Tracks a placement request, which may also fail because the strategy threw or returned null. */
+  void trackPlacement(String what, CompletableFuture<?> future) {
+    track(what, future, failure -> isExpected(failure) || failure instanceof OutcomeUnknownException
         || HostileCode.MESSAGE.equals(failure.getMessage()) || failure instanceof NullPointerException);
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // Each future is equal to itself alone, as is meant.
-  private void asked(String what, CompletableFuture<?> future, Predicate<Throwable> expected) {
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity on purpose.
+  private void track(String what, CompletableFuture<?> future, Predicate<Throwable> expected) {
     open.put(future, what);
     future.whenComplete((value, failure) -> {
       open.remove(future);
       if (failure != null && !expected.test(failure)) {
-        log.wrong(this + ": " + what + " ended with " + failure);
+        log.violation(this + ": " + what + " ended with " + failure);
       }
     });
   }
 
   private static boolean isExpected(Throwable failure) {
-    // One that is cancelled is an IllegalStateException, too.
+    // This includes CancellationException, a subclass of IllegalStateException.
     return failure instanceof IllegalStateException || failure instanceof StoreUnavailableException;
   }
 
-  /** What the member has not answered yet. */
+  /** Returns the pending requests with their descriptions. */
   Map<CompletableFuture<?>, String> open() {
     return Map.copyOf(open);
   }
 
-  /** Its process stands still wherever it calls the store, until {@link #resume}. */
+  /** Blocks each thread of the process at its next store call, until {@link #resume}. */
   synchronized void pause() {
     if (!paused) {
       paused = true;
-      way.pause();
+      link.pause();
     }
   }
 
   synchronized void resume() {
     if (paused) {
       paused = false;
-      way.resume();
+      link.resume();
     }
   }
 
-  /** Closes the member. All that it was asked for is to be answered then. */
+  /** Closes the member, and records a violation for each request that is still pending. */
   void close() {
     closed = true;
     member.close();
     open.forEach((future, what) -> {
       if (!future.isDone()) {
-        log.wrong(this + ": " + what + " is not completed though it was closed");
+        log.violation(this + ": " + what + " is not completed though it was closed");
       }
     });
   }

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Members with real threads under all that may happen to them. It takes half a minute; {@code -Drollcall.torture=PT10M}
- * has it take longer, and {@code -Drollcall.seed=N} do the same things, though not at the same instants.
+ * Runs {@link Torture} for half a minute. {@code -Drollcall.torture=PT10M} sets another duration, and
+ * {@code -Drollcall.seed=N} repeats the random choices of a run, though not its timing.
  */
 class TortureTest {
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS) // The caller chooses the duration, and each wait has its own limit.
-  void whateverHappensNothingIsWrongAndInTheEndAllIsWell() {
+  void the_cluster_stays_safe_under_random_faults_and_recovers_afterwards() {
     long seed = Long.getLong("rollcall.seed", ThreadLocalRandom.current().nextInt(1 << 30));
     Duration time = Duration.parse(System.getProperty("rollcall.torture", "PT30S"));
     String repeat = Seeds.announce("TortureTest", seed);
@@ -28,10 +28,10 @@ class TortureTest {
       }
       System.out.println("TortureTest: seed " + seed + ", " + torture);
       assertThat(torture.log().findings().stream().limit(3))
-          .as("%s; threads do not run twice alike, so it may take some runs of%n"
+          .as("%s; thread scheduling varies, so it may take some runs of%n"
               + "  mvn -pl src test -Dtest=TortureTest -Drollcall.seed=%s -Drollcall.torture=%s", repeat, seed, time)
           .isEmpty();
-      assertThat(torture.log().missing()).as("troubles that never happened; %s", repeat).isEmpty();
+      assertThat(torture.log().missing()).as("faults that never occurred; %s", repeat).isEmpty();
     }
   }
 }

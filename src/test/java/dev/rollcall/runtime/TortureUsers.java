@@ -20,13 +20,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * The application's threads in a {@link Torture}: they activate, place, move and deactivate actors, stand for
- * elections, take fences, and write behind them through any process, at once or long after.
+ * The application threads of a {@link Torture}. They activate, place, move and deactivate actors, campaign in
+ * elections, and make fenced writes through any process, sometimes long after obtaining the fence.
  */
 final class TortureUsers implements AutoCloseable {
   private static final int THREADS = 4;
-  private static final int FENCES = 60;
-  private static final int OPEN = 20;
+  private static final int MAX_FENCES = 60;
+  private static final int MAX_PENDING = 20;
   private static final int BETWEEN_NANOS = 4_000_000;
   private static final Duration TIMEOUT = Duration.ofMillis(300);
 
@@ -36,11 +36,9 @@ final class TortureUsers implements AutoCloseable {
   private final TortureLog log;
   private final FencedWrites writes = new FencedWrites();
   private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean over;
+  private volatile boolean stopped;
 
-  /**
-   * @param store without any trouble
-   */
+  /** Creates the workload. The store is used to check the writes, and must be free of faults. */
   TortureUsers(List<TortureMember> members, List<ActorId> actors, Store store, TortureLog log) {
     this.members = members;
     this.actors = actors;
@@ -56,28 +54,28 @@ final class TortureUsers implements AutoCloseable {
     threads.forEach(Thread::start);
   }
 
-  /** Judges what was written. */
+  /** Checks the fenced writes committed since the last call. */
   void check() {
-    writes.check(store).forEach(log::wrong);
+    writes.check(store).forEach(log::violation);
   }
 
-  /** How many writes were judged. */
+  /** Returns the number of writes checked so far. */
   long writes() {
     return writes.checked();
   }
 
   private void use(Random random) {
     List<Object> fences = new ArrayList<>();
-    while (!over) {
+    while (!stopped) {
       List<TortureMember> running = List.copyOf(members);
       if (!running.isEmpty()) {
         TortureMember process = running.get(random.nextInt(running.size()));
         try {
           use(process, actors.get(random.nextInt(actors.size())), fences, random);
         } catch (StoreUnavailableException e) {
-          log.tell(process.node().value(), process + " has no store for a write");
+          log.event(process.node().value(), process + " has no store for a write");
         } catch (Throwable e) {
-          log.wrong("a user of " + process + " got " + e + " at " + List.of(e.getStackTrace()));
+          log.violation("a user of " + process + " got " + e + " at " + List.of(e.getStackTrace()));
         }
       }
       LockSupport.parkNanos(random.nextInt(BETWEEN_NANOS));
@@ -87,20 +85,20 @@ final class TortureUsers implements AutoCloseable {
   private void use(TortureMember process, ActorId actor, List<Object> fences, Random random) {
     Actors here = process.member().actors();
     int what = random.nextInt(100);
-    boolean mayAsk = process.open().size() < OPEN;
+    boolean mayAsk = process.open().size() < MAX_PENDING;
     if (what < 8 && mayAsk) {
-      process.askedToChange("activate " + actor, here.activate(actor));
+      process.trackActorChange("activate " + actor, here.activate(actor));
     } else if (what < 12 && mayAsk) {
-      process.askedToPlace("place " + actor, here.place(actor));
+      process.trackPlacement("place " + actor, here.place(actor));
     } else if (what < 15 && mayAsk) {
       process.elections().use(random);
     } else if (what < 20 && here.runs(actor)) {
       NodeId target = NodeId.of("t" + (1 + random.nextInt(Torture.NODES)));
-      process.askedToChange("move " + actor + " to " + target, here.move(actor, target));
+      process.trackActorChange("move " + actor + " to " + target, here.move(actor, target));
     } else if (what < 30 && here.runs(actor)) {
-      process.askedToChange("deactivate " + actor, here.deactivate(actor));
+      process.trackActorChange("deactivate " + actor, here.deactivate(actor));
     } else if (what < 33 && mayAsk) {
-      process.asked("locate " + actor, here.locate(actor));
+      process.track("locate " + actor, here.locate(actor));
     } else if (what < 60) {
       process.member().fence().ifPresent(fences::add);
       here.fence(actor).ifPresent(fences::add);
@@ -109,14 +107,14 @@ final class TortureUsers implements AutoCloseable {
     } else if (!fences.isEmpty()) {
       write(process, fences.get(random.nextInt(fences.size())));
     }
-    if (fences.size() > FENCES) {
+    if (fences.size() > MAX_FENCES) {
       fences.remove(random.nextInt(fences.size()));
     }
   }
 
-  /** The process need not be that of the fence: a write may arrive long after its process is gone. */
+  /** Makes a fenced write through any process, because a write may arrive long after the fence's owner has died. */
   private void write(TortureMember process, Object behind) {
-    try (Transaction transaction = process.way().begin(TIMEOUT)) {
+    try (Transaction transaction = process.link().begin(TIMEOUT)) {
       if (behind instanceof PrimaryFence fence) {
         fence.check(transaction);
         FencedWrites.append(transaction,
@@ -137,7 +135,7 @@ final class TortureUsers implements AutoCloseable {
   /** Waits for the threads to end. */
   @Override
   public void close() {
-    over = true;
+    stopped = true;
     threads.forEach(thread -> Await.until(thread.getName() + " ends", () -> !thread.isAlive()));
   }
 }

@@ -24,10 +24,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * One process's way to a store, with all troubles that a store may make, at random: calls that take long, or too long;
- * replies that come when a lease is over; conflicts; unknown outcomes, some of them applied only later; watches that fail
- * or never fire. It keeps what a store promises: an unknown commit is not applied any more once another transaction has
- * begun. Thread-safe.
+ * One process's link to a store, with random faults: slow calls, timeouts, replies after the lease has expired,
+ * conflicts, unknown outcomes, late commits, and watches that fail or never fire. It keeps the store's contract that a
+ * commit with an unknown outcome is not applied after the next transaction has begun. Thread-safe.
  */
 final class TroubledStore implements Store {
   private static final double FAULTY = 0.15;
@@ -49,12 +48,9 @@ final class TroubledStore implements Store {
   private final BooleanSupplier calm;
   private final ScheduledExecutorService later;
   private final Queue<FutureTask<?>> late = new ConcurrentLinkedQueue<>();
-  private volatile long awayUntilNanos = System.nanoTime();
+  private volatile long unavailableUntilNanos = System.nanoTime();
 
-  /**
-   * @param calm whether there is no trouble any more
-   * @param later commits what is committed late
-   */
+  /** Creates a link that injects no faults while {@code calm} is true, and runs late commits on {@code later}. */
   TroubledStore(Store store, Random random, TortureLog log, BooleanSupplier calm, ScheduledExecutorService later) {
     this.store = store;
     this.random = random;
@@ -75,8 +71,8 @@ final class TroubledStore implements Store {
   @Override
   public Transaction begin(Duration timeout) {
     long end = System.nanoTime() + timeout.toNanos();
-    if (!calm.getAsBoolean() && System.nanoTime() - awayUntilNanos < 0) {
-      throw StoreUnavailableException.withoutStackTrace("the store is away after a late reply");
+    if (!calm.getAsBoolean() && System.nanoTime() - unavailableUntilNanos < 0) {
+      throw StoreUnavailableException.withoutStackTrace("the store is unavailable after a late reply");
     }
     for (FutureTask<?> commit = late.poll(); commit != null; commit = late.poll()) {
       finish(commit);
@@ -179,7 +175,7 @@ final class TroubledStore implements Store {
       if (happens(LATE_REPLY)) {
         log.count(Trouble.REPLY_DELAYED);
         LockSupport.parkNanos(1_000L * random.nextInt(LATE_REPLY_MICROS));
-        awayUntilNanos = System.nanoTime() + 1_000L * random.nextInt(LATE_REPLY_MICROS);
+        unavailableUntilNanos = System.nanoTime() + 1_000L * random.nextInt(LATE_REPLY_MICROS);
       }
       return outcome;
     }

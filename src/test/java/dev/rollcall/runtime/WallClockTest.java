@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Wall clocks that jump, in real time. */
+/** Tests members on real threads whose wall clocks jump. */
 class WallClockTest {
   private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -28,7 +28,7 @@ class WallClockTest {
   }
 
   @Test
-  void aWallClockThatIsSetBackByDaysAgainAndAgainChangesNothing() throws Exception {
+  void a_wall_clock_that_keeps_jumping_backwards_causes_no_failure_or_failover() throws Exception {
     AtomicLong readings = new AtomicLong();
     Instant now = Instant.parse("2024-02-29T23:59:59Z");
     InstantSource backwards = () -> now.minus(Duration.ofDays(readings.incrementAndGet()));
@@ -43,7 +43,7 @@ class WallClockTest {
     members.forEach(m -> assertThat(checks.listener(m).events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));
     assertThat(readings.get()).as("readings of the clock").isPositive();
-    // And elections go on.
+    // Failover must still work with these clocks.
     Await.result(primary.leave());
     assertThat(cluster.awaitPrimary().member()).isNotSameAs(primary);
   }

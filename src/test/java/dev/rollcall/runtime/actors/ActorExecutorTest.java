@@ -21,14 +21,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls about different actors at the same time. */
+/** Tests that an actor executor runs the callbacks of different actors concurrently. */
 class ActorExecutorTest {
   private static final List<ActorId> ACTORS = IntStream.range(0, 8).mapToObj(i -> ActorId.of("a" + i)).toList();
 
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
   private final ExecutorService threads = Executors.newFixedThreadPool(ACTORS.size());
-  private final Queue<String> heard = new ConcurrentLinkedQueue<>();
+  private final Queue<String> events = new ConcurrentLinkedQueue<>();
   private final CountDownLatch starting = new CountDownLatch(ACTORS.size());
   private final CountDownLatch mayStart = new CountDownLatch(1);
 
@@ -50,17 +50,17 @@ class ActorExecutorTest {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      heard.add("activated " + actor);
+      events.add("activated " + actor);
     }
 
     @Override
     public void deactivated(ActorId actor, long epoch) {
-      heard.add("deactivated " + actor);
+      events.add("deactivated " + actor);
     }
   }
 
   @Test
-  void when_a_call_about_an_actor_waits_for_the_member_to_leave_then_it_is_told_at_once() throws Exception {
+  void an_actor_callback_that_waits_for_its_member_to_leave_gets_an_exception() throws Exception {
     CompletableFuture<ClusterMember> started = new CompletableFuture<>();
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     ClusterMember member =
@@ -76,19 +76,19 @@ class ActorExecutorTest {
   }
 
   @Test
-  void when_actors_have_an_executor_then_they_start_side_by_side_and_no_other_event_waits() throws Exception {
+  void actors_start_in_parallel_on_their_executor_without_delaying_other_events() throws Exception {
     ClusterMember member =
         cluster.start("n1", checks.with(builder -> builder.actorListener(new Slow()).actorExecutor(threads))).member();
     ACTORS.forEach(actor -> member.actors().activate(actor).join());
     starting.await();
     cluster.start("n2", checks);
     checks.listener(member).await("joined n2");
-    assertThat(heard).isEmpty();
+    assertThat(events).isEmpty();
     mayStart.countDown();
     member.leave().join();
-    assertThat(heard).as("leaving waits for all of them").hasSize(2 * ACTORS.size());
+    assertThat(events).as("leaving waits for all of them").hasSize(2 * ACTORS.size());
     for (ActorId actor : ACTORS) {
-      assertThat(heard).containsSubsequence("activated " + actor, "deactivated " + actor);
+      assertThat(events).containsSubsequence("activated " + actor, "deactivated " + actor);
     }
   }
 }

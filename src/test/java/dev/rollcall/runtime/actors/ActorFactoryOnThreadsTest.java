@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Members with a factory, as the builder makes them. */
+/** Tests members with an actor factory on real threads. */
 class ActorFactoryOnThreadsTest {
   private static final int OPENING_THREADS = 16;
   private static final int CLOSING_THREADS = 64;
@@ -68,7 +68,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_a_host_is_cut_off_from_the_store_then_none_of_its_32_shards_is_open_at_two_hosts() throws Exception {
+  void no_shard_is_open_on_two_hosts_when_one_is_cut_off_from_the_store() throws Exception {
     Set<ActorId> moved = ConcurrentHashMap.newKeySet();
     Set<ActorId> openTwice = ConcurrentHashMap.newKeySet();
     joined("n2", builder -> builder.actorFactory((shard, fence) -> {
@@ -89,15 +89,15 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_the_store_the_listener_and_all_opens_block_then_the_workers_still_close_with_the_lease() throws Exception {
+  void workers_close_on_lease_expiry_even_if_the_store_listener_and_factory_block() throws Exception {
     CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
     HookedLink link = new HookedLink(cluster.store());
-    ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).actorFactory((actor, fence) -> {
-      if (actor.value().startsWith("slow-")) {
+    ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).actorFactory((id, fence) -> {
+      if (id.value().startsWith("slow-")) {
         blocked.countDown();
         end.await();
       }
-      return open(actor, fence);
+      return open(id, fence);
     }));
     checks.listener(n1).onEvent(event -> {
       if (event.equals("leaseLost")) {
@@ -122,8 +122,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_many_workers_are_slow_to_close_then_they_close_in_parallel_on_a_bounded_number_of_threads()
-      throws Exception {
+  void slow_workers_close_in_parallel_on_a_bounded_number_of_threads() throws Exception {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     CountDownLatch closing = new CountDownLatch(CLOSING_THREADS);
     Semaphore opening = new Semaphore(OPENING_THREADS);
@@ -158,10 +157,10 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_there_is_an_executor_for_actors_then_it_opens_and_closes_the_workers() throws Exception {
+  void workers_open_and_close_on_the_actor_executor_if_one_is_set() throws Exception {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     Queue<String> threads = new ConcurrentLinkedQueue<>();
-    ClusterMember n1 = joined("n1", builder -> builder.config(LONG_LEASE).actorExecutor(own).actorFactory((id, fence) -> {
+    ClusterMember n1 = joined("n1", b -> b.config(LONG_LEASE).actorExecutor(own).actorFactory((id, fence) -> {
       threads.add("open on " + Thread.currentThread().getName());
       return () -> threads.add("close on " + Thread.currentThread().getName());
     }));
@@ -175,7 +174,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_only_one_member_has_a_factory_then_all_actors_are_placed_there() throws Exception {
+  void actors_are_placed_on_the_only_member_with_a_factory() throws Exception {
     ClusterMember n1 = joined("n1", builder -> builder.config(LONG_LEASE));
     ClusterMember n2 = joined("n2", builder -> builder.config(LONG_LEASE).actorFactory(this::open));
     awaitActive(n1, 2);
@@ -186,14 +185,14 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void when_a_member_has_a_factory_and_a_listener_then_it_does_not_start() {
+  void a_member_with_both_a_factory_and_an_actor_listener_does_not_start() {
     assertThatThrownBy(
         () -> joined("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
   }
 
   @Test
-  void when_a_member_has_a_factory_and_hosts_no_actors_then_it_does_not_start() {
+  void a_member_with_a_factory_but_hosting_disabled_does_not_start() {
     ClusterMember.Builder builder = ClusterMember.builder("test", NodeId.of("n1"), new MemoryStore())
         .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
 

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which members take actors. */
+/** Tests which members are eligible to host actors. */
 class HostsActorsTest {
   private static final List<ActorId> ACTORS = List.of(ActorId.of("a"), ActorId.of("b"), ActorId.of("c"));
 
@@ -49,7 +49,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_a_member_has_no_actor_listener_then_it_is_given_no_actors_of_hosts_that_leave() {
+  void a_member_without_an_actor_listener_gets_no_actors_from_leaving_hosts() {
     UnaryOperator<ClusterMember.Builder> listens = builder -> builder.actorListener(new ActorListener() {});
     ClusterMember first = joined("host1", listens);
     ACTORS.forEach(actor -> first.actors().activate(actor).join());
@@ -63,7 +63,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_a_member_hosts_no_actors_then_it_gets_none_and_they_wait_for_a_member_that_does() {
+  void actors_wait_for_an_eligible_host_instead_of_moving_to_a_member_with_hosting_disabled() {
     ClusterMember first = joined("host1", builder -> builder);
     ACTORS.forEach(actor -> first.actors().activate(actor).join());
     ClusterMember gateway = joined("gateway", builder -> builder.hostsActors(false));
@@ -77,7 +77,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_a_member_that_hosts_no_actors_places_some_then_they_run_at_the_others_in_equal_shares() {
+  void a_member_with_hosting_disabled_places_actors_evenly_on_the_others() {
     List<ClusterMember> hosts = List.of(joined("host1", builder -> builder.actorListener(new ActorListener() {})),
         joined("host2", builder -> builder.actorListener(new ActorListener() {})));
     Actors gateway = joined("gateway", builder -> builder.hostsActors(false)).actors();
@@ -91,7 +91,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_a_member_that_takes_actors_joins_then_it_gets_those_of_a_member_without_a_listener() {
+  void a_new_host_takes_over_the_actors_of_a_member_without_an_actor_listener() {
     ClusterMember gateway = joined("gateway", builder -> builder);
     ACTORS.forEach(actor -> gateway.actors().place(actor).join());
     awaitAllAt(gateway);
@@ -99,7 +99,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_an_earlier_build_moves_an_actor_to_a_member_that_hosts_none_then_it_moves_on() {
+  void an_actor_that_an_earlier_build_moved_to_an_ineligible_host_moves_again() {
     ClusterMember host = joined("host", builder -> builder.actorListener(new ActorListener() {}));
     ActorId actor = ACTORS.get(0);
     host.actors().activate(actor).join();

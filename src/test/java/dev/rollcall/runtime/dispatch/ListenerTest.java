@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the application's code may do, and may do wrong, where a member calls it. */
+/** Tests listeners, metrics and executors that block, throw or call back into their member. */
 class ListenerTest {
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -53,7 +53,7 @@ class ListenerTest {
   }
 
   @Test
-  void eventsComeInTheirOrderOnOneThreadThatIsNotTheMembers() throws Exception {
+  void events_are_delivered_in_order_on_the_listener_thread() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks).member();
     checks.listener(n1).await("joined n2");
@@ -68,14 +68,14 @@ class ListenerTest {
   }
 
   @Test
-  void allMethodsMayBeCalledFromACallbackAndFromOthersMeanwhile() throws Exception {
+  void member_methods_can_be_called_from_a_callback_and_concurrently_from_another_thread() throws Exception {
     for (String last : List.of("leave", "close")) {
       ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
       CountDownLatch called = new CountDownLatch(1);
       checks.listener(n1).onEvent(event -> {
         if (event.equals("joined n1")) {
           callsEverythingHarmless(n1);
-          // A lock that the caller of this callback held would keep this thread waiting.
+          // This thread would block if the member held a lock while invoking the callback.
           Thread other = new Thread(() -> {
             callsEverythingHarmless(n1);
             end(n1, last);
@@ -104,7 +104,7 @@ class ListenerTest {
   }
 
   @Test
-  void aSlowListenerDelaysNoHeartbeatAndHearsAllInTheEnd() throws Exception {
+  void a_slow_listener_delays_no_heartbeat_and_misses_no_event() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     CountDownLatch slow = new CountDownLatch(1);
     checks.listener(n1).onEvent(event -> Await.opened(slow));
@@ -112,7 +112,7 @@ class ListenerTest {
     awaitHeartbeats(cluster, "n1", 20);
     Await.until("n1 is primary under a valid lease", () -> n1.isPrimary() && !n1.leaseLeft().isZero());
     Await.until("the first callback has begun", () -> !checks.listener(n1).events().isEmpty());
-    assertThat(joined).as("completes after what led there was told").isNotDone();
+    assertThat(joined).as("completes only after its callbacks").isNotDone();
     assertThat(checks.listener(n1).events()).hasSize(1);
     slow.countDown();
     Await.result(joined);
@@ -121,16 +121,16 @@ class ListenerTest {
   }
 
   @Test
-  void whatAListenerThrowsConcernsThatCallOnly() throws Exception {
+  void an_exception_in_a_callback_does_not_affect_later_callbacks() throws Exception {
     List<Runnable> throwers = List.of(
         () -> {
-          throw new IllegalStateException("a test's failure");
+          throw new IllegalStateException("injected failure");
         },
         () -> {
-          throw new AssertionError("a test's failure");
+          throw new AssertionError("injected failure");
         },
         () -> {
-          throw new StackOverflowError("a test's failure");
+          throw new StackOverflowError("injected failure");
         });
     AtomicInteger events = new AtomicInteger();
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
@@ -143,19 +143,19 @@ class ListenerTest {
   }
 
   @Test
-  void metricsThatThrowDoNoHarm() throws Exception {
+  void exceptions_from_metrics_do_not_affect_the_member() throws Exception {
     AtomicInteger calls = new AtomicInteger();
     MemberMetrics metrics = new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         calls.incrementAndGet();
-        throw new IllegalStateException("a test's failure");
+        throw new IllegalStateException("injected failure");
       }
 
       @Override
       public void event(String name) {
         calls.incrementAndGet();
-        throw new AssertionError("a test's failure");
+        throw new AssertionError("injected failure");
       }
     };
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).metrics(metrics));
@@ -171,10 +171,10 @@ class ListenerTest {
   }
 
   @Test
-  void futuresCompleteWhereTheListenerIsTold() throws Exception {
+  void futures_complete_on_the_listener_thread() throws Exception {
     CountDownLatch dependent = new CountDownLatch(1);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
-    // A listener that waits keeps the future from being complete before what depends on it is added.
+    // Block the listener, so that the future cannot complete before the dependent stage is added.
     checks.listener(n1).onEvent(event -> Await.opened(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
     CompletableFuture<MembershipView> joined = n1.join();
@@ -183,18 +183,19 @@ class ListenerTest {
     Await.result(then);
     assertThat(joinedOn.get()).isEqualTo("rollcall-" + cluster.name() + "-n1-listener");
     Await.result(n1.leave());
-    // Who is gone is answered at once, as likely as not before what depends on the answer is added.
+    // A repeated leave completes immediately, often before the dependent stage is added.
     for (int i = 0; i < 200; i++) {
       AtomicReference<String> answeredOn = new AtomicReference<>();
       Await.result(n1.leave().thenRun(() -> answeredOn.set(Thread.currentThread().getName())));
-      assertThat(answeredOn.get()).isIn("rollcall-" + cluster.name() + "-n1-listener", Thread.currentThread().getName());
+      assertThat(answeredOn.get())
+          .isIn("rollcall-" + cluster.name() + "-n1-listener", Thread.currentThread().getName());
     }
   }
 
   @Test
-  void anExecutorThatRefusesLosesNoEventAndNoFuture() throws Exception {
+  void no_event_or_future_is_lost_if_the_executor_rejects_tasks() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.executor(task -> {
-      throw new RejectedExecutionException("a test's failure");
+      throw new RejectedExecutionException("injected failure");
     }))).member();
     Await.result(n1.join());
     checks.listener(n1).await("joined n1");

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Elections where threads of the application matter. */
+/** Tests elections whose jobs, listeners and callers run on real threads. */
 class ElectionThreadsTest {
   /** No lease expires during a test, so leadership changes only if a leader resigns. */
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
@@ -52,8 +52,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void when_the_leader_is_closed_then_its_job_has_ended_and_another_leads_long_before_the_lease_is_over()
-      throws Exception {
+  void closing_a_leader_stops_its_job_and_hands_over_before_the_lease_expires() throws Exception {
     cluster.start(2, checks);
     CountDownLatch begun = new CountDownLatch(1);
     AtomicBoolean runs = new AtomicBoolean();
@@ -75,10 +74,10 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void when_a_job_resigns_then_it_must_not_wait_and_another_leads_once_it_has_ended() throws Exception {
+  void a_job_that_resigns_cannot_await_the_resignation_and_delays_the_handover_until_it_ends() throws Exception {
     cluster.start(2, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-    CountDownLatch goesOn = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
     reports(0).whileLeading(() -> {
       CompletableFuture<Void> resigned = reports(0).resign();
       try {
@@ -87,7 +86,7 @@ class ElectionThreadsTest {
         thrown.complete(e);
       }
       boolean interrupted = false;
-      while (!interrupted || goesOn.getCount() > 0) {
+      while (!interrupted || released.getCount() > 0) {
         interrupted |= Thread.interrupted();
         sleep(1);
       }
@@ -96,12 +95,12 @@ class ElectionThreadsTest {
     CompletableFuture<Long> other = reports(1).campaign();
     assertThatThrownBy(() -> other.get(300, TimeUnit.MILLISECONDS)).as("the job still runs")
         .isInstanceOf(TimeoutException.class);
-    goesOn.countDown();
+    released.countDown();
     assertThat(Await.result(other)).isEqualTo(2);
   }
 
   @Test
-  void when_a_job_waits_until_its_member_has_left_then_it_learns_at_once_that_it_must_not() throws Exception {
+  void a_job_that_waits_for_its_member_to_leave_gets_an_exception() throws Exception {
     cluster.start(1, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     reports(0).whileLeading(
@@ -110,7 +109,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void when_a_job_outlasts_the_drain_timeout_then_its_member_leads_again_only_after_its_end() throws Exception {
+  void a_member_whose_job_outlasts_the_drain_timeout_leads_again_only_after_the_job_ends() throws Exception {
     MemberSettings settings = MemberSettings.of(LONG_LEASE).withDrainTimeout(Duration.ofMillis(300));
     cluster.start("n1", checks.with(builder -> builder.settings(settings)));
     CountDownLatch begun = new CountDownLatch(1);
@@ -129,35 +128,34 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void when_a_listener_of_one_election_blocks_then_others_are_told() throws Exception {
+  void a_blocked_listener_of_one_election_does_not_delay_other_elections() throws Exception {
     cluster.start(1, checks);
-    CountDownLatch goesOn = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
     reports(0).listen(new ElectionListener() {
       @Override
       public void gained(long term) {
-        Await.opened(goesOn);
+        Await.opened(released);
       }
     });
     Await.result(reports(0).campaign());
     Await.result(member(0).election("bills").campaign());
     CompletableFuture<Void> resigned = reports(0).resign();
     assertThat(resigned).isNotDone();
-    goesOn.countDown();
+    released.countDown();
     Await.result(resigned);
   }
 
   @Test
-  void when_a_listener_does_not_end_its_work_then_others_lead_after_the_drain_timeout_and_only_the_fence_holds()
-      throws Exception {
+  void a_leader_with_a_blocked_listener_is_replaced_and_fenced_after_the_drain_timeout() throws Exception {
     Duration drain = Duration.ofMillis(300);
     MemberSettings settings = MemberSettings.of(LONG_LEASE).withDrainTimeout(drain);
     cluster.start("n1", checks.with(builder -> builder.settings(settings)));
     cluster.start("n2", checks);
-    CountDownLatch goesOn = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
     reports(0).listen(new ElectionListener() {
       @Override
       public void lost(long term) {
-        Await.opened(goesOn);
+        Await.opened(released);
       }
     });
     Await.result(reports(0).campaign());
@@ -170,11 +168,11 @@ class ElectionThreadsTest {
     try (Transaction transaction = cluster.store().begin()) {
       assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
     }
-    goesOn.countDown();
+    released.countDown();
   }
 
   @Test
-  void when_elections_are_used_once_then_the_member_forgets_them() throws Exception {
+  void an_election_that_is_no_longer_used_is_garbage_collected() throws Exception {
     cluster.start(1, checks);
     WeakReference<Election> used = new WeakReference<>(useOnce());
     WeakReference<Election> led = new WeakReference<>(reports(0));
@@ -198,10 +196,10 @@ class ElectionThreadsTest {
     return once;
   }
 
-  /** Where services of one election run. Those of one member may run together, but none at two members. */
+  /** Counts the running services of one election per member, and detects services on two members at once. */
   private static final class Services {
     private final int[] running = new int[3];
-    private boolean ranApart;
+    private boolean overlapped;
 
     AutoCloseable start(int member) {
       change(member, 1);
@@ -210,7 +208,7 @@ class ElectionThreadsTest {
 
     private synchronized void change(int member, int by) {
       running[member] += by;
-      ranApart |= Arrays.stream(running).filter(count -> count > 0).count() > 1;
+      overlapped |= Arrays.stream(running).filter(count -> count > 0).count() > 1;
     }
 
     synchronized int count() {
@@ -219,8 +217,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void when_many_threads_campaign_and_resign_then_services_run_at_one_member_at_a_time_and_in_the_end_at_one()
-      throws Exception {
+  void services_run_on_one_member_at_a_time_under_concurrent_campaigns_and_resignations() throws Exception {
     int members = cluster.start(3, checks).size();
     Services[] jobs = {new Services(), new Services(), new Services()};
     List<CompletableFuture<Void>> threads = new ArrayList<>();
@@ -257,7 +254,7 @@ class ElectionThreadsTest {
         job(member, job).openWhileLeading(() -> services.start(at));
       }
       Await.until("one runs", () -> services.count() == 1);
-      assertThat(services.ranApart).isFalse();
+      assertThat(services.overlapped).isFalse();
     }
   }
 

@@ -49,7 +49,7 @@ class LockThreadsTest {
     }
   }
 
-  /** Returns a thread that waits for the lock, and completes the future with what that throws. */
+  /** Starts a thread that waits for the lock. The future receives the exception if the wait fails. */
   private static Thread waiting(ClusterMember member, CompletableFuture<Exception> thrown) {
     Thread thread = new Thread(() -> {
       try {
@@ -64,8 +64,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void when_threads_of_two_members_contend_and_some_time_out_then_one_holds_at_a_time_and_none_is_left()
-      throws Exception {
+  void a_contended_lock_has_one_holder_at_a_time_and_ends_up_free_despite_timeouts() throws Exception {
     AtomicInteger inside = new AtomicInteger();
     AtomicLong latest = new AtomicLong();
     List<Callable<Boolean>> users = new ArrayList<>();
@@ -95,7 +94,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void when_a_wait_times_out_or_is_interrupted_then_the_member_does_not_take_the_lock_later() throws Exception {
+  void a_request_that_timed_out_or_was_interrupted_does_not_acquire_the_lock_later() throws Exception {
     Held held = n1.lock("stock").acquire();
     assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ofMillis(20))).isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("the lock stock was not acquired within PT0.02S: ");
@@ -112,7 +111,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void when_the_holder_acquires_again_then_it_is_refused_until_any_thread_has_closed_the_lock() throws Exception {
+  void a_lock_is_not_reentrant_and_any_thread_can_release_it() throws Exception {
     Held held = n1.lock("stock").acquire();
     assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ofSeconds(5)))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("not reentrant");
@@ -122,8 +121,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void when_the_member_is_closed_then_its_waiters_fail_and_the_lock_passes_once_the_holder_has_closed_it()
-      throws Exception {
+  void closing_a_member_fails_its_waiters_and_hands_over_the_lock_after_its_release() throws Exception {
     Held held = n1.lock("stock").acquire();
     CompletableFuture<Void> closed = held.lost().thenRun(held::close).toCompletableFuture();
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
@@ -136,8 +134,8 @@ class LockThreadsTest {
   }
 
   @Test
-  void when_the_holder_closes_its_member_then_it_is_told_and_can_still_close_the_lock() throws Exception {
-    // With a short lease, because closing waits for the holder for a part of it.
+  void a_holder_that_closes_its_member_is_notified_and_can_still_release_the_lock() throws Exception {
+    // Use a shorter lease, because close() waits a third of it for the holder.
     ClusterMember member = cluster.start("n3", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     try (Held held = member.lock("stock").acquire()) {
       member.close();
@@ -157,7 +155,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_thread_that_gave_up_while_the_grant_was_on_its_way_may_ask_again() throws Exception {
+  void a_thread_interrupted_during_a_grant_can_request_the_lock_again() throws Exception {
     CountDownLatch askedAgain = new CountDownLatch(1);
     Thread caller = Thread.currentThread();
     MemberMetrics delaysGrant = new MemberMetrics() {

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Members that join, leave and are closed, in real time. */
+/** Tests joining, leaving and closing on real threads. */
 class JoinAndLeaveTest {
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -52,7 +52,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void membersJoinAndAllSeeAll() throws Exception {
+  void joined_members_see_each_other_and_agree_on_the_primary() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     MembershipView first = Await.result(n1.join());
@@ -71,7 +71,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void membersReadWhatOthersSayOfThemselves() throws Exception {
+  void members_can_read_the_addresses_and_tags_of_their_peers() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(
         builder -> builder.address("n1:7000").tag("rack", "r6").tag("rack", "r7").tag("zone", "z1"))).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.address("n2:7000"))).member();
@@ -85,13 +85,13 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void tagsThatAreTooLongAreRefusedWhereTheyAreSet() {
+  void the_builder_rejects_tags_that_are_too_long() {
     assertThatThrownBy(() -> plainMember(cluster, "n1").tag("text", "x".repeat(1024)))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("1028 bytes");
   }
 
   @Test
-  void aPrimaryThatLeavesIsSucceededAndGone() throws Exception {
+  void a_primary_that_leaves_is_replaced_and_its_record_is_removed() throws Exception {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     ClusterMember primary = cluster.awaitPrimary().member();
     Await.result(primary.leave());
@@ -110,7 +110,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void aDrainThatBlocksCostsNoLease() throws Exception {
+  void a_blocked_drain_hook_does_not_stop_lease_renewal() throws Exception {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE).drain(() -> {
       drained.join();
@@ -125,7 +125,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void whoHasNotJoinedHasLeftAtOnce() throws Exception {
+  void a_member_that_has_not_joined_can_leave_without_the_store() throws Exception {
     StoreLink link = new StoreLink(cluster.store());
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link));
     link.cutOff();
@@ -137,7 +137,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void leavingAndJoiningInOneBreathEndsInAMember() throws Exception {
+  void a_leave_immediately_followed_by_a_join_completes_both_requests() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     for (int i = 0; i < 100; i++) {
       CompletableFuture<Void> left = n1.leave();
@@ -149,7 +149,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void oneThatIsClosedWithoutLeavingIsFailedByTheOthers() throws Exception {
+  void a_member_closed_without_leaving_is_marked_as_failed_by_its_peers() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = cluster.awaitPrimary().member();
     primary.close();
@@ -164,8 +164,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void when_a_member_is_idle_then_it_has_two_threads_and_at_most_one_more_and_none_once_it_is_closed()
-      throws Exception {
+  void an_idle_member_has_two_or_three_threads_and_none_after_close() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     for (int i = 0; i < 3; i++) {
       awaitHeartbeats(cluster, "n1", 3);
@@ -178,8 +177,9 @@ class JoinAndLeaveTest {
     for (ClusterMember member : members) {
       member.close();
       member.close();
-      // An idle teller would end by itself after ten seconds.
-      Await.within(Duration.ofSeconds(8), () -> "these end: " + threadNames(member), () -> threadNames(member).isEmpty());
+      // Wait less than ten seconds, after which an idle listener thread would end anyway.
+      Await.within(Duration.ofSeconds(8), () -> "these end: " + threadNames(member),
+          () -> threadNames(member).isEmpty());
     }
   }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** While a join waits, health says for what. */
+/** Tests that a member's health reports why its join is waiting. */
 class JoinWaitTest {
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -64,7 +64,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_waits_for_another_process_and_says_which_and_until_when() throws Exception {
+  void a_join_blocked_by_a_process_with_the_same_id_reports_it_and_the_takeover_time() throws Exception {
     cluster.start(1, checks);
     TestNode first = cluster.start("n2", checks.with(builder -> builder.config(MEDIUM_LEASE).address("n2:7000")));
     long incarnation = nodeRecord(cluster.store(), first.member()).incarnation();
@@ -82,7 +82,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_that_waits_for_another_process_says_so_when_the_store_is_away() throws Exception {
+  void a_join_blocked_by_another_process_also_reports_a_store_outage() throws Exception {
     cluster.start(1, checks);
     ClusterMember second = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
     var joined = second.join();
@@ -97,7 +97,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_waits_for_a_quorum_and_says_which_nodes_do_not_answer() throws Exception {
+  void a_join_without_a_quorum_reports_the_unreachable_nodes() throws Exception {
     cluster.start(2, checks);
     SwitchedProbes links = new SwitchedProbes();
     links.cutFrom("n1", "n2");
@@ -110,7 +110,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_that_is_given_up_waits_for_nothing() throws Exception {
+  void an_abandoned_join_is_no_longer_reported_as_waiting() throws Exception {
     cluster.start(1, checks);
     ClusterMember second = checks.start(plainMember(cluster, "n1"));
     second.join();

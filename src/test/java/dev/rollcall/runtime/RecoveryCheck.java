@@ -17,24 +17,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says what these members lack to be a whole cluster: nothing, once all trouble has been over for a while. */
-final class WholeCluster {
+/**
+ * Checks whether the members of a {@link Torture} have recovered. Each method describes an unmet condition, or returns
+ * an empty string.
+ */
+final class RecoveryCheck {
   private final List<TortureMember> members;
   private final List<ActorId> actors;
   private final Store store;
   private final Keys keys;
 
-  /**
-   * @param store without any trouble
-   */
-  WholeCluster(List<TortureMember> members, List<ActorId> actors, Store store, Keys keys) {
+  /** Creates the check on a store that must be free of faults. */
+  RecoveryCheck(List<TortureMember> members, List<ActorId> actors, Store store, Keys keys) {
     this.members = members;
     this.actors = actors;
     this.store = store;
     this.keys = keys;
   }
 
-  /** That all are Active in the same view, one is primary, all actors run where they are placed, and nothing is open. */
+  /** Checks that all members are Active in one view, one is primary, placed actors run, and no request is pending. */
   String missing() {
     Set<NodeId> nodes = members.stream().map(TortureMember::node).collect(Collectors.toSet());
     for (TortureMember member : members) {
@@ -64,13 +65,13 @@ final class WholeCluster {
     }
   }
 
-  /** What the members were asked for and have not answered. */
+  /** Checks that no member has a pending request. */
   String open() {
     return members.stream().filter(member -> !member.open().isEmpty())
         .map(member -> member + " answers " + member.open().values()).collect(Collectors.joining("; "));
   }
 
-  /** That an observer knows what the members do. */
+  /** Checks that the observer has the same view and primary as the members. */
   String unknownTo(ClusterObserver observer) {
     ClusterMember member = members.get(0).member();
     List<Object> known = List.of(member.view(), member.primary());
@@ -79,7 +80,7 @@ final class WholeCluster {
         : "the observer knows " + known + ", not " + observed + " " + observer.complaint();
   }
 
-  /** What a member complains of. */
+  /** Checks that the member reports no health issue. */
   String complaints(TortureMember member) {
     MemberHealth health = member.member().health();
     return health.isHealthy() ? "" : member + " is healthy: " + health;
