@@ -146,12 +146,14 @@ class LockThreadsTest {
 
   @Test
   void a_timeout_names_a_holding_thread_that_has_ended() throws Exception {
-    Thread holder = new Thread(new FutureTask<>(() -> n1.lock("stock").acquire()), "importer");
+    FutureTask<Held> acquired = new FutureTask<>(() -> n1.lock("stock").acquire());
+    Thread holder = new Thread(acquired, "importer");
     holder.start();
     holder.join();
 
     assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ZERO))
         .hasMessageContainingAll("n1 holds it", "by the thread \"importer\", which has ended");
+    acquired.get().close();
   }
 
   @Test
