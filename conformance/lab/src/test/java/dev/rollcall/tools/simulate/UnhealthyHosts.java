@@ -1,0 +1,191 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.tools.history.Application;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A simulated cluster with required actors, in which some hosts cannot start actors and some actors start nowhere. An
+ * actor counts as running only while its worker is open. Not thread-safe.
+ */
+final class UnhealthyHosts implements AutoCloseable {
+  private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+  private static final Duration LEASE = CONFIG.leaseDuration();
+  private static final int SAMPLES_PER_LEASE = 10;
+  private static final int OPENING_THREADS = 4;
+  /** The allowed difference between the numbers of workers on two sound hosts. */
+  private static final int MAX_SPREAD = 2;
+
+  private final long seed;
+  private final SplittableRandom random;
+  private final Fleet fleet;
+  private final List<ActorId> startable = actors("shard", 36);
+  private final List<ActorId> poison;
+  private final UnaryOperator<MemberEnvironment> mutation;
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<Semaphore> hungStarts = new ArrayList<>();
+  private final Map<ActorId, Integer> samplesDown = new HashMap<>();
+  private int maxSamplesDown;
+
+  /** How a host's actor factory behaves. Healthy and flaky hosts are sound, and must get their share of actors. */
+  enum Kind {
+    HEALTHY,
+    /** One start in four throws. */
+    FLAKY,
+    /** Every start throws. */
+    BROKEN,
+    /** Every start blocks until the host is repaired. */
+    HUNG
+  }
+
+  /** @param poisonActors the number of actors whose start throws on every host */
+  UnhealthyHosts(long seed, int poisonActors, UnaryOperator<MemberEnvironment> mutation) {
+    this.seed = seed;
+    this.random = new SplittableRandom(seed);
+    this.poison = actors("poison", poisonActors);
+    this.mutation = mutation;
+    this.fleet = new Fleet(Fleet.newStore(), CONFIG, MemberSettings.of(CONFIG), Fleet.Listener.SILENT, seed);
+    fleet.time().allowSleep();
+  }
+
+  private static List<ActorId> actors(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> ActorId.of(prefix + i)).toList();
+  }
+
+  void start(Kind kind) {
+    Node node = new Node(kind);
+    nodes.add(node);
+    List<ActorId> required = Stream.concat(startable.stream(), poison.stream()).toList();
+    fleet.useBuilds((id, time) -> (context, settings, environment) -> MemberActions.STANDARD.start(context, settings,
+        mutation.apply(environment.withFactory((actor, fence) -> node.open(actor), node::submitStart, this::soon)
+            .withActors(required, Optional.empty()))));
+    fleet.add().start();
+  }
+
+  private void soon(Runnable task) {
+    fleet.time().at(fleet.time().nowNanos(), task);
+  }
+
+  /** Makes all hosts healthy, and lets their hung starts return. */
+  void repair() {
+    nodes.forEach(node -> node.kind = Kind.HEALTHY);
+    hungStarts.forEach(start -> fleet.time().wake(start, fleet.time().nowNanos()));
+    hungStarts.clear();
+  }
+
+  void pass(int leases) {
+    for (int i = 0; i < leases * SAMPLES_PER_LEASE; i++) {
+      fleet.time().at(fleet.time().nowNanos() + LEASE.toNanos() * i / SAMPLES_PER_LEASE, () -> {
+        for (ActorId actor : startable) {
+          int down = workers(actor) > 0 ? 0 : samplesDown.getOrDefault(actor, 0) + 1;
+          samplesDown.put(actor, down);
+          maxSamplesDown = Math.max(maxSamplesDown, down);
+        }
+      });
+    }
+    fleet.time().pass(LEASE.multipliedBy(leases));
+  }
+
+  /** Returns the longest time for which a startable actor has had no worker, in leases. */
+  double longestDowntime() {
+    return (double) maxSamplesDown / SAMPLES_PER_LEASE;
+  }
+
+  /** Asserts that all startable actors come to run, evenly spread, and returns how many leases that took. */
+  int awaitBalance(int maxLeases) {
+    int leases = 0;
+    for (; leases < maxLeases && !(notRunning().isEmpty() && spread() <= MAX_SPREAD); leases++) {
+      pass(1);
+    }
+    assertThat(notRunning()).as("actors without exactly one worker; %s", this).isEmpty();
+    assertThat(spread()).as("load imbalance; %s", this).isLessThanOrEqualTo(MAX_SPREAD);
+    return leases;
+  }
+
+  private long workers(ActorId actor) {
+    return nodes.stream().filter(node -> node.open.contains(actor)).count();
+  }
+
+  private List<ActorId> notRunning() {
+    return startable.stream().filter(actor -> workers(actor) != 1).toList();
+  }
+
+  private int spread() {
+    IntSummaryStatistics loads = nodes.stream().filter(node -> node.kind == Kind.HEALTHY || node.kind == Kind.FLAKY)
+        .mapToInt(node -> node.open.size()).summaryStatistics();
+    return loads.getMax() - loads.getMin();
+  }
+
+  /** Crashes all members, and lets the threads of unfinished starts end. */
+  @Override
+  public void close() {
+    fleet.members().forEach(FleetMember::crash);
+    repair();
+    fleet.time().pass(LEASE);
+  }
+
+  @Override
+  public String toString() {
+    return "seed " + seed + " at " + fleet.time().now() + " with " + poison.size() + " poison actors: "
+        + nodes.stream().map(node -> node.kind + "=" + node.open.size()).toList();
+  }
+
+  private final class Node {
+    private final Set<ActorId> open = new HashSet<>();
+    private final Queue<Runnable> queuedStarts = new ArrayDeque<>();
+    private Kind kind;
+    private int threads;
+
+    Node(Kind kind) {
+      this.kind = kind;
+    }
+
+    /** Models a bounded pool, so that starts queue up behind hung ones. */
+    void submitStart(Runnable start) {
+      queuedStarts.add(start);
+      if (threads < OPENING_THREADS) {
+        threads++;
+        soon(() -> {
+          while (!queuedStarts.isEmpty()) {
+            queuedStarts.remove().run();
+          }
+          threads--;
+        });
+      }
+    }
+
+    AutoCloseable open(ActorId actor) {
+      fleet.time().sleep(random.nextLong(LEASE.toNanos() / 50));
+      if (kind == Kind.HUNG) {
+        Semaphore start = new Semaphore(0);
+        hungStarts.add(start);
+        fleet.time().sleep(start);
+      }
+      if (poison.contains(actor) || kind == Kind.BROKEN || (kind == Kind.FLAKY && random.nextInt(4) == 0)) {
+        throw new Application.Failure();
+      }
+      open.add(actor);
+      return () -> open.remove(actor);
+    }
+  }
+}

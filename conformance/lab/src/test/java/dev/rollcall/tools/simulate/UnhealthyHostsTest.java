@@ -1,0 +1,87 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.tools.simulate.UnhealthyHosts.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Simulates random mixes of healthy, flaky, broken and hung hosts, with up to three actors that start nowhere.
+ * {@code -Drollcall.hosts.seeds=N} runs more seeds.
+ */
+class UnhealthyHostsTest {
+  /** A flaky host may be ejected repeatedly by chance, for up to 32 leases each time. */
+  private static final int LEASES_TO_BALANCE = 100;
+  /** The longest ejection, plus the time for a trial and for rebalancing. */
+  private static final int LEASES_TO_READMIT = 32 + 16;
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("rollcall.hosts.seeds", 10));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void every_startable_actor_runs_and_the_load_evens_out_among_the_sound_hosts(long seed) {
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
+    random.ints(2 + random.nextInt(3), 0, Kind.values().length).forEach(i -> kinds.add(Kind.values()[i]));
+    Collections.shuffle(kinds, random);
+    try (UnhealthyHosts cluster = new UnhealthyHosts(seed, random.nextInt(4), UnaryOperator.identity())) {
+      int leasesBetweenJoins = random.nextBoolean() ? 1 : 0;
+      for (Kind kind : kinds) {
+        cluster.start(kind);
+        cluster.pass(leasesBetweenJoins);
+      }
+      cluster.awaitBalance(LEASES_TO_BALANCE);
+      cluster.pass(20);
+      cluster.start(Kind.HEALTHY);
+      cluster.awaitBalance(LEASES_TO_BALANCE);
+      cluster.repair();
+      cluster.awaitBalance(LEASES_TO_READMIT);
+      // An actor may wait for a sound host to join, back off, and exceed the start limit on each hung host.
+      assertThat(cluster.longestDowntime()).as("leases without a worker; %s", cluster)
+          .isLessThanOrEqualTo(kinds.size() + 4.0 + 7 * Collections.frequency(kinds, Kind.HUNG));
+    }
+  }
+
+  @Test
+  void the_check_of_running_actors_fails_if_hung_starts_are_never_given_up() {
+    try (UnhealthyHosts cluster =
+        new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
+      List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
+      assertThatThrownBy(() -> cluster.awaitBalance(LEASES_TO_READMIT)).hasMessageContaining("without exactly one");
+      assertThat(cluster.longestDowntime()).isEqualTo(LEASES_TO_READMIT);
+    }
+  }
+
+  @Test
+  void the_check_of_even_load_fails_if_members_do_not_rebalance() {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnhealthyHostsTest::withoutRebalancing)) {
+      cluster.start(Kind.HEALTHY);
+      cluster.awaitBalance(1);
+      cluster.start(Kind.HEALTHY);
+      assertThatThrownBy(() -> cluster.awaitBalance(LEASES_TO_READMIT)).hasMessageContaining("load imbalance");
+    }
+  }
+
+  private static MemberEnvironment withoutRebalancing(MemberEnvironment all) {
+    return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
+        all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(), all.random(),
+        all.wake())
+        .withFactory(all.actorFactory().orElseThrow(), all.actorExecutor().orElseThrow(), all.closingExecutor())
+        .withActors(all.requiredActors(), all.startTimeout());
+  }
+}
