@@ -1,5 +1,6 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.ActorWorker.CloseReason;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import java.util.Locale;
@@ -112,6 +113,15 @@ public sealed interface Event {
       return source + " need no longer wait for the work on " + name + " in epoch " + epoch;
     }
   }
+
+  /** A start callback has exceeded its time limit, and the member no longer claims the actor. */
+  record StartGivenUp(Source source, Name name, long epoch) implements Event {}
+
+  /** An open worker is about to report a failure through {@link dev.rollcall.ActorWorker#completion}. */
+  record WorkerFailed(Source source, Name name) implements Event {}
+
+  /** The member has called a worker's {@code close} with this reason. */
+  record Closing(Source source, Name name, CloseReason reason, PlacementRecord stored) implements Event {}
 
   /** A change that concerns the whole member rather than one actor or election. */
   enum Fact {

@@ -36,6 +36,8 @@ public final class HistoryChecker {
   private final Map<Worker, Work> latestStarts = new HashMap<>();
   /** The factory workers that were open when their lease expired and have not begun to close. */
   private final Set<Worker> expired = new LinkedHashSet<>();
+  private final Set<Worker> failed = new LinkedHashSet<>();
+  private final Set<Event.StartGivenUp> givenUp = new HashSet<>();
   private final Map<Term, Source> starters = new HashMap<>();
   private final Set<Drained> drained = new HashSet<>();
   private final RequestChecker requests = new RequestChecker(this);
@@ -90,6 +92,12 @@ public final class HistoryChecker {
       happened(member, happened);
     } else if (event instanceof Drained timeout) {
       drained.add(timeout);
+    } else if (event instanceof Event.StartGivenUp start) {
+      givenUp.add(start);
+    } else if (event instanceof Event.WorkerFailed failure) {
+      failed.add(new Worker(failure.source(), failure.name(), 0));
+    } else if (event instanceof Event.Closing closing) {
+      closing(member, closing);
     } else if (event instanceof Seen seen) {
       seen(member, seen);
     } else if (event instanceof Event.Callback callback) {
@@ -176,9 +184,28 @@ public final class HistoryChecker {
             + ", but it is " + Event.describe(placement));
   }
 
-  /** Returns whether work may outlast its placement, because the lease has expired or the drain has timed out. */
+  /** Returns whether work may outlast its placement, because its lease, drain or start has timed out. */
   boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
-    return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch));
+    return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch))
+        || isGivenUp(source, name, epoch);
+  }
+
+  boolean isGivenUp(Source source, Name name, long epoch) {
+    return givenUp.contains(new Event.StartGivenUp(source, name, epoch));
+  }
+
+  private void closing(Member member, Event.Closing event) {
+    Worker worker = new Worker(event.source(), event.name(), 0);
+    Work work = works.get(worker);
+    boolean hasFailed = failed.remove(worker);
+    boolean isTrue = work != null && switch (event.reason()) {
+      case FAILED -> hasFailed;
+      case HANDOVER -> !hasFailed && member.hasLease && isPlaced(worker.source, work.epoch, event.stored());
+      case LOST -> !hasFailed && mayOutlastPlacement(worker.source, worker.name, work.epoch, work.since);
+    };
+    findings.require(isTrue, Property.CLOSE_REASON_IS_TRUE, () -> worker.source + " closes its "
+        + (hasFailed ? "failed " : "") + "worker of " + worker.name + " as " + event.reason()
+        + (member.hasLease ? " with" : " without") + " a lease; the actor is " + Event.describe(event.stored()));
   }
 
   private void callback(Member member, Event.Callback event) {
@@ -244,6 +271,8 @@ public final class HistoryChecker {
             + ", but has not stopped it"));
     expired.forEach(worker -> atRest.require(false, Property.STOPS_WITH_LEASE,
         () -> "the lease of " + worker.source + " expired, but its worker of " + worker.name + " stayed open"));
+    failed.forEach(worker -> atRest.require(false, Property.FAILED_WORKERS_CLOSE,
+        () -> "the worker of " + worker.name + " at " + worker.source + " failed, but stayed open"));
     stored.forEach((name, placement) -> {
       // An election without candidates may keep the record of a leader that is gone.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()

@@ -128,6 +128,10 @@ public final class LockHistory {
       return application == caller;
     }
 
+    public boolean isRefused() {
+      return future.isCompletedExceptionally() && !future.isCancelled();
+    }
+
     public boolean isGranted() {
       return held != null;
     }

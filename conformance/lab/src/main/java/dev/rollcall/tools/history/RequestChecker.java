@@ -23,7 +23,7 @@ final class RequestChecker {
   private final Map<Integer, Request> byNumber = new LinkedHashMap<>();
   /** The requests that may change a placement, in the order of the calls. */
   private final Map<Name, List<Request>> byName = new LinkedHashMap<>();
-  /** For each actor, the position in the history of its latest failed start. */
+  /** For each actor, the position in the history of its latest failed start or worker. */
   private final Map<Name, Integer> failedAt = new HashMap<>();
 
   private static final class Request {
@@ -32,6 +32,8 @@ final class RequestChecker {
     /** The call's result, or null until its future completes. */
     Answered answer;
     int answeredAt = NEVER;
+    /** Whether a start that was given up ran at the caller after the call. Further starts there fail meanwhile. */
+    boolean meetsHungStart;
 
     Request(Called call, int calledAt) {
       this.call = call;
@@ -73,6 +75,11 @@ final class RequestChecker {
       request.answeredAt = position;
       findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
           Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
+    } else if (event instanceof Event.WorkerFailed failure) {
+      failedAt.put(failure.name(), position);
+    } else if (event instanceof Event.Callback late && history.isGivenUp(late.source(), late.name(), late.epoch())) {
+      byName.getOrDefault(late.name(), List.of()).stream().filter(request -> request.isOf(late.source()))
+          .forEach(request -> request.meetsHungStart = true);
     } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
@@ -111,7 +118,7 @@ final class RequestChecker {
           || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
       findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
           () -> request + ", which never completes");
-      if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
+      if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED) && !request.meetsHungStart) {
         long epoch = request.answer.epoch();
         findings.require(
             history.hasStarted(source, name, epoch)
@@ -146,7 +153,7 @@ final class RequestChecker {
     Member member = history.member(source);
     boolean mustStay = last.is(Method.ACTIVATE) && last == requests.get(requests.size() - 1)
         && member.hasLeaseSince(last.calledAt) && member.isActive() && member.askedToLeaveAt < last.calledAt
-        && failedAt.getOrDefault(actor, 0) < last.calledAt;
+        && failedAt.getOrDefault(actor, 0) < last.calledAt && !last.meetsHungStart;
     findings.require(mustStay ? history.runs(source, actor) > 0 : stored.isVacant() == last.is(Method.DEACTIVATE),
         Property.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
   }

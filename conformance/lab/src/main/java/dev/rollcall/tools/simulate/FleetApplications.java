@@ -1,9 +1,13 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorWorker;
 import dev.rollcall.Actors;
 import dev.rollcall.Election;
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.History;
@@ -23,6 +27,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -56,6 +62,7 @@ final class FleetApplications {
   private final Map<NodeId, Map<ScheduledAction, Entry>> faults = new HashMap<>();
   /** The actions that wake the callbacks that are currently sleeping. */
   private final Set<Runnable> sleepers = new LinkedHashSet<>();
+  private final Set<Worker> workers = new LinkedHashSet<>();
   private final Map<String, Violation> violations = new TreeMap<>();
   private long nextReentryNanos;
   private boolean isHealed;
@@ -78,13 +85,13 @@ final class FleetApplications {
       @Override
       public void leaseLost() {
         application.leaseLost();
-        inCallback(process, application, pick(ACTORS));
+        inCallback(process, pick(ACTORS), false);
       }
 
       @Override
       public void leaseRegained() {
         application.leaseRegained();
-        inCallback(process, application, pick(ACTORS));
+        inCallback(process, pick(ACTORS), false);
       }
     };
   }
@@ -101,12 +108,15 @@ final class FleetApplications {
   /** Creates the application of a new process. */
   Application start(FleetMember member, SimulatedProcess process, boolean isSerial) {
     return new Application(history, member.node(), true, isSerial,
-        (application, name, isStart) -> inCallback(process, application, name));
+        (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
   }
 
   /** Injects the entry's fault into the node's callbacks from now on. */
   void inject(FleetMember member, Entry fault) {
     faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
+    if (fault.action() == ScheduledAction.FAIL_WORKERS) {
+      workers.stream().filter(worker -> worker.process == member.simulated()).toList().forEach(Worker::maybeFail);
+    }
   }
 
   boolean hasFaults(FleetMember member) {
@@ -200,7 +210,20 @@ final class FleetApplications {
     return options.get(random.nextInt(options.size()));
   }
 
-  private void inCallback(SimulatedProcess process, Application application, Name name) {
+  /** Every callback leaves its interrupt flag set, as Java code does after catching an InterruptedException. */
+  private void inCallback(SimulatedProcess process, Name name, boolean startsActor) {
+    if (Thread.interrupted()) {
+      violated(Property.CALLBACKS_BEGIN_UNINTERRUPTED, "a callback of " + process.member().node() + " is interrupted");
+    }
+    try {
+      injectFaults(process, name, startsActor);
+    } finally {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void injectFaults(SimulatedProcess process, Name name, boolean startsActor) {
+    Application application = process.application();
     Map<ScheduledAction, Entry> own = faults.getOrDefault(application.node(), Map.of());
     if (fleet.time().nowNanos() >= nextReentryNanos && shouldInject(own.get(ScheduledAction.REENTER_CALLBACKS))) {
       nextReentryNanos = fleet.time().nowNanos() + REENTRY_INTERVAL_NANOS;
@@ -210,6 +233,11 @@ final class FleetApplications {
         application.beginToAwait(request, random.nextInt(4) > 0);
         sleep(process, REENTRY_INTERVAL_NANOS);
       }
+    }
+    Entry hang = own.get(ScheduledAction.HANG_STARTS);
+    if (hang != null && startsActor) {
+      fleet.countFault(ScheduledAction.HANG_STARTS);
+      sleep(process, hang.time().toNanos());
     }
     Entry slow = own.get(ScheduledAction.SLOW_CALLBACKS);
     if (slow != null) {
@@ -222,6 +250,101 @@ final class FleetApplications {
       // Poll health, as a monitor would, before the member has released the failed actor.
       process.inBackground(process.driver()::health);
       throw new Application.Failure();
+    }
+  }
+
+  /** Implements the actor factory of a process. */
+  ActorWorker openWorker(SimulatedProcess process, ActorId actor, Fence fence) {
+    Worker worker = new Worker(process, new Name(false, actor), process.application().openWorker(actor, fence));
+    workers.add(worker);
+    worker.maybeFail();
+    return worker;
+  }
+
+  /** Implements the drain hook of a leaving process, which keeps calling its member for a while. */
+  CompletableFuture<Void> drain(SimulatedProcess process) {
+    // The hook may be delivered after the drain has timed out, or after the application has asked to join again.
+    if (process.driver().state() == NodeState.LEAVING && process.member().isAskedToLeave()) {
+      checkRefusal(process, requestLock(process), true);
+    }
+    call(process, 2);
+    CompletableFuture<Void> drained = new CompletableFuture<>();
+    fleet.time().at(fleet.time().nowNanos() + (isHealed ? 0 : random.nextLong(MAX_GAP_NANOS)),
+        () -> process.inBackground(() -> drained.complete(null)));
+    return drained;
+  }
+
+  private LockHistory.Request requestLock(SimulatedProcess process) {
+    return locks.request(process.application(), process.driver().lock(pick(LOCKS)), false, LockHistory.Request::end);
+  }
+
+  /** Checks whether the member refuses a new lock request before any virtual time has passed. */
+  private void checkRefusal(SimulatedProcess process, LockHistory.Request request, boolean expectsRefusal) {
+    fleet.time().at(fleet.time().nowNanos() + 1, () -> {
+      if (!process.isEnded() && !process.member().isStopped() && request.isRefused() != expectsRefusal) {
+        violated(Property.LOCKS_FOLLOW_LIFECYCLE,
+            request + (expectsRefusal ? " is not refused during the drain" : " is refused during a hand-over"));
+      }
+    });
+  }
+
+  /** A worker that may fail after it has started, and that waits for a lock when it closes for a hand-over. */
+  private final class Worker implements ActorWorker {
+    private final SimulatedProcess process;
+    private final Name name;
+    private final AutoCloseable work;
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+
+    Worker(SimulatedProcess process, Name name, AutoCloseable work) {
+      this.process = process;
+      this.name = name;
+      this.work = work;
+    }
+
+    void maybeFail() {
+      if (shouldInject(faults.getOrDefault(process.member().node(), Map.of()).get(ScheduledAction.FAIL_WORKERS))) {
+        if (random.nextInt(4) == 0 && !process.member().isStopped()) {
+          fail();
+        } else {
+          afterRandomDelay(process, this::fail);
+        }
+      }
+    }
+
+    /** Reports a failure even after the worker was closed, which the member must ignore. */
+    private void fail() {
+      if (!isHealed) {
+        if (workers.remove(this)) {
+          process.application().workerFailed(name);
+        }
+        completion.completeExceptionally(new Application.Failure());
+      }
+    }
+
+    @Override
+    public CompletionStage<?> completion() {
+      return completion;
+    }
+
+    @Override
+    public void close(CloseReason reason) throws Exception {
+      workers.remove(this);
+      process.application().closing(name, reason);
+      if (reason == CloseReason.HANDOVER && !isHealed) {
+        long began = fleet.time().nowNanos();
+        LockHistory.Request request = requestLock(process);
+        sleep(process, 1);
+        if (request.isRefused() && fleet.time().nowNanos() == began + 1) {
+          // A leave that begins at this instant fails all waiters once, but must serve the next request.
+          request = requestLock(process);
+          checkRefusal(process, request, false);
+        }
+        for (long nanos = REENTRY_INTERVAL_NANOS; nanos < MAX_GAP_NANOS && locks.open().contains(request); nanos *= 2) {
+          sleep(process, nanos);
+        }
+        request.end();
+      }
+      work.close();
     }
   }
 

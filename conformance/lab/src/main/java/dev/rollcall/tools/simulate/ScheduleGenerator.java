@@ -41,7 +41,8 @@ public final class ScheduleGenerator {
 
   /** The rates of application actions. They are drawn last, so that they do not change a seed's other faults. */
   private static final Map<ScheduledAction, Double> APPLICATION_RATES = Map.of(ScheduledAction.CALL_API, 5.0,
-      ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0);
+      ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0,
+      ScheduledAction.HANG_STARTS, 1.0, ScheduledAction.FAIL_WORKERS, 1.0);
 
   /** {@link #RATES} plus random API calls and faulty callbacks. */
   public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, APPLICATION_RATES)
@@ -178,7 +179,8 @@ public final class ScheduleGenerator {
         }
         case CAMPAIGN -> campaign(at, of);
         case CALL_API -> add(at, action, of, 1 + random.nextInt(12));
-        case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS -> callbackFault(at, action, of);
+        case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
+          callbackFault(at, action, of);
         case SLOW_READ_VERSION -> storeFault(at, action, random.nextBoolean() ? List.of() : one());
         default -> storeFault(at, action, of);
       }
@@ -307,7 +309,8 @@ public final class ScheduleGenerator {
     /** Adds a callback fault and API calls that trigger it. Slow callbacks may exceed the lease or drain timeout. */
     private void callbackFault(Duration at, ScheduledAction action, List<NodeId> of) {
       add(at, action, of, action == ScheduledAction.SLOW_CALLBACKS
-          ? Duration.ofSeconds(List.of(1, 20, 150).get(random.nextInt(3))) : (Object) 0.5);
+          ? Duration.ofSeconds(List.of(1, 20, 150).get(random.nextInt(3)))
+          : action == ScheduledAction.HANG_STARTS ? Duration.ofSeconds(20 + random.nextInt(130)) : (Object) 0.5);
       add(at, ScheduledAction.CALL_API, of, 1 + random.nextInt(12));
       add(later(at), ScheduledAction.HEAL_CALLBACKS, of, null);
     }

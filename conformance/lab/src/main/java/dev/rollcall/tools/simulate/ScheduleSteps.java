@@ -66,7 +66,7 @@ public final class ScheduleSteps {
         process.inBackground(() -> applications().call(process, (int) entry.number()));
         applications().contend((int) entry.number());
       });
-      case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS ->
+      case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
           each(entry, member -> true, member -> applications().inject(member, entry));
       case HEAL_CALLBACKS -> each(entry, applications()::hasFaults, applications()::heal);
     };

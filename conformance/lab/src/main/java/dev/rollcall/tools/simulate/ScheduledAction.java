@@ -51,6 +51,8 @@ public enum ScheduledAction {
   SLOW_CALLBACKS(0, Argument.TIME),
   FAIL_CALLBACKS(0, Argument.RATE),
   REENTER_CALLBACKS(0, Argument.RATE),
+  HANG_STARTS(0, Argument.TIME),
+  FAIL_WORKERS(0, Argument.RATE),
   HEAL_CALLBACKS(0);
 
   private final String specName =
@@ -80,7 +82,7 @@ public enum ScheduledAction {
 
   /** Returns whether the entry only arms a fault, which is counted when it hits a store call or a callback. */
   boolean isCountedOnInjection(Schedule.Entry entry) {
-    return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS
+    return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS || this == HANG_STARTS
         || (this == NODE_PAUSE && entry.argument() != null);
   }
 
@@ -100,9 +102,9 @@ public enum ScheduledAction {
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The maximum duration of a callback. */
+    /** The maximum duration of a slow callback, or the duration of a hung start. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
-    /** The fraction of commits, watches or callbacks that the fault affects. */
+    /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),
     /** The nodes on the other side of a partition; by default all other nodes. */
     PEERS("a list of nodes, such as [\"n1\"]", true, Argument::nodes),

@@ -36,6 +36,9 @@ import java.util.concurrent.Executor;
 final class SimulatedProcess {
   /** The maximum number of attempts for an application's request. */
   private static final int MAX_ATTEMPTS = 4;
+  /** Half of the applications set this start timeout. The others have the documented default of six leases. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
+  private static final int DEFAULT_START_LEASES = 6;
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -69,8 +72,14 @@ final class SimulatedProcess {
     boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
     this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);
     MemberEnvironment environment = environment(random, isSerial);
-    if (application != null && !isSerial && variant % 2 == 0) {
-      environment = environment.withFactory(application::openWorker, this::inBackground, this::inBackground);
+    if (application != null && !isSerial && variant % 4 != 1) {
+      environment = environment.withFactory((actor, fence) -> applications().openWorker(this, actor, fence),
+          this::inBackground, this::inBackground);
+    }
+    if (application != null) {
+      Optional<Duration> timeout = variant < 5 ? Optional.of(START_TIMEOUT) : Optional.empty();
+      environment = environment.withActors(List.of(), timeout);
+      application.limitStarts(timeout.orElse(config.leaseDuration().multipliedBy(DEFAULT_START_LEASES)));
     }
     this.driver = fleet.build(member.node()).start(context, settings, environment);
     if (application != null) {
@@ -96,7 +105,7 @@ final class SimulatedProcess {
       return new MemberEnvironment(recorder, recorder, metrics(), threads,
           isSerial ? Optional.empty() : Optional.of(threads), threads, threads, threads, threads, threads,
           tries -> tries < MAX_ATTEMPTS, fleet.probes(member), new LeastLoaded(), true,
-          () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
+          () -> applications().drain(this), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
     // With latency, run requests in the background. Inline, they would block the driver, unlike in production.
     Executor workers = task -> (member.latency.equals(Latency.NONE) ? (Executor) Runnable::run : threads).execute(task);
@@ -133,6 +142,14 @@ final class SimulatedProcess {
   /** Returns the process's application, or null if the fleet runs none. */
   Application application() {
     return application;
+  }
+
+  private FleetApplications applications() {
+    return fleet.applications().orElseThrow();
+  }
+
+  FleetMember member() {
+    return member;
   }
 
   boolean hostsActors() {

@@ -14,6 +14,7 @@ import static dev.rollcall.tools.history.Property.WORKS_ONLY_WHILE_PLACED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorHost;
+import dev.rollcall.ActorWorker.CloseReason;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Answered;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Uses forged histories to show that each rule of the checker can fail, and that each exemption applies. */
@@ -219,6 +221,32 @@ class HistoryCheckerTest {
     placeAt(N1);
     callbacks(N1, 1, Stage.STARTS, Stage.FAILED, Stage.STOPS);
     violatesAtOnce(CALLBACKS_ALTERNATE);
+  }
+
+  @Test
+  void a_start_that_was_given_up_may_overlap_but_must_be_stopped_when_it_returns() {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    checker.accept(new Event.StartGivenUp(N1, name, 1));
+    start(N2);
+    callbacks(N1, 1, Stage.STARTED);
+    violatesAtRest(CALLBACKS_ALTERNATE);
+    callbacks(N1, 1, Stage.STOPS, Stage.STOPPED);
+    violatesAtRest();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HANDOVER, LOST", "HANDOVER, FAILED", "LOST, HANDOVER", "LOST, FAILED", "FAILED, HANDOVER",
+      "FAILED, LOST"})
+  void a_close_reason_that_differs_from_the_cause_is_a_violation(CloseReason cause, CloseReason reported) {
+    start(N1);
+    if (cause == CloseReason.LOST) {
+      happens(Fact.LEASE_EXPIRED);
+    } else if (cause == CloseReason.FAILED) {
+      checker.accept(new Event.WorkerFailed(N1, name));
+    }
+    checker.accept(new Event.Closing(N1, name, reported, stored));
+    violatesAtOnce(Property.CLOSE_REASON_IS_TRUE);
   }
 
   @Test

@@ -41,6 +41,7 @@ class FleetApplicationsTest {
   void a_run_with_faulty_callbacks_satisfies_all_properties_and_is_repeatable() {
     Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
         at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
+        at(5, ScheduledAction.HANG_STARTS, Duration.ofSeconds(1)), at(5, ScheduledAction.FAIL_WORKERS, 1.0),
         at(5, ScheduledAction.CALL_API, 40), at(30, ScheduledAction.HEAL_CALLBACKS, null)};
 
     SimulationResult result = simulation(entries).run();

@@ -1,0 +1,127 @@
+package dev.rollcall.tools.simulate;
+
+import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WORKERS;
+import static dev.rollcall.tools.simulate.ScheduledAction.HANG_STARTS;
+import static dev.rollcall.tools.simulate.ScheduledAction.HEAL_CALLBACKS;
+import static dev.rollcall.tools.simulate.ScheduledAction.NODE_LEAVE;
+import static dev.rollcall.tools.simulate.ScheduledAction.PLACE_ACTOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorWorker;
+import dev.rollcall.ActorWorker.CloseReason;
+import dev.rollcall.ClusterLock;
+import dev.rollcall.ClusterLock.Held;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.tools.simulate.Schedule.Entry;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Shows that the simulator's checks of hung, failing and closing workers pass on production and fail on mutants. */
+class MisbehavingWorkersTest {
+  private static final Entry HANG = at(1, HANG_STARTS, Duration.ofSeconds(80));
+  private static final Entry FAIL = at(10, FAIL_WORKERS, 1.0);
+  private static final Entry LEAVE = at(10, NODE_LEAVE, null);
+
+  private static Entry at(int seconds, ScheduledAction action, Object argument) {
+    return new Entry(Duration.ofSeconds(seconds), action, List.of(NodeId.of("n1"), NodeId.of("n2")), argument);
+  }
+
+  /** Returns the properties violated in a few seeds, because the seed decides which members have a factory. */
+  private static List<String> violated(MemberBuild build, Entry fault) {
+    List<Entry> entries = new ArrayList<>(List.of(fault, at(20, HEAL_CALLBACKS, null)));
+    IntStream.range(2, 8).forEach(i -> entries.add(at(i, PLACE_ACTOR, ActorId.of("shard" + i))));
+    Duration lasts = Duration.ofSeconds(fault.equals(HANG) ? 100 : 30);
+    return LongStream.rangeClosed(1, 3).boxed().flatMap(seed -> {
+      Simulation simulation = new Simulation(
+          new Schedule(seed, 3, MembershipConfig.DEFAULT, false, lasts, entries), MemberActions.STANDARD, false);
+      simulation.fleet().useBuilds((node, time) -> build);
+      return simulation.run().broken().stream();
+    }).toList();
+  }
+
+  private static MemberBuild withWorkers(UnaryOperator<ActorWorker> wrapper) {
+    return (context, settings, all) -> MemberActions.STANDARD.start(context, settings, all.actorFactory()
+        .map(factory -> all.withFactory((actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence)),
+            all.actorExecutor().orElseThrow(), all.closingExecutor()))
+        .orElse(all));
+  }
+
+  private static MemberBuild withLocks(Function<ClusterLock, CompletableFuture<Held>> acquire) {
+    return (context, settings, all) -> {
+      MemberBuild.Driver driver = MemberActions.STANDARD.start(context, settings, all);
+      return replacing(MemberBuild.Driver.class, driver, "lock", arguments -> {
+        ClusterLock lock = driver.lock((String) arguments[0]);
+        return replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
+      });
+    };
+  }
+
+  private static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+        (proxy, method, args) -> method.getName().equals(name)
+            ? replacement.apply(args) : method.invoke(target, args)));
+  }
+
+  @Test
+  void a_hung_start_may_overlap_with_the_next_host_only_after_the_start_timeout() {
+    MemberBuild impatient = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
+        all.withActors(List.of(), all.startTimeout().map(timeout -> timeout.dividedBy(2))));
+    assertThat(violated(MemberActions.STANDARD, HANG)).isEmpty();
+    assertThat(violated(impatient, HANG)).containsOnly("WorksOnlyWhilePlaced");
+  }
+
+  @Test
+  void the_simulation_detects_a_failed_worker_that_stays_open() {
+    assertThat(violated(MemberActions.STANDARD, FAIL)).isEmpty();
+    assertThat(violated(withWorkers(worker -> worker::close), FAIL)).contains("FailedWorkersClose");
+  }
+
+  @Test
+  void the_simulation_detects_a_hand_over_that_is_reported_as_a_loss() {
+    assertThat(violated(withWorkers(worker -> reason -> worker.close(CloseReason.LOST)), LEAVE))
+        .containsOnly("CloseReasonIsTrue");
+  }
+
+  @Test
+  void the_simulation_detects_a_callback_that_begins_interrupted() {
+    MemberBuild interrupting = withWorkers(worker -> reason -> {
+      Thread.currentThread().interrupt();
+      worker.close(reason);
+    });
+    assertThat(violated(interrupting, LEAVE)).containsOnly("CallbacksBeginUninterrupted");
+  }
+
+  @Test
+  void a_leaving_member_grants_locks_to_closing_workers_and_refuses_them_while_it_drains() {
+    List<CompletableFuture<Held>> requests = new ArrayList<>();
+    MemberBuild recording = withLocks(lock -> {
+      CompletableFuture<Held> request = lock.acquireAsync();
+      requests.add(request);
+      return request;
+    });
+    assertThat(violated(recording, LEAVE)).isEmpty();
+    assertThat(requests).allMatch(request -> request.isDone() && !request.isCancelled())
+        .map(CompletableFuture::isCompletedExceptionally).contains(true, false);
+  }
+
+  @Test
+  void the_simulation_detects_a_lock_that_is_refused_to_a_closing_worker() {
+    assertThat(violated(withLocks(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
+        .containsOnly("LocksFollowLifecycle");
+  }
+
+  @Test
+  void the_simulation_detects_a_lock_request_that_blocks_during_the_drain() {
+    assertThat(violated(withLocks(lock -> new CompletableFuture<>()), LEAVE)).containsOnly("LocksFollowLifecycle");
+  }
+}
