@@ -1,5 +1,6 @@
 package dev.rollcall.testkit;
 
+import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +38,20 @@ public final class StoreLink implements Store {
   volatile Latency latency = Latency.NONE;
 
   // Guarded by the lock.
+  @GuardedBy("lock")
   private Mode mode = Mode.HEALTHY;
+  @GuardedBy("lock")
   private Duration delay = Duration.ZERO;
   /** The thread that injected the fault, and so is expected to heal it. */
+  @GuardedBy("lock")
   private @Nullable Thread injector;
+  @GuardedBy("lock")
   private final List<Thread> committing = new ArrayList<>();
   /** The open transactions that had to wait for the link to be healed. */
+  @GuardedBy("lock")
   private final Set<Passage> held = new HashSet<>();
   /** The pending watches, each with its notification if a fault holds that back. */
+  @GuardedBy("lock")
   private final Map<Watch, Optional<Runnable>> watches = new HashMap<>();
 
   private enum Mode { HEALTHY, SLOW, CUT_OFF, HANGING, PAUSED, CLOSED }
@@ -125,13 +132,12 @@ public final class StoreLink implements Store {
       if (next != Mode.CLOSED) {
         requireOpen();
       }
-      Thread self = Thread.currentThread();
       mode = next;
       delay = nextDelay;
-      injector = self;
+      injector = Thread.currentThread();
       lock.notifyAll();
       // The caller may be a dependent action of a watch, which runs inside a commit.
-      waitWhile(() -> !isConnected() && !committing.isEmpty() && !committing.contains(self), UNLIMITED);
+      waitWhile(any -> mustAwaitCommits(), UNLIMITED);
       if (mode == Mode.CLOSED) {
         watches.keySet().forEach(watch -> notifications.add(() -> watch.told.completeExceptionally(closed())));
       } else if (isConnected()) {
@@ -141,6 +147,13 @@ public final class StoreLink implements Store {
     notifications.forEach(Runnable::run);
   }
 
+  private boolean mustAwaitCommits() {
+    synchronized (lock) {
+      return !isConnected() && !committing.isEmpty() && !committing.contains(Thread.currentThread());
+    }
+  }
+
+  @GuardedBy("lock")
   private void requireOpen() {
     if (mode == Mode.CLOSED) {
       throw new IllegalStateException(
@@ -182,11 +195,12 @@ public final class StoreLink implements Store {
   }
 
   /** Under the lock. Returns false if the condition still holds after this time. */
-  private boolean waitWhile(BooleanSupplier condition, long nanos) {
+  @GuardedBy("lock")
+  private boolean waitWhile(Predicate<Mode> condition, long nanos) {
     long began = System.nanoTime();
     boolean interrupted = false;
     try {
-      while (condition.getAsBoolean()) {
+      while (condition.test(mode)) {
         long left = nanos - (System.nanoTime() - began);
         if (left <= 0) {
           return false;
@@ -230,7 +244,7 @@ public final class StoreLink implements Store {
     @Override
     public void sleep(long nanos) {
       synchronized (lock) {
-        waitWhile(() -> mode != Mode.CLOSED, nanos);
+        waitWhile(current -> current != Mode.CLOSED, nanos);
       }
     }
 
@@ -277,7 +291,7 @@ public final class StoreLink implements Store {
         if (mode == Mode.SLOW) {
           long nanos = TimeUnit.NANOSECONDS.convert(delay);
           long left = leftNanos();
-          if (!waitWhile(() -> mode == Mode.SLOW, Math.min(nanos, left)) && left < nanos) {
+          if (!waitWhile(current -> current == Mode.SLOW, Math.min(nanos, left)) && left < nanos) {
             throw timedOut();
           }
           reach();
@@ -307,7 +321,7 @@ public final class StoreLink implements Store {
                 + StoreLink.this + "). Heal it first, call from another thread, or use TestCluster.store()");
           }
           held.add(this);
-          if (!waitWhile(() -> mode == fault, endless ? UNLIMITED : leftNanos())) {
+          if (!waitWhile(current -> current == fault, endless ? UNLIMITED : leftNanos())) {
             return false;
           }
         }

@@ -5,6 +5,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
@@ -222,6 +223,7 @@ public final class TestNode {
 
   /** The clocks of one process. */
   private static final class PausableClock {
+    @GuardedBy("this")
     private @Nullable Reading stoppedAt;
 
     private record Reading(long nanos, Instant instant) {}

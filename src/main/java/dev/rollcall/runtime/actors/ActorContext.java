@@ -11,6 +11,7 @@ import dev.rollcall.migration.Limits;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.locking.GuardedBy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class ActorContext {
   final ActorDirectory directory;
   /** Whether a request waits for another try after so many have failed. */
   final IntPredicate triesAgain;
+  @GuardedBy("this")
   private final PlacementStrategy strategy;
 
   public ActorContext(MemberContext member, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,

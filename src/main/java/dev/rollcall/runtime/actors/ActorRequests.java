@@ -8,14 +8,15 @@ import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.locking.UnderOwner;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Claim;
 import dev.rollcall.runtime.ownership.Entry.Ending;
 import dev.rollcall.runtime.ownership.Machine;
-import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.MemberStatus.Phase;
-import dev.rollcall.runtime.ownership.OwnershipTable;
+import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.OwnershipAction;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.ArrayDeque;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The application's requests for actors. Those for one actor are given to the machine one at a time, in the order of
  * the calls, so the last one wins. Its methods must be called in a change of the owner.
  */
+@UnderOwner
 final class ActorRequests {
   private final MemberContext member;
   private final ActorContext context;
@@ -86,24 +88,26 @@ final class ActorRequests {
     }
 
     /** Has a worker read from the store, and goes on in a change. The next requests wait meanwhile. */
-    final <R> void prepare(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
+    final <R> void prepare(Supplier<R> read, @UnderOwner Consumer<R> then, @UnderOwner Consumer<Throwable> otherwise) {
       isBegun = true;
       owner.later(() -> context.dispatcher.workers.add(() -> {
-        Runnable next = tryTo(read, then, otherwise);
-        onWorker(() -> {
-          next.run();
-          advance(actor);
-        });
+        R found;
+        try {
+          found = read.get();
+        } catch (Throwable e) {
+          resume(() -> otherwise.accept(e));
+          return;
+        }
+        resume(() -> then.accept(found));
       }));
     }
 
-    private <R> Runnable tryTo(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
-      try {
-        R found = read.get();
-        return () -> then.accept(found);
-      } catch (Throwable e) {
-        return () -> otherwise.accept(e);
-      }
+    @UnderOwner(false)
+    private void resume(@UnderOwner Runnable next) {
+      onWorker(() -> {
+        next.run();
+        advance(actor);
+      });
     }
 
     Refusal reason(OwnershipTable.@Nullable Result cause) {
@@ -183,9 +187,10 @@ final class ActorRequests {
    * takes an actor from its host, but an operator's repair may.
    */
   private final class Confirmation extends Request<Void> {
+    @UnderOwner
     private final Consumer<Throwable> whenUnread;
 
-    Confirmation(ActorId actor, Consumer<Throwable> whenUnread) {
+    Confirmation(ActorId actor, @UnderOwner Consumer<Throwable> whenUnread) {
       super(actor, null);
       this.whenUnread = whenUnread;
     }
@@ -254,6 +259,7 @@ final class ActorRequests {
     }
 
     /** Only a host can deactivate an actor, so the primary first moves one that has failed to start to itself. */
+    @UnderOwner(false)
     private boolean takeOverIfReleased() {
       if (context.directory.locate(actor).filter(at -> at.host().isReleased()).isEmpty()) {
         return false;
@@ -301,7 +307,7 @@ final class ActorRequests {
   }
 
   /** @param aim is called right before the machine is asked, to record the target */
-  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, Runnable aim) {
+  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, @UnderOwner Runnable aim) {
     add(new Request<>(actor, answer) {
       /** The target is checked first, because an actor that cannot move must run on. */
       @Override
@@ -387,7 +393,8 @@ final class ActorRequests {
   }
 
   /** Makes a change on a worker. Not in a change. */
-  void onWorker(Runnable change) {
+  @UnderOwner(false)
+  void onWorker(@UnderOwner Runnable change) {
     owner.change(() -> {
       isOnWorker = true;
       try {

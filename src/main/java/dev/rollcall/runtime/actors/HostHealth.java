@@ -2,6 +2,7 @@ package dev.rollcall.runtime.actors;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Availability;
+import dev.rollcall.runtime.locking.UnderOwner;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * host, so an actor that fails there too counts against neither. Starts hang if none has ended for a lease, and count
  * while they do. Any successful start readmits the host, unless a worker dies within a lease of it.
  */
+@UnderOwner
 final class HostHealth {
   static final int FAILURES_TO_EJECT = 2;
   /** The longest ejection is 2^5 = 32 leases. */

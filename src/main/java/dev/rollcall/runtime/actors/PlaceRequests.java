@@ -15,6 +15,7 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.actors.ActorContext.Choice;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.locking.UnderOwner;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
@@ -63,7 +64,9 @@ final class PlaceRequests {
   private final Owner owner;
 
   // Guarded by the owner.
+  @UnderOwner
   private final Queue<Request> waiting = new ArrayDeque<>();
+  @UnderOwner
   private boolean isBusy;
 
   PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context) {
@@ -108,6 +111,7 @@ final class PlaceRequests {
   }
 
   /** In a change. */
+  @UnderOwner
   private void add(Request request) {
     waiting.add(request);
     begin();
@@ -118,6 +122,7 @@ final class PlaceRequests {
     return placement.complaint();
   }
 
+  @UnderOwner
   private void begin() {
     if (!waiting.isEmpty() && !isBusy) {
       isBusy = true;
@@ -144,6 +149,7 @@ final class PlaceRequests {
   }
 
   /** Takes the next requests, without those that the caller has given up. */
+  @UnderOwner
   private List<Request> next() {
     List<Request> batch = new ArrayList<>();
     Request next = waiting.poll();

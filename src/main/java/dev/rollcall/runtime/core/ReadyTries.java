@@ -3,6 +3,7 @@ package dev.rollcall.runtime.core;
 import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.dispatch.ReliableExecutor;
+import dev.rollcall.runtime.locking.UnderOwner;
 import dev.rollcall.runtime.ownership.Owner;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * The tries that wait for a thread of one executor. A thread takes all that have gathered, as far as they fit into one
  * transaction. So a single try starts at once, and many share the cost of a commit. Guarded by the owner.
  */
+@UnderOwner
 public final class ReadyTries<T> {
   private final Owner owner;
   private final ReliableExecutor executor;
@@ -48,6 +50,7 @@ public final class ReadyTries<T> {
     (isUrgent ? urgent : ready).add(attempt);
   }
 
+  @UnderOwner(false)
   private void run(List<T> group) {
     if (!perform.test(group)) {
       StepGroup.halves(group).forEach(half -> executor.add(() -> run(half)));

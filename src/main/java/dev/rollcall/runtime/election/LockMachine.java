@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.election;
 
+import dev.rollcall.runtime.locking.UnderOwner;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> identifies a caller, which has at most one request
  */
+@UnderOwner
 public final class LockMachine<C> {
+  @UnderOwner
   private final BiConsumer<C, Effect> effects;
   private final Set<C> queue = new LinkedHashSet<>();
   private final Set<C> trying = new LinkedHashSet<>();
@@ -31,7 +34,7 @@ public final class LockMachine<C> {
   }
 
   /** @param effects must not call this machine */
-  public LockMachine(BiConsumer<C, Effect> effects) {
+  public LockMachine(@UnderOwner BiConsumer<C, Effect> effects) {
     this.effects = effects;
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.observer;
 
+import dev.rollcall.runtime.locking.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ final class BoundedCache<K, V> {
   private final int capacity;
   private final Map<K, Slot<V>> slots = new ConcurrentHashMap<>();
   /** The keys, in the order in which eviction considers them. */
+  @GuardedBy("this")
   private final Queue<K> order = new ArrayDeque<>();
 
   private static final class Slot<V> {
@@ -56,6 +58,7 @@ final class BoundedCache<K, V> {
     order.add(key);
   }
 
+  @GuardedBy("this")
   private void evict() {
     // At most one round, because readers may mark entries as fast as this clears them.
     for (int spared = 0; spared < capacity; spared++) {

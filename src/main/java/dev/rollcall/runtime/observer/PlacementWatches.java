@@ -2,6 +2,7 @@ package dev.rollcall.runtime.observer;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.Transaction;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class PlacementWatches {
     static final Budget OF_PROCESS = new Budget(5_000);
 
     private final int size;
+    @GuardedBy("this")
     private final IdentityHashMap<Object, Integer> held = new IdentityHashMap<>();
 
     Budget(int size) {

@@ -1,12 +1,14 @@
 package dev.rollcall.runtime.ownership;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.locking.UnderOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out the effects of the {@link Machine} for one kind of names: actors or elections. Each method is called in a
  * change of the {@link Owner}, so it must defer whatever blocks or calls the application.
  */
+@UnderOwner
 public interface Policy {
   /** Has a thread run the transaction and {@linkplain OwnershipTable.Try#conclude conclude} it. */
   void transact(OwnershipTable.Try attempt);
