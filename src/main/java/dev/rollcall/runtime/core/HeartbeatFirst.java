@@ -1,9 +1,7 @@
 package dev.rollcall.runtime.core;
 
 import dev.rollcall.store.Store;
-import dev.rollcall.store.Transaction;
-import java.time.Duration;
-import java.util.Optional;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +10,12 @@ import org.jspecify.annotations.Nullable;
  * due. So a heartbeat waits only for a transaction that is under way, however many a task takes in one run. Other
  * threads go straight to the store. Thread-safe.
  */
-public final class HeartbeatFirst implements Store {
-  private final Store store;
+public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
   private Runnable beatIfDue = () -> {};
 
   HeartbeatFirst(Store store) {
-    this.store = store;
+    super(store);
   }
 
   /**
@@ -52,21 +49,8 @@ public final class HeartbeatFirst implements Store {
   }
 
   @Override
-  public Transaction begin() {
+  protected void beforeBegin() {
     yieldToHeartbeat();
-    return store.begin();
-  }
-
-  @Override
-  public Transaction begin(Duration timeout) {
-    yieldToHeartbeat();
-    return store.begin(timeout);
-  }
-
-  @Override
-  public Optional<Transaction> beginSpeculative(Duration timeout) {
-    yieldToHeartbeat();
-    return store.beginSpeculative(timeout);
   }
 
   /** The application owns the store. */

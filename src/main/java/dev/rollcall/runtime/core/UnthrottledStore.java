@@ -2,9 +2,9 @@ package dev.rollcall.runtime.core;
 
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.store.CommitOutcome;
-import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * so a member would keep its lease while all its polls time out, and never replace a dead node. So after the store was
  * slow, a transaction gets its fresh version from an empty commit, which follows all earlier commits. Thread-safe.
  */
-public final class UnthrottledStore implements Store {
+public final class UnthrottledStore extends ForwardingStore {
   /** After so many heartbeats, read versions are tried again. */
   private static final int HEARTBEATS = 16;
 
@@ -22,6 +22,7 @@ public final class UnthrottledStore implements Store {
   private final AtomicInteger heartbeatsLeft = new AtomicInteger();
 
   UnthrottledStore(NodeContext node) {
+    super(node.store());
     this.node = node;
   }
 
@@ -35,14 +36,9 @@ public final class UnthrottledStore implements Store {
   }
 
   @Override
-  public Transaction begin() {
-    return node.store().begin();
-  }
-
-  @Override
   public Transaction begin(Duration timeout) {
     if (heartbeatsLeft.get() == 0) {
-      return node.store().begin(timeout);
+      return delegate.begin(timeout);
     }
     long began = node.clock().getAsLong();
     boolean isFresh = beginSpeculative(timeout).filter(this::commitsEmpty).isPresent();
@@ -50,7 +46,7 @@ public final class UnthrottledStore implements Store {
     if (left.toMillis() < 1) {
       throw new StoreUnavailableException("the store did not confirm a commit within " + timeout);
     }
-    return (isFresh ? beginSpeculative(left) : Optional.<Transaction>empty()).orElseGet(() -> node.store().begin(left));
+    return (isFresh ? beginSpeculative(left) : Optional.<Transaction>empty()).orElseGet(() -> delegate.begin(left));
   }
 
   private boolean commitsEmpty(Transaction transaction) {
@@ -59,11 +55,6 @@ public final class UnthrottledStore implements Store {
       transaction.addWriteConflict(node.keys().receipts().begin());
       return transaction.tryCommit() instanceof CommitOutcome.Committed;
     }
-  }
-
-  @Override
-  public Optional<Transaction> beginSpeculative(Duration timeout) {
-    return node.store().beginSpeculative(timeout);
   }
 
   /** The application owns the store. */
