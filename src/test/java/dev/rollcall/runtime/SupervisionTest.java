@@ -125,6 +125,27 @@ class SupervisionTest {
   }
 
   @Test
+  void an_interrupted_job_counts_as_failed_only_during_its_term() {
+    InterruptedException early = new InterruptedException("injected");
+    AtomicBoolean isRunning = new AtomicBoolean();
+    try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+      ClusterMember member = cluster.start(1).get(0).member();
+      member.election("fails").whileLeading(() -> {
+        throw early;
+      });
+      member.election("waits").whileLeading(() -> {
+        isRunning.set(true);
+        new CountDownLatch(1).await();
+      });
+      cluster.await("both jobs have run", () -> isRunning.get() && cluster.failures().contains(early));
+
+      member.election("waits").resign().join();
+
+      assertThat(cluster.failures()).containsExactly(early);
+    }
+  }
+
+  @Test
   void blocked_callbacks_use_up_only_their_own_quota_of_threads() throws Exception {
     CountDownLatch testEnds = new CountDownLatch(1);
     Set<Thread> blocked = ConcurrentHashMap.newKeySet();
