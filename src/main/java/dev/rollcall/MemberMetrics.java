@@ -51,7 +51,7 @@ public interface MemberMetrics {
    */
   default void moved(String action, int actors) {}
 
-  /** Invoked when the start of an actor has thrown, on any of the member's threads. */
+  /** Invoked when an actor's start has thrown or timed out, or its worker has failed, on any thread. */
   default void startFailed(ActorId actor) {}
 
   /** Invoked when the member becomes the leader of an election, on any of the member's threads. */

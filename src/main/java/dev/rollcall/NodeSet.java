@@ -26,7 +26,7 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
   private final NodeId[] nodes;
   private final int from;
   private final int to;
-  /** The incarnation of each node; null if they are not known. Two sets with the same nodes are equal all the same. */
+  /** The incarnation of each node, or null if they are unknown. Incarnations do not affect equality. */
   private final long @Nullable [] incarnations;
 
   private NodeSet(NodeId[] nodes, int from, int to) {
@@ -73,9 +73,9 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
   }
 
   /**
-   * Returns this set after some nodes came or went. Takes linear time.
+   * Returns a copy with nodes added, replaced or removed. Takes linear time.
    *
-   * @param changed the incarnation of each of these nodes; 0 for one that went
+   * @param changed the new incarnation of each changed node, or 0 to remove it
    */
   NodeSet with(SortedMap<NodeId, Long> changed) {
     Builder next = new Builder(size() + changed.size());
@@ -92,7 +92,7 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
     return next.build();
   }
 
-  /** Fills the arrays of the next set. */
+  /** Builds a modified copy of this set. */
   private final class Builder {
     private final NodeId[] filled;
     private final long @Nullable [] known;
@@ -161,7 +161,7 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
     return kept == 0 ? EMPTY : new NodeSet(Arrays.copyOf(rest, kept), 0, kept);
   }
 
-  /** Within one process, equal ids are mostly the same object. */
+  /** Compares by identity first, because equal ids within a process are usually the same object. */
   private static boolean isBefore(NodeId a, NodeId b) {
     return a != b && a.compareTo(b) < 0;
   }

@@ -38,7 +38,7 @@ public record Tags(SortedMap<String, String> values) {
    */
   public static Tags of(Map<String, String> values) {
     requireValues(values);
-    // A sorted map may have its own order, and may refuse null with another exception.
+    // Copy the entries, because a sorted map may have its own order, or reject null with another exception.
     SortedMap<String, String> sorted = new TreeMap<>();
     values.forEach((name, value) -> sorted.put(requireText("name", name), value));
     return new Tags(sorted);
@@ -93,7 +93,7 @@ public record Tags(SortedMap<String, String> values) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Half a surrogate pair would be stored as different text, and could make two names equal. */
+  /** Rejects unpaired surrogates, which would be stored as different text and could make two names equal. */
   private static String requireText(String what, String text) {
     if (text == null || !isText(text)) {
       throw new IllegalArgumentException(
@@ -106,7 +106,7 @@ public record Tags(SortedMap<String, String> values) {
   private static boolean isText(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
-        // A charset encoder is slow to make, and every record that is read has tags.
+        // Create the slow encoder only when needed, because tags are validated for every record that is read.
         return StandardCharsets.UTF_8.newEncoder().canEncode(text);
       }
     }

@@ -21,13 +21,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The gauges of a node in a registry, read when the registry asks for them. Yes is 1 and no is 0.
+ * The gauges of one node in one registry, evaluated on demand. Booleans are reported as 1 and 0.
  *
  * <p>A registry has one gauge for each name and tags. So if a process starts a new member of a node before it closes
  * the old one, both share the gauges, which show the member that was started last.
  */
 final class MemberGauges {
-  /** How many elections get a gauge of their own. None is replaced, because each name is a permanent time series. */
+  /** The maximum number of per-election gauges. None is evicted, because each is a permanent time series. */
   static final int MOST_ELECTIONS = 100;
   /** The gauges of all members that are not closed. */
   private static final Map<Place, MemberGauges> SHOWN = new HashMap<>();
@@ -45,7 +45,7 @@ final class MemberGauges {
     this.tags = place.tags;
   }
 
-  /** Shows a member until it is hidden. */
+  /** Makes the gauges report this member until {@link #hide} is called. */
   static void show(MeterRegistry registry, Tags tags, ClusterMember member) {
     synchronized (SHOWN) {
       MemberGauges gauges = SHOWN.computeIfAbsent(new Place(registry, tags), MemberGauges::new);
@@ -57,7 +57,7 @@ final class MemberGauges {
     }
   }
 
-  /** Shows whether the member leads this election, unless too many are shown or the member is hidden. */
+  /** Registers a leadership gauge for the election, unless the limit is reached or the member is closed. */
   static void showElection(MeterRegistry registry, Tags tags, String election) {
     synchronized (SHOWN) {
       MemberGauges gauges = SHOWN.get(new Place(registry, tags));
@@ -67,7 +67,7 @@ final class MemberGauges {
     }
   }
 
-  /** Shows the member before this one again. Removes the gauges if there is none. */
+  /** Makes the gauges report the node's previous member again, or removes them if there is none. */
   static void hide(MeterRegistry registry, Tags tags, ClusterMember member) {
     synchronized (SHOWN) {
       Place place = new Place(registry, tags);
@@ -124,7 +124,7 @@ final class MemberGauges {
         .register(registry));
   }
 
-  /** Reads the latest member; no number if it was closed just now. */
+  /** Reads a value from the most recently started member; NaN if all have been closed. */
   private Number read(Function<ClusterMember, Number> value) {
     List<ClusterMember> now = List.copyOf(members);
     return now.isEmpty() ? Double.NaN : value.apply(now.get(now.size() - 1));

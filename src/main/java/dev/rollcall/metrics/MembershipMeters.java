@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If a process starts a new member for the same node before it closes the old one, the new member needs its own
  * instance. The gauges then show the most recently started member that is still open.
  */
-@SuppressWarnings("exports") // A caller that has a registry also has its module.
+@SuppressWarnings("exports") // A caller that has a MeterRegistry already reads Micrometer's module.
 public final class MembershipMeters implements MemberMetrics, MeterBinder {
   private final Set<MeterRegistry> registries = ConcurrentHashMap.newKeySet();
   @GuardedBy("this")
@@ -50,7 +50,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
 
   private void show(MeterRegistry registry, ClusterMember shown) {
     MemberGauges.show(registry, tags, shown);
-    // A counter that appears with its first count shows no increase, so an alert would miss the first failure.
+    // Register the counters at zero, or an alert on their increase would miss the first failure.
     failedStarts(registry).increment(0);
     failedJobs(registry).increment(0);
   }
@@ -111,7 +111,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   }
 
   private Counter failedStarts(MeterRegistry registry) {
-    return Counter.builder("rollcall.actors.start.failures").description("Starts of actors that threw")
+    return Counter.builder("rollcall.actors.start.failures").description("Failed starts and failed workers")
         .tags(tags).register(registry);
   }
 

@@ -9,14 +9,14 @@ import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.util.List;
 
 /**
- * What a member is working on. The parts are read one after another, not at one instant. Immutable.
+ * A member's work in progress, for the test kit. The components are not read atomically. Immutable.
  *
- * @param staysMember whether it is a member or tries to become one
+ * @param staysMember whether it is a member or is trying to become one
  * @param leaving whether it has begun to leave and has not left yet
  * @param hasEvents whether a callback or the completion of a future is queued or running
- * @param hasRequests whether a request for an actor is open, or a required actor may have no host
+ * @param hasRequests whether a request for an actor is incomplete, or a required actor may have no host
  * @param changing the actors that it is acquiring, starting, stopping or releasing
- * @param started the actors whose start callback has returned, and that are to stay
+ * @param started the actors whose start callback has returned, and that are not being released
  * @param campaigns the elections for which it is a candidate
  * @param leads the elections that it leads, and whose listeners have been notified
  */
@@ -30,7 +30,7 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
     leads = List.copyOf(leads);
   }
 
-  /** Reads in the order in which one kind of work causes the next, so that none slips through in between. */
+  /** Reads the components in causal order, so that work passing from one to the next is not missed. */
   static MemberActivity of(MemberContext member, ActorPolicy actors, OwnershipTable elections, boolean closed,
       boolean hasMissingActors) {
     Goal goal = closed ? new Goal.None() : member.goal();

@@ -18,33 +18,30 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * The code that a member calls, besides the surroundings of its steps. Immutable; as thread-safe as its parts.
+ * The application code and executors that a member uses. Immutable; as thread-safe as its components.
  *
- * @param listener called on {@code callbackExecutor}
- * @param actorListener called on {@code actorExecutor}
- * @param metrics called on the member's thread
- * @param callbackExecutor calls the listeners and completes futures; gets one task at a time
- * @param actorExecutor calls {@code actorListener}, for several actors at once; empty for {@code callbackExecutor},
- *     with all other events in order
- * @param electionExecutor calls the listeners of elections when a term begins, several at once; the calls may block
- * @param workers runs the application's requests, which wait for the store
- * @param actorTransactions runs the transactions on actors that serve no request
- * @param electionTransactions runs the transactions on elections
- * @param spare runs tasks that {@code callbackExecutor} or {@code workers} refuse; may refuse too
- * @param triesAgain whether a request waits for another try after so many have failed
- * @param probes finds out which nodes the member reaches, without the store
- * @param placement chooses the new nodes of actors
- * @param balances whether the member gives actors to members that have fewer, as {@code placement} says
- * @param drain starts to drain a leaving member, which leaves when the stage completes, normally or not. Called on
- *     {@code callbackExecutor}
- * @param random returns numbers from 0 (inclusive) to 1 (exclusive), to keep members out of step; thread-safe
- * @param wake requests a call of {@link MemberDriver#run} soon; any thread may call it, often without a need
- * @param wakeTimer the same for {@link MemberDriver#runTimers}
- * @param actorFactory takes the place of {@code actorListener}; called on {@code actorExecutor}
- * @param closingExecutor closes the workers of {@code actorFactory}, several at once
- * @param lossExecutor as {@code electionExecutor}, when a term ends
- * @param placementExecutor calls {@code placement} for the member's own tasks
- * @param supervisor runs all code of the application
+ * @param listener invoked on {@code callbackExecutor}
+ * @param actorListener invoked on {@code actorExecutor}
+ * @param callbackExecutor invokes the listeners and completes futures, one task at a time
+ * @param actorExecutor runs actor callbacks concurrently; if empty, {@code callbackExecutor} runs them in event order
+ * @param electionExecutor runs election callbacks concurrently when a term begins; they may block
+ * @param workers runs the application's requests, which block on the store
+ * @param actorTransactions runs the actor transactions that serve no application request
+ * @param electionTransactions runs the transactions of elections and locks
+ * @param spare runs the tasks that another executor rejects; may reject them too
+ * @param triesAgain whether a request is retried after the given number of failed attempts
+ * @param probes determines which peers are reachable, without the store
+ * @param placement chooses hosts for actors
+ * @param balances whether the member moves actors to less loaded members
+ * @param drain the drain hook, invoked on {@code callbackExecutor}; the member leaves however its stage completes
+ * @param random supplies jitter from 0 (inclusive) to 1 (exclusive); thread-safe
+ * @param wake requests a call of {@link MemberDriver#run} soon; any thread may call it, often spuriously
+ * @param wakeTimer requests a call of {@link MemberDriver#runTimers} in the same way
+ * @param actorFactory replaces {@code actorListener}; invoked on {@code actorExecutor}
+ * @param closingExecutor closes the workers of {@code actorFactory} concurrently
+ * @param lossExecutor runs election callbacks concurrently when a term ends
+ * @param placementExecutor invokes {@code placement} for the member's own tasks
+ * @param supervisor runs all application code
  * @param requiredActors the actors that the member keeps placed
  * @param startTimeout how long the start of an actor may take; empty for the default
  */
@@ -61,7 +58,7 @@ public record MemberEnvironment(
   }
 
 
-  /** For a member without an actor factory. */
+  /** Creates an environment without an actor factory. */
   public MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
       Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
@@ -74,7 +71,7 @@ public record MemberEnvironment(
         List.of(), Optional.empty());
   }
 
-  /** For a member without threads: {@code workers} runs all but the listeners, and the driver runs the timers. */
+  /** Creates an environment without threads: {@code workers} runs all but the listeners, and the driver the timers. */
   public MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
       Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,

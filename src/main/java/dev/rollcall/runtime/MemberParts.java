@@ -42,7 +42,7 @@ final class MemberParts {
     this.actors = new ActorContext(member, dispatcher, actorActions, environment.placement(), environment.triesAgain());
   }
 
-  // Steps depend on failure detection, which takes steps itself. These methods close that circle.
+  // Protocol steps and failure detection depend on each other. These late-bound methods break the cycle.
 
   private Set<NodeId> silent() {
     return heartbeats.silent();

@@ -25,32 +25,32 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Has two members take turns as primary and as leader of an election, in memory and in virtual time, once in each
- * process. Java runs code slowly at first. Without this, a member would take its first steps as a successor with such
- * code, while others wait for them; and heartbeats would cost several times as much for the first minutes.
+ * Warms up the JIT compiler once per process: two in-memory members alternate as primary and election leader in virtual
+ * time. Otherwise a member's first failover would run interpreted code while others wait, and heartbeats would cost
+ * several times as much for the first minutes.
  */
 final class WarmUp {
   private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
-  /** So many that Java compiles what each heartbeat runs. */
+  /** The number of terms that it takes for the JIT compiler to compile the heartbeat path. */
   private static final int TERMS = 40;
 
-  /** Leaves the processor to others between terms, because a container may have little of it. */
+  /** The sleep between terms, which spares the CPU quota of a small container. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration STEP = MemberSettings.of(CONFIG).electionSlot();
 
   private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
-  private final Keys keys = new Keys("rehearsal");
+  private final Keys keys = new Keys("warm-up");
   private long nanos;
 
   private WarmUp() {}
 
-  /** Begins on a thread of its own, unless it was done already. */
+  /** Starts the warm-up on a background thread, unless it has already been started. */
   static void begin() {
     if (BEGUN.compareAndSet(false, true)) {
-      Thread thread = new Thread(() -> new WarmUp().run(), "rollcall-rehearsal");
+      Thread thread = new Thread(() -> new WarmUp().run(), "rollcall-warm-up");
       thread.setDaemon(true);
       thread.start();
     }
@@ -60,7 +60,7 @@ final class WarmUp {
     List<MemberDriver> members = List.of(member("a"), member("b"));
     members.forEach(member -> {
       member.join();
-      member.election("rehearsal").campaign();
+      member.election("warm-up").campaign();
       pass(members);
     });
     for (int term = 0; term < TERMS; term++) {

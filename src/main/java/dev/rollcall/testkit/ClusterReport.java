@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says what the nodes and observers of a {@link TestCluster} are doing. It never waits for the store. Thread-safe. */
+/** Describes the nodes and observers of a {@link TestCluster} for error messages, without blocking. Thread-safe. */
 final class ClusterReport {
   private static final int MOST_NAMES = 10;
   private static final int MOST_FRAMES = 25;
-  /** Where threads wait for work. */
+  /** The methods in which idle threads wait for work. */
   private static final Set<String> IDLE = Set.of("java.util.concurrent.ThreadPoolExecutor.getTask",
       "dev.rollcall.runtime.loop.MemberThread.pause");
 

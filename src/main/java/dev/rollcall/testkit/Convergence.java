@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds what keeps a cluster from having {@linkplain TestCluster#awaitSettled settled}. Used for one wait. */
+/** Finds the reasons why a cluster has not {@linkplain TestCluster#awaitSettled settled}. Used for one wait. */
 final class Convergence {
   private static final String NO_LIVE_NODE = "no node is live";
 
   private final StatusReader reader;
   private final List<TestNode> nodes;
   private final List<TestObserver> observers;
-  /** A join or leave that was requested before the wait does not show until the member's thread has taken it. */
+  /** Completes when each member has dequeued the earlier join and leave requests, which are invisible until then. */
   private final Map<RunningMember, CompletableFuture<Void>> requestsTaken = new HashMap<>();
 
   Convergence(Store store, String cluster, List<TestNode> nodes, List<TestObserver> observers) {
@@ -36,12 +36,12 @@ final class Convergence {
 
   private record Live(TestNode node, ClusterMember member, MemberActivity activity) {}
 
-  /** Returns the obstacles, for people; empty if the cluster has settled. */
+  /** Describes why the cluster has not settled; empty if it has. */
   List<String> unsettled() {
     return obstacles(true);
   }
 
-  /** As {@link #unsettled}, but only about the view and about who leads. With no live node, nothing can be missing. */
+  /** Describes why the view and the leaders have not converged. Having no live node does not count as a reason. */
   List<String> notTakenOver() {
     List<String> found = obstacles(false);
     found.remove(NO_LIVE_NODE);

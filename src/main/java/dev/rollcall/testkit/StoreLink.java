@@ -37,7 +37,6 @@ public final class StoreLink implements Store {
   private final Object lock = new Object();
   volatile Latency latency = Latency.NONE;
 
-  // Guarded by the lock.
   @GuardedBy("lock")
   private Mode mode = Mode.HEALTHY;
   @GuardedBy("lock")
@@ -50,7 +49,7 @@ public final class StoreLink implements Store {
   /** The open transactions that had to wait for the link to be healed. */
   @GuardedBy("lock")
   private final Set<Passage> held = new HashSet<>();
-  /** The pending watches, each with its notification if a fault holds that back. */
+  /** The pending watches, each with the notification that a fault is delaying, if any. */
   @GuardedBy("lock")
   private final Map<Watch, Optional<Runnable>> watches = new HashMap<>();
 
@@ -107,7 +106,7 @@ public final class StoreLink implements Store {
     change(Mode.HEALTHY, Duration.ZERO);
   }
 
-  /** As {@link #hang}, but no timeout fires, because the process that would notice it is paused. */
+  /** Blocks calls like {@link #hang}, but without timeouts, because a paused process cannot notice them. */
   void pause() {
     change(Mode.PAUSED, Duration.ZERO);
   }
@@ -136,7 +135,7 @@ public final class StoreLink implements Store {
       delay = nextDelay;
       injector = Thread.currentThread();
       lock.notifyAll();
-      // The caller may be a dependent action of a watch, which runs inside a commit.
+      // Wait for commits in flight, unless the caller is a watch callback that runs inside one of them.
       waitWhile(any -> mustAwaitCommits(), UNLIMITED);
       if (mode == Mode.CLOSED) {
         watches.keySet().forEach(watch -> notifications.add(() -> watch.told.completeExceptionally(closed())));
@@ -179,7 +178,7 @@ public final class StoreLink implements Store {
     }
   }
 
-  /** Returns the fault in force, for people. */
+  /** Returns a human-readable description of the current fault. */
   @Override
   public String toString() {
     synchronized (lock) {
@@ -194,7 +193,7 @@ public final class StoreLink implements Store {
     }
   }
 
-  /** Under the lock. Returns false if the condition still holds after this time. */
+  /** Waits uninterruptibly while the condition holds, and returns false on a timeout. */
   @GuardedBy("lock")
   private boolean waitWhile(Predicate<Mode> condition, long nanos) {
     long began = System.nanoTime();
@@ -254,7 +253,7 @@ public final class StoreLink implements Store {
     }
   }
 
-  /** Takes the calls of one transaction through the link. */
+  /** Applies the link's faults to the calls of one transaction. */
   final class Passage {
     private final long beganNanos = System.nanoTime();
     private final long timeoutNanos;
@@ -299,7 +298,7 @@ public final class StoreLink implements Store {
       }
     }
 
-    /** Returns when a call may go to the store. */
+    /** Waits until the link lets a call through. Throws if the link is cut off or the transaction times out. */
     void reach() {
       if (!passes()) {
         throw timedOut();
@@ -310,7 +309,7 @@ public final class StoreLink implements Store {
       return new StoreUnavailableException("the transaction timed out on a link that a test has made hang or slow");
     }
 
-    /** Returns false if the transaction timed out first. */
+    /** Waits while the link hangs or is paused, and returns false if the transaction times out first. */
     private boolean passes() {
       synchronized (lock) {
         while (mode == Mode.HANGING || mode == Mode.PAUSED) {
@@ -364,7 +363,7 @@ public final class StoreLink implements Store {
     }
   }
 
-  /** A watch as this side of the link sees it. */
+  /** The client's side of a watch, whose notification a fault can delay. */
   private final class Watch {
     private final CompletableFuture<Void> told = new CompletableFuture<>();
 

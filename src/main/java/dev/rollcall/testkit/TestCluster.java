@@ -63,7 +63,7 @@ public final class TestCluster implements AutoCloseable {
   private static final long POLL_MILLIS = 5;
   private static final AtomicLong CLUSTERS = new AtomicLong();
 
-  /** Unique in the JVM, because it tells this cluster's threads from those of tests that run in parallel. */
+  /** The name is unique in the JVM, to distinguish this cluster's threads from those of parallel tests. */
   private final String name = "test" + CLUSTERS.incrementAndGet();
   private final MemoryStore store = new MemoryStore();
   private final MembershipConfig config;
@@ -78,7 +78,7 @@ public final class TestCluster implements AutoCloseable {
   private volatile Duration timeout = DEFAULT_TIMEOUT;
   private volatile Latency latency = Latency.NONE;
 
-  /** What runs on a node. It is started again at each {@linkplain TestNode#restart restart}. */
+  /** The application that runs on a node. It is started again at each {@linkplain TestNode#restart restart}. */
   @FunctionalInterface
   public interface Application {
     /**
@@ -310,7 +310,7 @@ public final class TestCluster implements AutoCloseable {
     long beganNanos = System.nanoTime();
     Optional<T> found = attempt.get();
     while (found.isEmpty()) {
-      // Closing first waits for the threads.
+      // While closing, wait for the threads to end before rethrowing a failed assertion.
       if (!closed.get()) {
         rethrowFailedAssertion();
       }
@@ -336,7 +336,7 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Returns what each node and observer is doing, for people. */
+  /** Returns a human-readable description of the state of each node and observer. */
   @Override
   public String toString() {
     return report.text();

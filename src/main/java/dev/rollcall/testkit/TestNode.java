@@ -221,14 +221,14 @@ public final class TestNode {
     return id.toString();
   }
 
-  /** The clocks of one process. */
+  /** The monotonic and wall clocks of one process, which a test can stop. */
   private static final class PausableClock {
     @GuardedBy("this")
     private @Nullable Reading stoppedAt;
 
     private record Reading(long nanos, Instant instant) {}
 
-    /** Synchronized with the readers, so that none sees the time run backwards. */
+    /** Stops both clocks under the readers' lock, so that no reader sees the time run backwards. */
     synchronized void stop() {
       stoppedAt = new Reading(nanos(), instant());
     }

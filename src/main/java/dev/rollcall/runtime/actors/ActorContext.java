@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** What the classes that place and run the actors of one member share. Thread-safe. */
+/** The collaborators shared by the classes that place and run a member's actors. Thread-safe. */
 public final class ActorContext {
   final Dispatcher dispatcher;
   final ActorActions actions;
   final ActorDirectory directory;
-  /** Whether a request waits for another try after so many have failed. */
+  /** Whether a request is retried after the given number of failed attempts. */
   final IntPredicate triesAgain;
   @GuardedBy("this")
   private final PlacementStrategy strategy;
@@ -39,9 +39,9 @@ public final class ActorContext {
   }
 
   /**
-   * What a strategy has answered.
+   * The hosts that a placement strategy has chosen.
    *
-   * @param limits those of the chosen nodes, for the transactions that write the choice; of all if none was chosen
+   * @param limits the actor limits that the transactions enforce: of the chosen nodes, or of all if none was chosen
    */
   record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
     static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);

@@ -30,10 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The application's requests for actors. Those for one actor are given to the machine one at a time, in the order of
- * the calls, so the last one wins. Its methods must be called in a change of the owner.
- */
+/** Queues the application's requests per actor, and passes them to the ownership machine one at a time, in order. */
 @UnderOwner
 final class ActorRequests {
   private final MemberContext member;
@@ -42,11 +39,11 @@ final class ActorRequests {
   private final OwnershipTable table;
   /** The first request of each queue is the current one. */
   private final Map<ActorId, Deque<Request<?>>> queues = new HashMap<>();
-  /** How many placements of each actor are under way. They do not go through the machine. */
+  /** The number of placements in flight for each actor. Placements bypass the ownership machine. */
   private final Map<ActorId, Integer> placing = new HashMap<>();
-  /** Whether {@link #advance} is under way; a step that it takes calls it again. */
+  /** Prevents recursion, because each step that {@link #advance} takes calls it again. */
   private boolean isAdvancing;
-  /** Whether the change is made by a worker, which may then run the dependent stages of a future itself. */
+  /** Whether the current change runs on a worker thread, which may run a future's dependent stages inline. */
   private boolean isOnWorker;
 
   ActorRequests(MemberContext member, OwnershipTable table, ActorContext context) {
@@ -62,7 +59,7 @@ final class ActorRequests {
 
   private abstract class Request<T> {
     final ActorId actor;
-    /** Null once it is complete, so that a request that still waits keeps nothing of its caller. */
+    /** The caller's future. Cleared on completion, so that a queued request does not retain a cancelled future. */
     volatile @Nullable CompletableFuture<T> answer;
     boolean isBegun;
 
@@ -78,7 +75,7 @@ final class ActorRequests {
       return !placing.containsKey(actor);
     }
 
-    /** Sets {@link #isBegun}, or ends the request. */
+    /** Starts the request. Implementations must either set {@link #isBegun} or dequeue the request. */
     abstract void begin();
 
     /** Returns the value of the future when the machine has granted the request. */
@@ -87,7 +84,7 @@ final class ActorRequests {
       return null;
     }
 
-    /** Has a worker read from the store, and goes on in a change. The next requests wait meanwhile. */
+    /** Reads from the store on a worker thread, and continues under the lock. Later requests wait meanwhile. */
     final <R> void prepare(Supplier<R> read, @UnderOwner Consumer<R> then, @UnderOwner Consumer<Throwable> otherwise) {
       isBegun = true;
       owner.later(() -> context.dispatcher.workers.add(() -> {
@@ -133,7 +130,7 @@ final class ActorRequests {
       end(open -> open.completeExceptionally(failure));
     }
 
-    /** A closed member cancels the future now, because one of its last callbacks may wait for it. */
+    /** Completes the request. A closed member cancels the future now, because a final callback may wait for it. */
     final void end(Consumer<CompletableFuture<T>> completion) {
       dequeue();
       if (answer != null) {
@@ -228,7 +225,7 @@ final class ActorRequests {
         : thrown;
   }
 
-  /** Stops a running actor if the store no longer places it here, unless requests for it wait. */
+  /** Stops a running actor if the store no longer places it here. Does nothing if the actor has queued requests. */
   void confirm(ActorId actor) {
     if (current(actor) == null) {
       add(new Confirmation(actor, thrown -> {}));
@@ -289,8 +286,8 @@ final class ActorRequests {
   }
 
   /**
-   * Stops an actor and leaves it to the primary, if it still runs in this epoch. TLA+: a {@code Move} that is
-   * {@code Denied}, because it has no target.
+   * Stops an actor and releases it for the primary to move, if it still runs in this epoch. TLA+: a {@code Move} that
+   * is {@code Denied}, because it has no target.
    */
   void abandon(ActorId actor, long epoch) {
     add(new Request<Void>(actor, null) {
@@ -306,10 +303,10 @@ final class ActorRequests {
     });
   }
 
-  /** @param aim is called right before the machine is asked, to record the target */
+  /** @param aim records the target, just before the request is passed to the ownership machine */
   void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, @UnderOwner Runnable aim) {
     add(new Request<>(actor, answer) {
-      /** The target is checked first, because an actor that cannot move must run on. */
+      /** Checks the target first, because an actor that cannot move must keep running. */
       @Override
       void begin() {
         prepare(
@@ -338,8 +335,8 @@ final class ActorRequests {
   }
 
   /**
-   * Has the actor placed after the earlier requests for it, and after a first try to give it up if that is due. Later
-   * requests wait until {@link #placed} is called, except for other placements.
+   * Queues a placement behind the actor's earlier requests, and behind the first attempt of any pending release. Later
+   * requests, except for other placements, wait until {@link #placed} is called.
    */
   void place(ActorId actor, Runnable placement) {
     add(new Request<Void>(actor, null) {
@@ -392,7 +389,7 @@ final class ActorRequests {
     }
   }
 
-  /** Makes a change on a worker. Not in a change. */
+  /** Runs a change from a worker thread, which then completes the affected futures itself. */
   @UnderOwner(false)
   void onWorker(@UnderOwner Runnable change) {
     owner.change(() -> {

@@ -28,34 +28,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives actors of this member to members that have fewer, so that a node that has joined gets its share. It begins once
- * no host has come or gone for two leases, because a rolling restart moves enough actors by itself; {@link HostChurn}
- * limits that wait. Then it moves few at a time. Actors that the application activated here stay, because they may be
- * locks. None moves while the listener has calls to catch up with: it could not end the work of the actor in time.
+ * Moves this member's actors to less loaded members, a few at a time, so that a new node gets its share. Rebalancing
+ * starts once no host has joined or left for two leases, because a rolling restart moves enough actors by itself;
+ * {@link HostChurn} bounds that wait. Explicitly activated actors stay, because they may serve as locks. Nothing moves
+ * while callbacks are queued, because the listener could not stop an actor in time.
  *
  * <p>TLA+: {@code HandOverActors}.
  */
 public final class BalanceTask extends MemberTask {
-  /** The most actors that move at once. */
+  /** The maximum number of actors to move in one round. */
   private static final int MOST = 100;
 
   /**
-   * The most nodes that are compared each time. In a larger cluster, they are other ones each time. All are compared
-   * only if the strategy would move actors: it may see by chance few nodes of a zone, and so take the zone for an empty
-   * one.
+   * The size of the random sample of nodes to compare. Before actors move, all nodes are compared, because a zone with
+   * few nodes in the sample would look empty to the strategy.
    */
   private static final int MOST_NODES = 64;
 
-  /** A member has too many actors if the strategy would place this part of some of them elsewhere. */
+  /** A member is overloaded if the strategy would move at least a fifth of the sampled actors. */
   private static final int TOO_MANY = 5;
 
-  /** The strategy is asked about this part of the actors of a member. */
+  /** The strategy is asked to place a sample of a quarter of the member's actors. */
   private static final int SAMPLE = 4;
 
-  /** At most this part of the actors of a member moves at once. */
+  /** One round moves at most a sixteenth of the member's actors. */
   private static final int PART = 16;
 
-  /** Actors move this often in a lease. */
   private static final int ROUNDS = 10;
 
   private final Supplier<Set<NodeId>> maybeDead;
@@ -63,20 +61,20 @@ public final class BalanceTask extends MemberTask {
   private final ActorPolicy actors;
   private final PlacementCall placement;
   private final HostChurn churn;
-  /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
+  /** Whether a sample of nodes has shown an imbalance, so that the next comparison includes all nodes. */
   private boolean comparesAll;
   /** Whether the latest comparison left out a host that may soon accept actors again. */
   private boolean awaitsHost;
   private @Nullable Question question;
-  /** The nodes that were sent their first actor, and have not been ready for more since. */
+  /** The nodes that were sent their first actor, and have not yet become available for more. */
   private final Set<NodeId> tried = new HashSet<>();
-  /** Until when this member waits for them. */
+  /** The deadline until which rebalancing waits for new hosts to start their first actor. */
   private final Deadline triedUntil = clock.deadline();
 
   /**
-   * What the strategy was asked: where it would place some actors of this member now.
+   * A request to the strategy to place a sample of this member's actors afresh.
    *
-   * @param loads the nodes that may take them, as if this member did not have them
+   * @param loads the eligible hosts, with the sample subtracted from this member's load
    */
   private record Question(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
 
@@ -135,7 +133,7 @@ public final class BalanceTask extends MemberTask {
     placement.complaint().ifPresent(found::add);
   }
 
-  /** Differs between members, so that each sees what others have moved. */
+  /** Returns a randomized delay, so that members rebalance at different times and see each other's moves. */
   private Duration pause() {
     Duration lease = member.config.leaseDuration();
     return lease.multipliedBy(2).plus(clock.upTo(lease));
@@ -160,7 +158,7 @@ public final class BalanceTask extends MemberTask {
       deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
       return;
     }
-    // A node that takes actors is left out if its data cannot be read. It must not look as if it took none.
+    // This host is missing from the loads if its data is unreadable. That must not cause its actors to move.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
@@ -174,7 +172,7 @@ public final class BalanceTask extends MemberTask {
     placement.begin(some, loads);
   }
 
-  /** Returns other actors each time, so that not always the same ones move. */
+  /** Returns a random sample of the movable actors, so that the same ones do not always move. */
   private List<ActorId> movable(int most) {
     List<ActorId> movable = new ArrayList<>(actors.movable());
     Collections.rotate(movable, (int) (clock.random().getAsDouble() * movable.size()));
@@ -188,7 +186,7 @@ public final class BalanceTask extends MemberTask {
     return loads;
   }
 
-  /** Returns this node, and some or all others. */
+  /** Returns this node and a random sample of the other live, established members. */
   private List<NodeId> nodes() {
     List<NodeId> others = new ArrayList<>(member.process().view().members());
     others.remove(member.self);
@@ -211,14 +209,14 @@ public final class BalanceTask extends MemberTask {
     return trial.isPresent();
   }
 
-  /** Moves actors if the strategy would place too many elsewhere. */
+  /** Moves actors if the strategy would place enough of the sample on other nodes. */
   private void answered(Question asked) {
     Map<ActorId, NodeId> moves = DueActors.moves(asked.actors, asked.loads, placement.answer().orElse(Map.of()));
     moves.values().removeIf(member.self::equals);
     if (beginsTrial(asked, moves)) {
       return;
     }
-    // A member of a large cluster seldom compares all nodes, so that the cluster as a whole does not read more.
+    // Members of a larger cluster compare all nodes less often, to bound the total read load.
     int parts = Math.max(1, member.process().view().size() / MOST_NODES);
     if (moves.isEmpty() || moves.size() * TOO_MANY < asked.actors.size()) {
       comparesAll = false;

@@ -26,20 +26,20 @@ import org.jspecify.annotations.Nullable;
  * <p>TLA+: {@code HandOverActors}.
  */
 public final class Handover {
-  /** How many batches may fail, for example because a target leaves too. */
+  /** The number of failed batches after which the handover ends. A batch fails if its target leaves, for example. */
   private static final int MOST_FAILURES = 3;
 
   private final MemberContext member;
   private final Supplier<Set<NodeId>> maybeDead;
   private final ActorPolicy actors;
   private final PlacementCall placement;
-  /** When the member leaves even if the handover makes no progress. Not set while it waits for actors to stop. */
+  /** The deadline for giving up a handover that makes no progress. Unset while waiting for actors to stop. */
   private final Deadline limit;
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable HandoverBatch batch;
   /**
-   * The last actor of the final pass over the store, which finds those that have arrived but not started. One pass is
-   * enough: a member that leaves at the same time may give its actors to this one.
+   * The cursor of the final scan of the store, which finds actors that have arrived but not started. There is only one
+   * scan, because two leaving members could otherwise keep handing actors to each other.
    */
   private @Nullable ActorId after;
   /** The stopped actors of the current batch, until it has succeeded. */
@@ -58,7 +58,7 @@ public final class Handover {
   }
 
   /**
-   * Does what can be done now, and returns whether the member may leave.
+   * Advances the handover as far as possible, and returns whether the member may leave.
    *
    * @param haveAllStopped whether all actors had stopped before this call
    */
@@ -87,7 +87,7 @@ public final class Handover {
     return done;
   }
 
-  /** Returns whether it has ended because every other host is at its limit. */
+  /** Returns whether the handover has ended because every other host is at its actor limit. */
   public boolean foundNoRoom() {
     return foundNoRoom;
   }
@@ -121,7 +121,7 @@ public final class Handover {
         after = stopped.isEmpty() ? chosen.last() : after;
         stopped = List.of();
       } else {
-        // An earlier try with an unknown outcome has moved them. The final pass finds what it has not.
+        // NOT_PLACED_HERE means that a commit with an unknown outcome moved actors. The final scan finds the rest.
         stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
         done = ++failures == MOST_FAILURES;
       }

@@ -20,33 +20,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the hosts that come and go, to say how long rebalancing waits for them. Each change begins a pause, but the
- * pauses in a row have a limit. The limit begins again when a host goes, but only for those that were members when
- * the first one went. So a rolling restart is waited for, however long it takes, and a host that flaps counts once. Not
- * thread-safe.
+ * Decides how long rebalancing waits while hosts join and leave. Each change restarts a delay, up to a total limit. The
+ * limit restarts when a host leaves that was already a member at the first departure. So rebalancing waits for a
+ * rolling restart however long it takes, but a flapping host counts only once. Not thread-safe.
  */
 final class HostChurn {
-  /** The limit is so many leases and a pause. */
+  /** Consecutive changes postpone rebalancing by at most this many lease durations, plus one delay. */
   private static final int MOST_LEASES = 7;
   /** A wait ends once no host has joined or left for this many lease durations. */
   private static final int CALM_LEASES = 10;
-  /** A node that has joined is given no actors for so many leases, because it may be about to go again. */
+  /** A new node receives no actors for this many lease durations, because it may leave again soon. */
   private static final int NEW_LEASES = 2;
-  /** The most records that are read for one view. Members whose records were not read count as hosts. */
+  /** The maximum number of records to read per view. Members whose records were not read count as hosts. */
   private static final int MOST_RECORDS = 64;
 
   private final MemberContext member;
   private final Duration lease;
   private final Deadline limit;
-  /** Ahead during a wait, which lasts until the actors are balanced. */
+  /** The end of the current period of churn. Cleared once the actors are balanced. */
   private final Deadline waiting;
-  /** Whether each member is a host, as far as its record was read. */
+  /** Whether each member hosts actors, for the members whose records have been read. */
   private final Map<NodeId, Boolean> hosts = new HashMap<>();
   /** When the new members were first seen. */
   private final Map<NodeId, Long> joinedNanos = new HashMap<>();
 
   private MembershipView view = MembershipView.NONE;
-  /** The view before the first host went during this wait; without members until then. */
+  /** The view before the first departure of a host in this period of churn; empty until then. */
   private MembershipView first = MembershipView.NONE;
 
   HostChurn(MemberContext member) {
@@ -60,7 +59,7 @@ final class HostChurn {
     return next.number() == view.number();
   }
 
-  /** Takes a view without looking at what has changed, which reads nothing. */
+  /** Adopts a view without examining its changes or reading the store. */
   void skipTo(MembershipView next) {
     view = next;
     hosts.clear();
@@ -69,16 +68,15 @@ final class HostChurn {
   }
 
   /**
-   * Takes the next view.
+   * Adopts the next view, and returns how long to postpone rebalancing; empty if the change causes no delay.
    *
-   * @param pauses returns the pause after one change
-   * @return how long to wait from now on; empty if the change does not delay rebalancing
+   * @param pauses supplies the delay after a single change
    */
   Optional<Duration> follow(MembershipView next, Supplier<Duration> pauses) {
     Set<NodeId> restarted = next.restartedSince(view);
     List<NodeId> gone = Stream.concat(view.membersWithout(next).stream(), restarted.stream()).toList();
     List<NodeId> come = Stream.concat(next.membersWithout(view).stream(), restarted.stream()).toList();
-    // First, so that nothing is changed if the store is unavailable.
+    // Read first, so that the state stays unchanged if the store is unavailable.
     Map<NodeId, Boolean> read = read(next.size() > MOST_RECORDS ? come.stream()
         : next.members().stream().filter(node -> come.contains(node) || !hosts.containsKey(node)));
     List<NodeId> goneHosts = gone.stream().filter(this::isHost).toList();
@@ -105,12 +103,12 @@ final class HostChurn {
     return limit.isDue() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.min(pause.toNanos(), limit.left())));
   }
 
-  /** Ends the wait, because no actor needs to move. */
+  /** Ends the period of churn, because no actor needs to move. */
   void balanced() {
     waiting.off();
   }
 
-  /** Returns whether the node has joined so recently that it shall not be given actors yet. */
+  /** Returns whether the node has joined too recently to receive actors. */
   boolean isNew(NodeId node) {
     Long since = joinedNanos.get(node);
     return since != null && !isLongAgo(since);
@@ -124,9 +122,7 @@ final class HostChurn {
     return hosts.getOrDefault(node, true);
   }
 
-  /**
-   * Returns whether these nodes are hosts, without those whose records are damaged. One that is gone already is none.
-   */
+  /** Reads whether each node hosts actors. Omits damaged records; a node without a record is not a host. */
   private Map<NodeId, Boolean> read(Stream<NodeId> unknown) {
     List<NodeId> nodes = unknown.limit(MOST_RECORDS).toList();
     Map<NodeId, Boolean> read = new HashMap<>();

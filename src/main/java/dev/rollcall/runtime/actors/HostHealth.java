@@ -25,13 +25,13 @@ final class HostHealth {
   static final int FAILURES_TO_EJECT = 2;
   /** The longest ejection is 2^5 = 32 leases. */
   static final int MAX_DOUBLINGS = 5;
-  /** For how many leases a failed actor is followed. It may have to pass other failing hosts first. */
+  /** How many lease durations to watch for a failed actor to run elsewhere. It may pass other failing hosts first. */
   private static final int LEASES_TO_FOLLOW = 3;
   private static final int MAX_FOLLOWED = 64;
   private static final int MAX_REMEMBERED = 10_000;
 
   private final long lease;
-  /** The starts that are queued or running and do not hang, in order. */
+  /** The actors whose starts are queued or running and do not count as hung, in order. */
   private final Set<ActorId> pending = new LinkedHashSet<>();
   private final Set<ActorId> hung = new HashSet<>();
   private final Map<ActorId, Failure> failures = new TreeMap<>();
@@ -48,13 +48,13 @@ final class HostHealth {
   enum State {
     /** No start has succeeded yet, or since the latest failure. Rebalancing waits for the outcome of each start. */
     UNPROVEN,
-    /** The latest start has succeeded. */
+    /** The latest start of an actor has succeeded. */
     HEALTHY,
     /** An actor has just failed for the first time. Rebalancing pauses for a lease. */
     SUSPECT,
     /** The host receives no actors. */
     EJECTED,
-    /** The host receives one actor, whose start decides. */
+    /** The host receives one actor, whose start either readmits the host or ejects it again. */
     TRIAL
   }
 
@@ -80,7 +80,7 @@ final class HostHealth {
     return state == State.EJECTED || state == State.TRIAL;
   }
 
-  /** Returns what the other members need to know. */
+  /** Returns the availability to publish to the other members. */
   Availability.State availability() {
     return switch (state) {
       case HEALTHY -> Availability.State.OPEN;
@@ -144,7 +144,7 @@ final class HostHealth {
       cleared.forEach(failures::putIfAbsent);
     }
     cleared = Map.of();
-    // It counts only if it outlives a lease on the next host.
+    // The failure counts against this host only if the actor survives for a lease on its next host.
     failed(actor, lease / 2, now);
   }
 
@@ -159,7 +159,7 @@ final class HostHealth {
     }
   }
 
-  /** Returns the failed actors that do not count yet, for {@link #observed}. */
+  /** Returns the failed actors that do not count against this host yet, to be checked with {@link #observed}. */
   List<ActorId> undecided() {
     return failures.entrySet().stream().filter(each -> !each.getValue().counts).map(Map.Entry::getKey).toList();
   }
@@ -182,7 +182,7 @@ final class HostHealth {
     }
   }
 
-  /** Takes the transitions that are due, and returns the nanoseconds until the next one can be. */
+  /** Applies the transitions that are due, and returns the nanoseconds until the next timed transition. */
   long advance(long now) {
     if (!pending.isEmpty() && now - lastProgress >= lease) {
       hung.addAll(pending);

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * MigrateActors}.
  */
 public final class MigrationTask extends MemberTask {
-  /** How many batches are read in a poll interval if all their actors wait to be started again. */
+  /** The number of batches to read per poll interval while all their actors are in restart backoff. */
   private static final int WAITING_BATCHES = 16;
 
-  /** The most members whose records the failure detector reads in its poll. */
+  /** The largest cluster in which the failure detector's poll reads all node records for this task. */
   private static final int FEW_NODES = 100;
 
   private final ActorContext context;
@@ -45,7 +45,7 @@ public final class MigrationTask extends MemberTask {
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable DueActors due;
   private long term;
-  /** How many members the view had at the latest run. */
+  /** The size of the view at the latest run. */
   private int members;
   /** Whether the latest poll found nothing to do. */
   private boolean isIdle;
@@ -117,7 +117,7 @@ public final class MigrationTask extends MemberTask {
     }
     int now = member.process().view().size();
     if (now < members) {
-      // The actors of the node that is gone wait.
+      // A node has left the view, so its actors may need a new host now.
       deadline.now();
     }
     members = now;
@@ -198,7 +198,7 @@ public final class MigrationTask extends MemberTask {
       // The deadline stays due, so the next batch follows at once.
       backoff.reset();
     } else if (tried.isEmpty() && !isLast && batch.refusal().isEmpty()) {
-      // All actors of this batch wait to be started again, and probably so do those after them.
+      // All actors of this batch are in restart backoff, and the following ones probably are too.
       deadline.in(settings.pollInterval().dividedBy(WAITING_BATCHES));
     } else if (batch.refusal().isPresent()) {
       deadline.in(backoff.next());

@@ -41,9 +41,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places actors at the nodes that the application's strategy chooses. Requests that come while a batch is placed are
- * the next batch. So one call of the strategy is for many actors and knows where earlier ones went, and a slow strategy
- * keeps only one worker busy. Thread-safe.
+ * Places actors on the nodes that the application's strategy chooses. Requests that arrive during one batch form the
+ * next. So each call of the strategy covers many actors and sees earlier placements, and a slow strategy occupies only
+ * one worker thread. Thread-safe.
  *
  * <p>TLA+: {@code PlaceActor}.
  */
@@ -53,7 +53,7 @@ final class PlaceRequests {
 
   private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
-  /** Refusals that a later try may overcome. */
+  /** Refusals that a retry may overcome. */
   private static final Set<Refusal> PASSING =
       EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
@@ -63,7 +63,6 @@ final class PlaceRequests {
   private final PlacementCall placement;
   private final Owner owner;
 
-  // Guarded by the owner.
   @UnderOwner
   private final Queue<Request> waiting = new ArrayDeque<>();
   @UnderOwner
@@ -77,16 +76,16 @@ final class PlaceRequests {
     this.placement = new PlacementCall(member, context);
   }
 
-  /** One thread at a time uses it. */
+  /** A pending placement, used by one thread at a time. */
   private final class Request {
     final ActorId actor;
     final CompletableFuture<Placement> answer;
     int tries;
     final Backoff backoff = member.clock.backoff();
-    /** The placement that an earlier try may have written; null if there is none. */
+    /** The placement that an attempt with an unknown outcome may have written, or null. */
     @Nullable
     PlacementRecord ifApplied;
-    /** The loads at the latest try, if its target had a limit; otherwise null. */
+    /** The loads at the latest attempt if its target had an actor limit, and otherwise null. */
     @Nullable
     Map<NodeId, NodeLoad> contested;
 
@@ -110,14 +109,13 @@ final class PlaceRequests {
     owner.change(() -> add(new Request(actor, answer)));
   }
 
-  /** In a change. */
   @UnderOwner
   private void add(Request request) {
     waiting.add(request);
     begin();
   }
 
-  /** Returns a complaint if the strategy has taken longer than a lease. Thread-safe. */
+  /** Returns a health issue if the strategy has been running for longer than a lease duration. */
   Optional<Complaint> complaint() {
     return placement.complaint();
   }
@@ -148,7 +146,7 @@ final class PlaceRequests {
     }));
   }
 
-  /** Takes the next requests, without those that the caller has given up. */
+  /** Takes the next batch of requests, skipping cancelled ones. */
   @UnderOwner
   private List<Request> next() {
     List<Request> batch = new ArrayList<>();
@@ -162,7 +160,7 @@ final class PlaceRequests {
     return batch;
   }
 
-  /** Chooses nodes for all of the batch, and then has workers write the placements. */
+  /** Chooses a node for each request, and then writes the placements on worker threads. */
   private CompletableFuture<?>[] place(List<Request> batch) {
     if (!process.get().isRunning()) {
       batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
@@ -178,7 +176,7 @@ final class PlaceRequests {
     for (Request request : batch) {
       NodeId target = targets.get(request.actor);
       if (request.contested != null && !request.contested.equals(read.loads())) {
-        // Others have made progress. A request must not fail because it often loses the race for room.
+        // Other placements have succeeded, so losing the race for capacity does not count as a failed attempt.
         request.tries = 0;
       }
       request.contested = target != null && choice.limits().covers(target) ? read.loads() : null;
@@ -223,7 +221,7 @@ final class PlaceRequests {
     return latest.values().toArray(CompletableFuture<?>[]::new);
   }
 
-  /** The stages that depend on an answer may block, so each request has a task of its own. */
+  /** Completes each request in its own task, because the dependent stages of its future may block. */
   private void onWorker(Request request, Runnable answer) {
     context.dispatcher.workers.add(() -> {
       try {
@@ -255,13 +253,13 @@ final class PlaceRequests {
     }
   }
 
-  /** An actor that has reached the epoch of an earlier try was placed, even if it has no host any more. */
+  /** Treats an actor that has reached the epoch of an earlier attempt as placed, even if it now has no host. */
   private static Optional<Placement> placement(PlacementRecord found, @Nullable PlacementRecord ifApplied) {
     return ifApplied == null || found.epoch() < ifApplied.epoch() ? found.placement()
         : found.placement().or(ifApplied::placement);
   }
 
-  /** An actor that was placed meanwhile only needs to be read again. All other tries wait for a timer. */
+  /** Retries at once if another member has placed the actor, and with backoff after a transient refusal. */
   private void again(Request request, Refusal why) {
     request.tries++;
     if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {

@@ -33,8 +33,8 @@ final class PlacementCall {
   private record Call(int actors, long sinceNanos, CompletableFuture<Choice> answer) {}
 
   /**
-   * Starts a call, on a thread that the application's requests cannot keep busy. The member is woken when the call
-   * returns, unless it returns before this method does.
+   * Calls the strategy asynchronously, on a thread that application requests cannot occupy. Wakes the member when the
+   * strategy returns, unless it returns before this method does.
    */
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
     CompletableFuture<Choice> answer = new CompletableFuture<>();
@@ -70,7 +70,7 @@ final class PlacementCall {
     return !call.answer.isDone();
   }
 
-  /** Returns the answer of the latest call; empty if the call threw. */
+  /** Returns the nodes that the strategy chose in its latest call; empty if it threw. */
   Optional<Map<ActorId, NodeId>> answer() {
     try {
       Map<ActorId, NodeId> chosen = call.answer.join().nodes();
@@ -84,17 +84,17 @@ final class PlacementCall {
     }
   }
 
-  /** Returns the limits that belong to the {@link #answer}. */
+  /** Returns the actor limits of the nodes in the latest {@link #answer}. */
   Limits limits() {
     return call.answer.exceptionally(thrown -> Choice.NOTHING).join().limits();
   }
 
-  /** Forgets a failure, because there is nothing to ask any more. */
+  /** Clears the strategy's failure from the member's health, once no actor needs placing. */
   void forgetFailure() {
     failure = "";
   }
 
-  /** Returns a complaint if a call threw or has taken longer than a lease. */
+  /** Returns a health issue if the strategy threw, or has been running for longer than a lease duration. */
   Optional<Complaint> complaint() {
     Call latest = call;
     String thrown = failure;

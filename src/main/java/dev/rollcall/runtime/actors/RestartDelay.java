@@ -22,15 +22,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how long the primary waits before it moves an actor that could not be started. After the first failure the
- * actor moves to another node at once. After further failures, or if there is no other node, it waits for about a poll
- * interval, and then twice as long each time. A wait ends when another host becomes available. The count starts again
- * after a good start, when the node that failed is out, and at a new primary.
- *
- * <p>Not thread-safe.
+ * Computes the backoff before the primary moves an actor that failed to start. After the first failure the actor moves
+ * at once. After further failures, or if there is no other node, the backoff starts at about a poll interval and
+ * doubles each time. It ends early when another host becomes available. The failure count is reset by a successful
+ * start, by a new primary, and when the failed node stops being an eligible host. Not thread-safe.
  */
 final class RestartDelay {
-  /** The longest wait, approximately. */
+  /** The maximum restart backoff, before jitter. */
   static final Duration LONGEST = Duration.ofMinutes(5);
 
   private static final int MOST_DOUBLINGS = 20;
@@ -41,14 +39,14 @@ final class RestartDelay {
   private Optional<Complaint> complaint = Optional.empty();
 
   /**
-   * An actor that could not be started.
+   * The backoff state of an actor that failed to start.
    *
-   * @param failedAt the nodes that could not start it, since all nodes were last tried
-   * @param failures how many failures followed each other closely
-   * @param atNanos when it may be moved
-   * @param seenNanos when it was last found due, or moved
-   * @param hosts the nodes that took actors, other than as a trial, when it was last found due
-   * @param movedEpoch the epoch in which it was moved since the latest failure; 0 if it was not moved
+   * @param failedAt the nodes on which it has failed since all nodes were last tried
+   * @param failures the number of consecutive failures
+   * @param atNanos the earliest time at which it may be moved
+   * @param seenNanos when it was last seen waiting for a host, or moved
+   * @param hosts the eligible hosts that were not on trial when it was last seen waiting
+   * @param movedEpoch the epoch of its move since the latest failure, or 0 if it has not moved
    */
   private record Restart(
       Set<NodeId> failedAt, int failures, long atNanos, long seenNanos, Set<NodeId> hosts, long movedEpoch) {}
@@ -59,12 +57,12 @@ final class RestartDelay {
     this.locate = locate;
   }
 
-  /** Returns the due actors that may be moved now, each with the nodes that could not start it. */
+  /** Returns the actors that need a host and are not in backoff, each with the nodes on which it failed. */
   List<MigrationCandidate> ready(DueActors due) {
     forgetStarted(due.candidates());
     Set<NodeId> sound = due.loads().values().stream().filter(load -> !load.onTrial()).map(NodeLoad::node)
         .collect(Collectors.toUnmodifiableSet());
-    // If all hosts are failing, they all take actors.
+    // If all hosts are failing, all of them are eligible.
     Set<NodeId> hosts = sound.isEmpty() ? Set.copyOf(due.loads().keySet()) : sound;
     List<MigrationCandidate> ready = new ArrayList<>();
     for (MigrationCandidate candidate : due.candidates()) {
@@ -82,7 +80,7 @@ final class RestartDelay {
     return ready;
   }
 
-  /** An actor that is released in a later epoch than that of its latest move has run in between. */
+  /** Resets the backoff of actors whose epoch has advanced since their last move, because they ran in between. */
   private void forgetStarted(List<MigrationCandidate> candidates) {
     List<ActorId> back = candidates.stream().filter(candidate -> candidate.from().isReleased())
         .map(MigrationCandidate::actor).filter(actor -> movedEpoch(actor) != 0).toList();
@@ -139,7 +137,7 @@ final class RestartDelay {
         (a, r) -> new Restart(r.failedAt, r.failures, r.atNanos, member.clock.now(), r.hosts, epoch));
   }
 
-  /** Ends a pass over all due actors. */
+  /** Expires old entries and updates the health issue, after a full scan of the actors that need a host. */
   void passed() {
     restarts.values().removeIf(restart -> !isWithin(LONGEST.multipliedBy(2), restart));
     Map.Entry<ActorId, Restart> worst = null;
@@ -166,7 +164,7 @@ final class RestartDelay {
     complaint = Optional.empty();
   }
 
-  /** Returns a complaint if actors fail repeatedly, until a failure timeout after the latest failure. */
+  /** Returns a health issue if actors fail repeatedly, until a failure timeout after the latest failure. */
   Optional<Complaint> complaint() {
     return complaint;
   }

@@ -24,7 +24,7 @@ final class SecondChoice {
 
   static Map<ActorId, NodeId> choose(
       PlacementStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    // Copies the map, because its methods are also code of the application.
+    // Copy the map, because its methods are application code too.
     Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
     Set<NodeId> onTrial = loads.stream().filter(NodeLoad::onTrial).map(NodeLoad::node).collect(Collectors.toSet());
     if (onTrial.size() == loads.size()) {
@@ -46,7 +46,7 @@ final class SecondChoice {
       List<NodeLoad> sound = loads.stream().filter(load -> !load.onTrial()).toList();
       List<NodeLoad> others = sound.stream().filter(load -> !failedAt.contains(load.node())).toList();
       chooseAgain(strategy, again, others, chosen);
-      // The limits of the others may leave only nodes that have failed.
+      // If the other nodes are full, fall back to nodes on which the actor has failed.
       if (others.size() < sound.size()) {
         chooseAgain(strategy, again.stream().filter(c -> !chosen.containsKey(c.actor())).toList(), sound, chosen);
       }

@@ -10,10 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices actors that wait too long, without extra reads. It remembers one actor for all: the first one that was seen
- * waiting, as long as each pass over all waiting actors sees it again.
- *
- * <p>Not thread-safe.
+ * Detects actors that wait too long, without extra reads. It tracks only the first actor that was seen waiting, for as
+ * long as each scan finds it again. Not thread-safe.
  */
 final class WaitingActors {
   private final MemberBasics member;
@@ -45,10 +43,10 @@ final class WaitingActors {
   }
 
   /**
-   * Ends a poll of some waiting actors.
+   * Records the end of a poll that read a batch of waiting actors.
    *
-   * @param isLast whether this ends a pass over all of them
-   * @param waiting how many actors wait, as far as known
+   * @param isLast whether the batch completes a full scan
+   * @param waiting the number of actors known to be waiting
    */
   void polled(boolean isLast, long waiting) {
     count = waiting;
@@ -66,7 +64,7 @@ final class WaitingActors {
     other = null;
   }
 
-  /** Returns a complaint if actors have waited too long. */
+  /** Returns a health issue if actors have waited too long. */
   Optional<Complaint> complaint() {
     Waiting longest = first;
     if (longest == null || member.clock.since(longest.sinceNanos).compareTo(tooLong) <= 0) {

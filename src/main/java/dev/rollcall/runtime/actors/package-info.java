@@ -1,4 +1,4 @@
-/** Places, starts, stops and moves actors. They are one policy of the ownership machine. */
+/** Places, starts, stops and moves actors. Start with {@code ActorPolicy}, which serves the ownership machine. */
 @NullMarked
 package dev.rollcall.runtime.actors;
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #report} and {@link #reportAll}.
  */
 public final class ActorStepMetrics implements ActorStepListener {
-  /** Further steps are not reported while the member's thread is that far behind. */
+  /** The maximum number of queued reports. Further reports are dropped. */
   private static final int CAPACITY = 1 << 16;
   /** How many steps one run of the member reports, so that a backlog does not delay the heartbeat. */
   static final int BATCH = 100;

@@ -7,8 +7,8 @@ import dev.rollcall.runtime.ownership.LeaveStage;
 import java.util.Optional;
 
 /**
- * What a member works towards. It is independent of the {@link Lifecycle}: a member that was failed still wants to be a
- * member. Each transition names its source states and throws {@link IllegalStateException} in any other. Immutable.
+ * The desired state of a member, independent of its {@link Lifecycle}: a member that was marked as failed still wants
+ * to be a member. A transition from an illegal state throws {@link IllegalStateException}. Immutable.
  */
 public sealed interface Goal {
   /** The application has not asked to join yet. */
@@ -17,21 +17,20 @@ public sealed interface Goal {
   /** The application has asked to leave, and the member has left. */
   record Left() implements Goal {}
 
-  /** To be a member, and to join again after a failure. */
+  /** The member should join the cluster, and rejoin after a failure. */
   record Member() implements Goal {}
 
   /** @param why why the member will be in a terminal state afterwards; empty if it will not */
   record Leave(Optional<Complaint> why, LeaveStage stage) implements Goal {}
 
-  /** To stay out, against the application's wish, until it asks to join again. */
+  /** The member was forced out of the cluster, and stays out until the application asks it to join again. */
   record Terminal(Complaint why) implements Goal {}
 
-  /** Legal in every state. A leave that is under way completes first. */
+  /** Handles a join request in any state. A leave that is in progress completes first. */
   default Goal askedToJoin() {
     return this instanceof Leave ? new Leave(Optional.empty(), stage()) : new Member();
   }
 
-  /** Legal in every state. */
   default Goal askedToLeave() {
     return new Leave(terminal(), stage());
   }
@@ -41,7 +40,7 @@ public sealed interface Goal {
     return transition(this, new Leave(Optional.of(why), stage()), Member.class, Leave.class);
   }
 
-  /** The leave has reached this stage. It never goes back to an earlier one. */
+  /** Advances the leave to the given stage. A leave never returns to an earlier stage. */
   default Goal reached(LeaveStage next) {
     return transition(this, new Leave(terminal(), next.compareTo(stage()) > 0 ? next : stage()), Leave.class);
   }
@@ -50,7 +49,7 @@ public sealed interface Goal {
     return this instanceof Left || this instanceof Terminal ? LeaveStage.LEFT : LeaveStage.SERVING;
   }
 
-  /** The process has no incarnation, and may not get another. */
+  /** Enters the terminal state, for a process that has no incarnation and may not rejoin. */
   default Goal mustStayOut(Complaint why) {
     return transition(this, new Terminal(why), Member.class, Terminal.class);
   }

@@ -6,9 +6,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a member's tasks. Before the member's thread begins a transaction, it sends the heartbeat if that is
- * due. So a heartbeat waits only for a transaction that is under way, however many a task takes in one run. Other
- * threads go straight to the store. Thread-safe.
+ * A store wrapper that sends a due heartbeat before the member's thread begins a transaction. A heartbeat therefore
+ * waits for at most one transaction, however many a task runs. Other threads are not affected. Thread-safe.
  */
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
@@ -19,10 +18,9 @@ public final class HeartbeatFirst extends ForwardingStore {
   }
 
   /**
-   * Runs a task on this thread.
+   * Runs a task on this thread, with heartbeats between its transactions, and returns its result.
    *
    * @param heartbeat sends the heartbeat if it is due; throws {@link StoreUnavailableException} if that fails
-   * @return the result of the task
    */
   public long during(LongSupplier task, Runnable heartbeat) {
     beatIfDue = heartbeat;
@@ -34,11 +32,11 @@ public final class HeartbeatFirst extends ForwardingStore {
     }
   }
 
-  /** Sends a due heartbeat, if the caller is a task. */
+  /** Sends the heartbeat if it is due and the current thread is running a member task. */
   void yieldToHeartbeat() {
     Thread caller = Thread.currentThread();
     if (driver == caller) {
-      // What follows from the heartbeat must not send another.
+      // Prevent transactions that the heartbeat causes from sending another heartbeat.
       driver = null;
       try {
         beatIfDue.run();
@@ -53,7 +51,7 @@ public final class HeartbeatFirst extends ForwardingStore {
     yieldToHeartbeat();
   }
 
-  /** The application owns the store. */
+  /** Leaves the underlying store open, because the application owns it. */
   @Override
   public void close() {}
 }

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The tries that wait for a thread of one executor. A thread takes all that have gathered, as far as they fit into one
- * transaction. So a single try starts at once, and many share the cost of a commit. Guarded by the owner.
+ * Batches the attempts that wait for an executor thread. Each thread takes as many as fit into one transaction, so a
+ * single attempt starts at once, and many share the cost of a commit.
  */
 @UnderOwner
 public final class ReadyTries<T> {
@@ -25,10 +25,7 @@ public final class ReadyTries<T> {
   private final Queue<T> ready = new ArrayDeque<>();
   private final Queue<T> urgent = new ArrayDeque<>();
 
-  /**
-   * @param perform performs a group on a thread of the executor, not in a change, and returns false if the group must
-   *     be split
-   */
+  /** @param perform executes a group without the owner's lock, and returns false if the group must be split */
   public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Predicate<List<T>> perform) {
     this.owner = owner;
     this.executor = executor;
@@ -36,14 +33,13 @@ public final class ReadyTries<T> {
     this.capacity = StepGroup.capacity(node);
   }
 
-  /** In a change. */
   public void add(T attempt) {
     add(attempt, false);
   }
 
-  /** In a change. An urgent try goes before all that are not. */
+  /** Queues an attempt. Urgent attempts run before all others. */
   public void add(T attempt, boolean isUrgent) {
-    // The executor has one task for each group that has begun to gather.
+    // Submit one executor task for each new group.
     if ((ready.size() + urgent.size()) % capacity == 0) {
       owner.later(() -> executor.add(() -> run(owner.decide(this::takeGroup))));
     }

@@ -3,14 +3,14 @@ package dev.rollcall.runtime.core;
 import static dev.rollcall.runtime.core.MemberState.transition;
 
 /**
- * What a member does about the primary role. It decides only which steps the member tries. Whether the member may act
- * as primary is decided by {@link dev.rollcall.protocol.ProcessState#isPrimary}, which the role follows. Each
- * transition names its source states and throws {@link IllegalStateException} in any other. Immutable.
+ * A member's part in the election of the primary, which determines only the steps that it attempts.
+ * {@link dev.rollcall.protocol.ProcessState#isPrimary} decides whether it may act as primary. A transition from an
+ * illegal state throws {@link IllegalStateException}. Immutable.
  */
 public sealed interface Role {
   record Follower() implements Role {}
 
-  /** It has found no living primary, and tries to be elected whenever it is its turn. */
+  /** The member has found no live primary, and campaigns whenever its turn comes. */
   record Candidate() implements Role {}
 
   /** A candidate that probes all Active nodes, and counts only those that have answered. */
@@ -19,9 +19,9 @@ public sealed interface Role {
   record Primary() implements Role {}
 
   /**
-   * The application has asked it to resign, and it is primary or does not know the outcome of its latest step.
+   * The member was asked to resign, and is primary or does not know the outcome of its latest step.
    *
-   * @param next its role afterwards: a candidate is still one
+   * @param next its role after the resignation; a candidate remains a candidate
    */
   record Resigning(Role next) implements Role {}
 
@@ -33,27 +33,26 @@ public sealed interface Role {
     return transition(this, new Probing(), Candidate.class);
   }
 
-  /** Legal in every state: the first node of a cluster and a primary's first successor do not campaign. */
+  /** Becomes primary from any state, because a cluster's first node and a first successor skip the candidacy. */
   default Role leads() {
     return this instanceof Resigning ? new Resigning(new Follower()) : new Primary();
   }
 
-  /** Legal in every state: it has lost the role, has found a primary, or may not campaign. */
+  /** Becomes a follower from any state: the member has stepped down, has found a primary, or may not campaign. */
   default Role follows() {
     return this instanceof Resigning ? new Resigning(new Follower()) : new Follower();
   }
 
-  /** Legal in every state. */
   default Role askedToResign() {
     return this instanceof Resigning ? this : new Resigning(this instanceof Primary ? new Follower() : this);
   }
 
-  /** It is known not to be primary. */
+  /** Completes a resignation, once the member is known not to be primary. */
   default Role resigned() {
     return transition(this, this instanceof Resigning resigning ? resigning.next() : new Follower(), Resigning.class);
   }
 
-  /** Returns whether it counts only the peers that have answered a probe. */
+  /** Returns whether the member counts only the peers that have answered a probe towards its quorum. */
   default boolean isProbing() {
     return (this instanceof Resigning resigning ? resigning.next() : this) instanceof Probing;
   }

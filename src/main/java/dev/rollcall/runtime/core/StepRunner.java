@@ -25,9 +25,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the steps of one process, one at a time. It does not repeat a refused step; the caller decides that. After an
- * unknown outcome it settles the step before it takes another one. Until then the process claims only what holds in
- * both cases.
+ * Runs the protocol steps of one process, one at a time. The caller decides whether to retry a refused step. An unknown
+ * outcome is resolved before the next step; until then, the process claims only what holds either way.
  *
  * <p>Not thread-safe, except for {@link #shown} and {@link #complaint}.
  */
@@ -44,7 +43,7 @@ public final class StepRunner {
   private volatile @Nullable Pending pending;
   /** The problem with the latest step, or with a later read; null if the store answered. */
   private volatile @Nullable Complaint trouble;
-  /** When the work under way began, by the monotonic clock; {@link #IDLE} if there is none. */
+  /** The monotonic time at which the current store access began, or {@link #IDLE}. */
   private volatile long workingSince = IDLE;
 
   private record Pending(
@@ -62,7 +61,7 @@ public final class StepRunner {
     return process;
   }
 
-  /** Returns the state that other threads may use; it never claims more than holds. */
+  /** Returns the process state for other threads, which is valid whether or not the step in flight commits. */
   public ProcessState shown() {
     return shown;
   }
@@ -84,10 +83,7 @@ public final class StepRunner {
     return trouble == null;
   }
 
-  /**
-   * Returns why the store cannot be reached; empty if it can. A call of the store that does not return counts as well,
-   * once it has taken longer than a step may. Thread-safe.
-   */
+  /** Returns a health issue if the store is unavailable or a call has exceeded the step timeout. Thread-safe. */
   public Optional<Complaint> complaint() {
     long since = workingSince;
     Duration taken = since == IDLE ? Duration.ZERO : Duration.ofNanos(context.clock().getAsLong() - since);
@@ -97,7 +93,7 @@ public final class StepRunner {
         : Optional.ofNullable(trouble);
   }
 
-  /** Records that work begins that may wait for the store. */
+  /** Records the start of work that may block on the store. */
   void workBegins() {
     workingSince = context.clock().getAsLong();
   }
@@ -134,8 +130,8 @@ public final class StepRunner {
   }
 
   /**
-   * If the step throws, it is not known whether it was applied, except for an exception of a read before any write. The
-   * process then claims only what holds in both cases.
+   * Runs a step. If it throws, its outcome is unknown, so the process keeps only the claims that hold either way.
+   * Damaged or unsupported data is an exception, because it is detected before any write.
    */
   private StepOutcome attempt(ProtocolAction action, Supplier<StepOutcome> tried) {
     workBegins();
@@ -145,7 +141,7 @@ public final class StepRunner {
       storeAnswered(true);
       if (e instanceof DamagedValueException damaged
           && damaged.key().equals(context.keys().heartbeat(context.self()))) {
-        // Its repair gives the heartbeat a new counter.
+        // Repairing the damaged heartbeat key gives it a new counter.
         expectAnyHeartbeat();
       }
       shown = process;
@@ -156,12 +152,12 @@ public final class StepRunner {
       trouble = new Complaint(Code.STEP_FAILED, action.name() + " ended with " + e);
       throw e;
     } finally {
-      // The task that took the step may read more.
+      // Restart the timer, because the calling task may access the store again.
       workBegins();
     }
   }
 
-  /** Takes the next heartbeat that is found in the store for the process's own, whatever its counter. */
+  /** Accepts the next heartbeat found in the store as this process's own, whatever its counter. */
   private void expectAnyHeartbeat() {
     process = process.withAnyHeartbeat();
     Pending unsettled = pending;
@@ -171,15 +167,11 @@ public final class StepRunner {
     }
   }
 
-  /**
-   * Settles the step with an unknown outcome, if it is time to try.
-   *
-   * @return after how many nanoseconds to call again
-   */
+  /** Tries to resolve an unknown outcome if a retry is due, and returns the nanoseconds until the next call. */
   public long settle() {
     Pending unsettled = pending;
     if (unsettled != null && settleAt.isDue()) {
-      // Set first, in case the settlement throws.
+      // Schedule the retry first, in case the resolution throws.
       settleAt.in(context.config().stepTimeout());
       long began = context.clock().getAsLong();
       StepOutcome outcome = attempt(unsettled.action,
@@ -221,7 +213,7 @@ public final class StepRunner {
     return outcome instanceof StepOutcome.Performed ? "performed" : "unknown";
   }
 
-  /** Returns what metrics call this refusal. */
+  /** Returns the metrics label of a refusal. */
   public static String result(Refusal reason) {
     return reason.name().toLowerCase(Locale.ROOT);
   }

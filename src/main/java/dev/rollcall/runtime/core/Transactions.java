@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /** Performs the transactions that the ownership machine asks for. Thread-safe; {@link #perform} waits for the store. */
 public final class Transactions {
-  /** Before the guard of the lease, so that a member without one still learns that the name is not placed at it. */
+  /** Checked before the lease guard, so that a member without a lease still learns that it is not the host. */
   private static final Guard<ActorAttempt> PLACED_HERE =
       new Guard<>("here", Refusal.NOT_PLACED_HERE, attempt -> attempt.placement().isAt(attempt.host()));
   private static final OwnershipTable.Result OF_OTHER_INCARNATION =
@@ -42,7 +42,7 @@ public final class Transactions {
   private final ActorActions actions;
   private final ActivateActor adopt;
 
-  /** @param node the surroundings of the actions, with the keys of the actors or of the elections */
+  /** @param node the context of the actions, with the key space of either actors or elections */
   public Transactions(MemberContext member, NodeContext node, ActorActions actions) {
     this.member = member;
     this.node = node;
@@ -53,12 +53,12 @@ public final class Transactions {
     this.adopt = GuardedAction.withGuards(activate, guards);
   }
 
-  /** Returns the step for any try but a move. */
+  /** Returns the protocol step for any attempt other than a move. */
   public StepGroup.Step step(OwnershipTable.Try attempt) {
     Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();
     return switch (attempt.entry().txn()) {
-      // Only an election is taken from a holder that is gone; the primary moves an actor.
+      // Only elections are taken over from a dead holder. Actors are moved by the primary.
       case ACQUIRE -> new StepGroup.Step(actions.action(ActivateActor.class), here, 0,
           areOfElections() ? actions.action(TakeDueActor.class) : null, null);
       case ADOPT -> new StepGroup.Step(adopt, here, 0);
@@ -68,7 +68,6 @@ public final class Transactions {
     };
   }
 
-  /** Returns the step for a move. */
   public StepGroup.Step move(OwnershipTable.Try attempt, NodeId target, Limits limits) {
     return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name(), target), 0);
   }
@@ -77,7 +76,7 @@ public final class Transactions {
     return node.keys().actors().areOfElections();
   }
 
-  /** Performs the steps of these tries as a group, and returns the result of each, as {@link StepGroup#perform}. */
+  /** Performs the steps as one group and returns their results; empty if the group must be split. */
   public Optional<Map<OwnershipTable.Try, OwnershipTable.Result>> perform(Map<OwnershipTable.Try, StepGroup.Step> steps) {
     ProcessState process = member.steps.shown();
     Map<OwnershipTable.Try, OwnershipTable.Result> results = new LinkedHashMap<>();

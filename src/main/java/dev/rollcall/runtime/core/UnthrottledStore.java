@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The store of a member's own work. A saturated FoundationDB throttles read versions. Speculative heartbeats need none,
- * so a member would keep its lease while all its polls time out, and never replace a dead node. So after the store was
- * slow, a transaction gets its fresh version from an empty commit, which follows all earlier commits. Thread-safe.
+ * A store wrapper that avoids throttled read versions for a member's own work. On a saturated FoundationDB, speculative
+ * heartbeats would keep the lease alive while all polls time out, so no dead node would be replaced. After the store
+ * was slow, a transaction therefore takes its version from an empty commit, which follows all earlier commits.
+ * Thread-safe.
  */
 public final class UnthrottledStore extends ForwardingStore {
-  /** After so many heartbeats, read versions are tried again. */
+  /** The number of successful heartbeats after which ordinary read versions are used again. */
   private static final int HEARTBEATS = 16;
 
   private final NodeContext node;
@@ -26,7 +27,7 @@ public final class UnthrottledStore extends ForwardingStore {
     this.node = node;
   }
 
-  /** Records that the store has taken long. */
+  /** Records that the store was slow, so that the next transactions avoid requesting read versions. */
   public void wasSlow() {
     heartbeatsLeft.set(HEARTBEATS);
   }
@@ -51,13 +52,13 @@ public final class UnthrottledStore extends ForwardingStore {
 
   private boolean commitsEmpty(Transaction transaction) {
     try (transaction) {
-      // No step reads this key, so the commit makes none conflict.
+      // No step reads this key, so the commit causes no conflicts.
       transaction.addWriteConflict(node.keys().receipts().begin());
       return transaction.tryCommit() instanceof CommitOutcome.Committed;
     }
   }
 
-  /** The application owns the store. */
+  /** Leaves the underlying store open, because the application owns it. */
   @Override
   public void close() {}
 }

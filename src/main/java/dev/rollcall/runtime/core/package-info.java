@@ -1,4 +1,4 @@
-/** What every task of a member builds on: its steps in the store, and the states of its lifecycle, goal and role. */
+/** The state and step execution that all tasks of a member share. Start with {@code MemberTask}. */
 @NullMarked
 package dev.rollcall.runtime.core;
 

@@ -33,20 +33,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Polls the heartbeats of other nodes, and chooses which. Normally these are the ones of {@link Targets#RING}. The
- * process watches many more nodes for a while in three cases:
- *
+ * Chooses the nodes to monitor, and polls their heartbeats. Normally the window is {@link Targets#RING}. It is widened
+ * temporarily
  * <ul>
- *   <li>after it joined, because after a power cycle no other process may watch them,
- *   <li>after it found half of the ring's window dead, because a longer run of dead nodes would otherwise be found one
- *       window at a time, each after another failure timeout,
- *   <li>after it found that it has no quorum, because leaving nodes may hide dead nodes from it: they do not vote, but
- *       take places in the window.
+ * <li>after a join, because after a power cycle no other process may monitor the dead nodes;
+ * <li>when half of the window is dead, or a long run of dead nodes would take one failure timeout per window;
+ * <li>when there is no quorum, because leaving nodes do not vote but fill the window, and so may hide dead nodes.
  * </ul>
  *
- * <p>If most of these nodes send no heartbeats, it soon watches eight times as many. Not thread-safe.
+ * <p>If most nodes of a wide window send no heartbeats, it grows eightfold. Not thread-safe.
  *
- * <p>TLA+: {@code FindSilent}; in the spec a node may watch every other node.
+ * <p>TLA+: {@code FindSilent}; in the specification a node may monitor every other node.
  */
 public final class HeartbeatWatch {
   private static final int MOST_ALSO_WATCHED = 16;
@@ -67,9 +64,7 @@ public final class HeartbeatWatch {
   private long incarnation;
   private long polledNanos;
   private boolean widened;
-  /**
-   * How many nodes after its own to watch when it watches many. Nodes that are doomed or that it suspects do not count.
-   */
+  /** The number of successors in a widened window, excluding suspected nodes and those with enough failure votes. */
   private int many = MemberSettings.MANY_WATCHED;
   private Map<NodeId, Heartbeat> compared = Map.of();
   private Set<NodeId> alsoWatched = Set.of();
@@ -81,8 +76,7 @@ public final class HeartbeatWatch {
     this.narrows = member.clock.deadline();
     this.compares = member.clock.deadline();
     this.recent = member.config.failureTimeout().plus(member.settings.pollInterval().multipliedBy(2));
-    // Low enough that each dead node is watched by as many living nodes as votes are needed, on a normal or a wide
-    // window.
+    // Widen the window early enough that each dead node is monitored by as many live nodes as votes are needed.
     int successors = member.config.successors();
     this.tooMany = Math.max(1, Math.min(successors / 2, successors - member.config.votes() + 1));
     compares.now();
@@ -105,11 +99,11 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * The same in a transaction that others read in, too. If it fails, the watch is as it was before: a member need not
-   * poll to watch continuously, as long as it renews its lease in time.
+   * Polls in a shared transaction. A failed poll leaves the history unchanged, because monitoring counts as continuous
+   * for as long as the member renews its lease in time.
    *
-   * @param began the clocks before the transaction began
-   * @param more declares the reads of the others
+   * @param began the clock reading from before the transaction began
+   * @param more declares the reads of the transaction's other users
    */
   Set<NodeId> poll(ClockReading began, ReadView snapshot, Consumer<ReadSet> more) {
     polledNanos = began.nanos();
@@ -119,7 +113,7 @@ public final class HeartbeatWatch {
     }));
   }
 
-  /** Returns the time since the latest poll of a member began. */
+  /** Returns the time since this member's latest poll began. */
   public Duration sincePoll() {
     return member.clock.since(polledNanos);
   }
@@ -129,7 +123,7 @@ public final class HeartbeatWatch {
     suspected = Set.of();
   }
 
-  /** Returns whether it watches many nodes. Such polls are expensive. */
+  /** Returns whether the window of monitored nodes is widened, which makes polls expensive. */
   boolean isWide() {
     return narrows.isAhead();
   }
@@ -144,9 +138,8 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Returns when to poll again, counted from the beginning of the latest poll: after a poll interval, or as soon as
-   * another node can be found silent. At once if the window has become wider, but only once for each time, because
-   * failing polls would otherwise follow each other without a pause.
+   * Returns the delay from the start of the latest poll to the next: a poll interval, or less if a node times out
+   * sooner. After the window widens, returns zero, but only once, so that failing polls do not spin.
    */
   public Duration nextPoll(long beganNanos) {
     if (widened) {
@@ -160,19 +153,19 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Returns the other nodes that the latest poll found doomed. Members no longer watch them on the ring, so every
-   * member with a quorum fails them, whether it voted or not.
+   * Returns the other nodes that had enough failure votes at the latest poll. They are no longer monitored on the ring,
+   * so any member with a quorum marks them as failed, whether or not it voted.
    */
   public SortedSet<NodeId> doomed() {
     return doomed;
   }
 
-  /** Returns the nodes that this node suspects, as far as its suspicion counted at the latest poll. */
+  /** Returns the nodes against which this node had a valid suspicion at the latest poll. */
   public Set<NodeId> suspected() {
     return suspected;
   }
 
-  /** Returns the nodes that should be given nothing, because they may be dead. */
+  /** Returns the nodes that are silent or suspected, and so should receive no work. */
   public Set<NodeId> maybeDead() {
     Set<NodeId> nodes = new TreeSet<>(silent());
     nodes.addAll(suspected);
@@ -180,17 +173,14 @@ public final class HeartbeatWatch {
     return nodes;
   }
 
-  /** Records a suspicion of this node that the latest poll could not see. */
+  /** Records a suspicion that this node has written since the latest poll. */
   void suspects(NodeId target) {
     Set<NodeId> now = new TreeSet<>(suspected);
     now.add(target);
     suspected = now;
   }
 
-  /**
-   * Returns the nodes that this process calls silent now. Fast if there are none, because a quorum check calls this for
-   * each node.
-   */
+  /** Returns the nodes whose heartbeats have timed out. Fast if there are none: quorum checks call it per node. */
   public Set<NodeId> silent() {
     HeartbeatHistory now = member.process().history();
     if (now != history) {
@@ -202,7 +192,7 @@ public final class HeartbeatWatch {
 
   private SortedMap<NodeId, Heartbeat> read(NodeContext node, Registry registry) {
     if (Reads.isSmallCluster(member.process())) {
-      // One range read serves all that follow.
+      // One range read caches the heartbeats for all the reads below.
       registry.heartbeats();
     }
     if (registry.hasSuspicions()) {
@@ -240,7 +230,7 @@ public final class HeartbeatWatch {
   }
 
   private Map<NodeId, Heartbeat> readMany(Registry registry) {
-    // Doomed nodes count too, because they may lose that state when the nodes that voted die.
+    // Also read the nodes with enough failure votes, because those votes lapse if the voters die.
     int settled = doomed.size() + suspected.size();
     Map<NodeId, Heartbeat> read = registry.successors(member.self, many + settled);
     if (compares.isDue()) {
@@ -255,16 +245,13 @@ public final class HeartbeatWatch {
     return read;
   }
 
-  /**
-   * Returns whether at most one in four nodes has sent a heartbeat since the last comparison. Of living nodes, at least
-   * half have.
-   */
+  /** Returns whether at most a quarter of the heartbeats have advanced. Among live nodes, at least half would have. */
   private boolean doMostStandStill(Map<NodeId, Heartbeat> read) {
     long still = read.entrySet().stream().filter(beat -> beat.getValue().equals(compared.get(beat.getKey()))).count();
     return still * 4 > read.size() * 3L;
   }
 
-  /** Watches many nodes for a while if too many have died recently, whether this process or others found that. */
+  /** Widens the window if too many nodes have died recently, whichever process detected them. */
   private void found(Set<NodeId> dead) {
     long now = member.clock.now();
     boolean more = false;
@@ -278,12 +265,12 @@ public final class HeartbeatWatch {
     }
   }
 
-  /** Watches some of these nodes as well, because this member wants to know soon when one is gone. */
+  /** Also monitors a limited number of the given nodes, whose crashes this member must detect quickly. */
   public void watchAlso(Collection<NodeId> nodes) {
     alsoWatched = nodes.stream().sorted().limit(MOST_ALSO_WATCHED).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Watches many nodes for a while, from the next poll on. */
+  /** Temporarily widens the window of monitored nodes, starting with the next poll. */
   public void widen() {
     narrows.in(recent);
   }

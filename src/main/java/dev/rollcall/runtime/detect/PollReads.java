@@ -18,9 +18,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the reads of a recurring poll of the ring in one round trip. A small cluster is read whole. In a large one,
- * each read depends on earlier ones, but seldom changes between polls. So each poll begins with the reads of the one
- * before it, and a poll that times out helps the next one. Not thread-safe.
+ * Issues the reads of a recurring poll of the ring in one round trip. A small cluster is read in full. In a large one,
+ * reads depend on each other but seldom change, so each poll prefetches the keys of the previous one, even if that
+ * timed out. Not thread-safe.
  */
 final class PollReads {
   private final MemberContext member;
@@ -31,11 +31,7 @@ final class PollReads {
     this.member = member;
   }
 
-  /**
-   * Returns the result of a poll.
-   *
-   * @param more declares further reads for the same round trip
-   */
+  /** @param more declares further reads for the same round trip */
   <T> T poll(ReadView snapshot, Consumer<ReadSet> more, Function<ReadView, T> poll) {
     Keys all = member.node.keys();
     snapshot.prefetch(more.andThen(reads -> {

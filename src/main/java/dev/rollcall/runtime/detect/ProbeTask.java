@@ -17,10 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the probes the incarnation of this process, and the peers to probe: the nodes whose heartbeats it watches, or
- * all Active nodes while it is primary or a candidate. All nodes probe the primary, but it must probe them too: only a
- * peer's answer shows whether the peer gets its answers. While the store cannot be reached, the probed peers stay the
- * same.
+ * Gives the probes this process's incarnation and the peers to probe: the monitored nodes, or all Active nodes for a
+ * primary or candidate. All nodes probe the primary, but it must probe them too, to learn whether they receive its
+ * answers. During a store outage, the set of peers stays unchanged.
  */
 public final class ProbeTask extends MemberTask {
   private final PeerProbes probes;
@@ -86,7 +85,7 @@ public final class ProbeTask extends MemberTask {
     return peers;
   }
 
-  /** Returns the addresses of the Active nodes. They change only with the view, so records are read again only then. */
+  /** Returns the addresses of the Active nodes, which are cached until the view changes. */
   private Map<NodeId, String> active(Registry registry) {
     long view = registry.readable(registry::viewNumber, viewOfActive);
     if (view != viewOfActive) {
@@ -97,7 +96,7 @@ public final class ProbeTask extends MemberTask {
         }
       });
       active = read;
-      // Damaged records were left out, so the result must not be kept.
+      // Do not cache a result from which damaged records may have been omitted.
       viewOfActive = member.damage.complaints().findAny().isEmpty() ? view : -1;
     }
     return active;

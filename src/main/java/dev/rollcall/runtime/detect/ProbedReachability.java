@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which peers a member reaches: peers that answered its latest probe, and did not say that they get no answers.
- * If a peer is not probed, the member reaches it while it is not silent; a candidate does not reach it. Only the
- * member's driver uses it, so it is not thread-safe otherwise.
+ * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe and did not report
+ * missing answers. An unprobed peer is reachable until its heartbeats stop, but never for a probing candidate. Not
+ * thread-safe.
  *
  * <p>TLA+: {@code Reaches}.
  */
 public final class ProbedReachability implements Reachability {
-  /** The maximum number of names in a text, because there may be ten thousand. */
+  /** The maximum number of node names in a message, because there may be ten thousand. */
   private static final int MOST_NAMES = 10;
 
   private final NodeId self;
@@ -28,7 +28,7 @@ public final class ProbedReachability implements Reachability {
   private final BooleanSupplier isCandidate;
 
   /**
-   * @param silent returns the nodes that the process calls silent now; none if its own lease has expired
+   * @param silent supplies the nodes whose heartbeats have timed out; none if this member's lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
    */
   public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate) {
@@ -38,12 +38,12 @@ public final class ProbedReachability implements Reachability {
     this.isCandidate = isCandidate;
   }
 
-  /** Returns whether there are probes, which say more than heartbeats. */
+  /** Returns whether this member sends probes, rather than relying on heartbeats alone. */
   public boolean hasProbes() {
     return probes.asks();
   }
 
-  /** Returns whether it is known which of these nodes answer. */
+  /** Returns whether there is a probe result for each of the given nodes. */
   public boolean knowsAll(Collection<NodeId> nodes) {
     return nodes.stream().allMatch(node -> node.equals(self) || probes.answered(node).isPresent());
   }
@@ -54,7 +54,7 @@ public final class ProbedReachability implements Reachability {
         || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
   }
 
-  /** Describes how many nodes of its council the member reaches, and names others. */
+  /** Describes how many of the nodes that count towards the quorum are reachable, and names the rest. */
   public String describe(Electorate electorate) {
     Collection<NodeId> council = electorate.council(self);
     List<NodeId> away = council.stream().filter(node -> !reaches(node)).toList();

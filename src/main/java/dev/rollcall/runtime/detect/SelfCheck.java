@@ -33,7 +33,7 @@ public final class SelfCheck {
     return complaints.isEmpty();
   }
 
-  /** Other problems of the member, such as a missing primary, are not among these. */
+  /** Returns the health issues about pauses, late heartbeats and a slow store. */
   public List<Complaint> complaints() {
     return complaints;
   }

@@ -1,6 +1,4 @@
-/**
- * Failure detection: which heartbeats a member watches, which peers it reaches, and when it suspects and fails a node.
- */
+/** Heartbeat monitoring, peer reachability and failure votes. Start with {@code FailureDetection}. */
 @NullMarked
 package dev.rollcall.runtime.detect;
 

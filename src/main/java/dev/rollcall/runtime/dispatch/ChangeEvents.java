@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Puts changes of the members into the calls of a listener. Stateless. */
+/** Converts membership changes into listener events. Stateless. */
 public final class ChangeEvents {
   private ChangeEvents() {}
 
   /**
-   * Returns the events of changes that follow each other, each with the view right after it.
+   * Returns the events of consecutive changes, each with the view that results from it.
    *
    * @param last the view after all changes
    */
@@ -48,10 +48,7 @@ public final class ChangeEvents {
     });
   }
 
-  /**
-   * The views before and after each change. They are made only when the listener is invoked, because a cluster may be
-   * large and many changes may wait.
-   */
+  /** Builds the view of each change lazily, because views may be large and many changes may be queued. */
   private static final class Views {
     private final MembershipView last;
     private MembershipView before;

@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The callbacks and jobs of actors, or of elections, that have not returned. Thread-safe. */
+/** Tracks the running callbacks and jobs of actors or of elections. Thread-safe. */
 public final class OpenCalls {
   private final MemberBasics member;
   private final Owner owner;
-  /** The innermost call of each thread. */
+  /** The innermost running callback of each thread. */
   private final Map<Thread, Call> calls = new ConcurrentHashMap<>();
 
   private record Call(String name, ActorId subject, long sinceNanos, @Nullable Call outer) {}
@@ -27,10 +27,10 @@ public final class OpenCalls {
   }
 
   /**
-   * Runs code of the application on this thread.
+   * Runs application code on the current thread.
    *
    * @param name the name of the listener's method
-   * @return what it threw; null if it returned
+   * @return the exception that the code threw, or null
    */
   public @Nullable Throwable run(String name, ActorId subject, Supervisor.Code code) {
     Thread thread = Thread.currentThread();
@@ -43,12 +43,12 @@ public final class OpenCalls {
     }
   }
 
-  /** Returns the actor or election in whose call this thread is. */
+  /** Returns the actor or election whose callback the current thread is running. */
   public Optional<ActorId> ofCaller() {
     return Optional.ofNullable(calls.get(Thread.currentThread())).map(Call::subject);
   }
 
-  /** Returns whether this thread is in a call for this actor or election, maybe with others nested in it. */
+  /** Returns whether the current thread is inside a callback of this actor or election, at any nesting depth. */
   public boolean isCallerOf(ActorId subject) {
     for (Call call = calls.get(Thread.currentThread()); call != null; call = call.outer) {
       if (call.subject.equals(subject)) {
@@ -58,15 +58,15 @@ public final class OpenCalls {
     return false;
   }
 
-  /** Returns whether any thread is in a call for this actor or election. */
+  /** Returns whether any thread is running a callback of this actor or election. */
   public boolean has(ActorId subject) {
     return calls.values().stream().anyMatch(call -> call.subject.equals(subject));
   }
 
   /**
-   * Returns a complaint if a call has taken longer than a lease.
+   * Returns a health issue if a callback has been running for longer than a lease duration.
    *
-   * @param reason says why a call for this subject may be blocked; may be empty
+   * @param reason explains why the callback of a given subject may be blocked; may return an empty string
    */
   public Optional<Complaint> complaint(Function<ActorId, String> reason) {
     long now = member.clock.now();

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** The futures of the application that are not complete. Thread-safe. */
+/** Tracks the application's incomplete futures, so that closing the member can cancel them. Thread-safe. */
 public final class OpenFutures {
   private final String node;
   private final Supervisor supervisor;
@@ -25,11 +25,11 @@ public final class OpenFutures {
 
   /** Runs on a thread that is about to wait for a future. */
   public interface Waiter {
-    /** May do work that the future needs, for at most this long, or throw if waiting would never end. */
+    /** May do work that the future needs, within the timeout. Throws if waiting would deadlock. */
     void beforeWaiting(CompletableFuture<?> future, long nanos) throws InterruptedException;
   }
 
-  /** Returns a future that completes only after some calls have returned. Waiting for it in one of those throws. */
+  /** Returns a future that throws, instead of deadlocking, if a thread waits for it while {@code caller} is true. */
   public <T> CompletableFuture<T> completedAfter(BooleanSupplier caller) {
     return servedBy((future, nanos) -> {
       if (caller.getAsBoolean()) {
@@ -38,12 +38,12 @@ public final class OpenFutures {
     });
   }
 
-  /** Returns a future that calls the waiter when it is waited for, and so do its dependent stages. */
+  /** Returns a future that invokes the waiter before a thread blocks on it or on one of its dependent stages. */
   public <T> CompletableFuture<T> servedBy(Waiter waiter) {
     return opened(new Served<>(waiter));
   }
 
-  /** Returns what to throw instead of waiting for a future on the thread that must complete it. */
+  /** Returns the exception for a thread that waits for a future that only it can complete. */
   public IllegalStateException waitsForItself() {
     return new IllegalStateException("a listener of " + node + " waits for a future that completes only after the "
         + "listener, or the job of an election, has returned. Continue in thenAccept, or wait on another thread");
@@ -64,7 +64,7 @@ public final class OpenFutures {
     return future;
   }
 
-  /** Completes all open futures. Futures that are created later complete at once. */
+  /** Cancels all incomplete futures, and any that are created later. */
   public void close() {
     closed = true;
     open.forEach(future -> supervisor.run(() -> cancel(future)));

@@ -1,7 +1,4 @@
-/**
- * Runs the application's callbacks, and work that may block, on threads other than the member's own. It orders the
- * events and tracks the open futures.
- */
+/** Runs application callbacks and blocking work off the member's thread. Start with {@code Dispatcher}. */
 @NullMarked
 package dev.rollcall.runtime.dispatch;
 

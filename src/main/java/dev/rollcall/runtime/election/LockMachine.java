@@ -26,10 +26,10 @@ public final class LockMachine<C> {
   private @Nullable C holder;
   private boolean isLost;
 
-  /** What happens to a request. All but {@link #GRANTED} and {@link #LOST} end it. */
+  /** The events of a lock request. All except {@link #GRANTED} and {@link #LOST} end the request. */
   public enum Effect {
     GRANTED, BUSY, UNAVAILABLE, STOPPED, WITHDRAWN, LOST,
-    /** The term must end, so that no other caller gets its fence. */
+    /** The holder has closed the lock. The term must end, so that no other caller gets the same fence. */
     CLOSED
   }
 
@@ -42,7 +42,7 @@ public final class LockMachine<C> {
     return !caller.equals(holder) && queue.add(caller);
   }
 
-  /** TLA+: {@code Try}. */
+  /** Queues a {@code tryAcquire} request. TLA+: {@code Try}. */
   public boolean tryOnce(C caller) {
     return holder == null && request(caller) && trying.add(caller);
   }
@@ -60,7 +60,7 @@ public final class LockMachine<C> {
     return remove(trying, Effect.UNAVAILABLE);
   }
 
-  /** The member must have a term that no caller has had. */
+  /** Grants the lock to the first waiter. Requires a term that no earlier holder has used. */
   public boolean grant() {
     if (holder != null || queue.isEmpty()) {
       return false;
@@ -107,7 +107,7 @@ public final class LockMachine<C> {
     return !removed.isEmpty();
   }
 
-  /** Returns whether the member must campaign. */
+  /** Returns whether the member must campaign in the lock's election. */
   public boolean isCandidate() {
     return holder != null || !queue.isEmpty();
   }
@@ -116,22 +116,22 @@ public final class LockMachine<C> {
     return Optional.ofNullable(holder);
   }
 
-  /** Returns whether the holder was notified of a loss. */
+  /** Returns whether the holder has been notified that it lost the lock. */
   public boolean isLost() {
     return isLost;
   }
 
-  /** Returns the waiters in their order. */
+  /** Returns the waiters in FIFO order. */
   public Set<C> queue() {
     return Collections.unmodifiableSet(queue);
   }
 
-  /** Returns the waiters that wait only for one decision of the store. */
+  /** Returns the {@code tryAcquire} callers, which wait for only one decision of the store. */
   public Set<C> trying() {
     return Collections.unmodifiableSet(trying);
   }
 
-  /** Returns those among them for which the latest transaction decides. */
+  /** Returns the {@code tryAcquire} callers whose result the latest transaction decides. */
   public Set<C> asked() {
     return Collections.unmodifiableSet(asked);
   }

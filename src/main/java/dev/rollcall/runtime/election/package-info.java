@@ -1,4 +1,4 @@
-/** The application's named elections. They are one policy of the ownership machine. */
+/** Named elections and locks. Start with {@code ElectionPolicy}, which serves the ownership machine. */
 @NullMarked
 package dev.rollcall.runtime.election;
 

@@ -5,10 +5,10 @@ import java.util.function.LongSupplier;
 
 /** The time of the next run, on the process's monotonic clock. Not thread-safe. */
 public final class Deadline {
-  /** The result of {@link #left} if no time is set, and of a task that does not wait for a time. */
+  /** An infinite delay: the time left on an unset deadline, or for a task that waits only for events. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** Half of what the clock can count, so that differences do not overflow. No wait is this long. */
+  /** Delays are capped at half the clock's range, so that differences do not overflow. */
   private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE / 2);
 
   private final LongSupplier clock;
@@ -23,7 +23,7 @@ public final class Deadline {
     at(clock.getAsLong(), time);
   }
 
-  /** Sets the deadline to this time after an instant of the clock, which may be in the past. */
+  /** Sets the deadline relative to a clock reading, which may be in the past. */
   public void at(long sinceNanos, Duration time) {
     set = true;
     atNanos = sinceNanos + (time.compareTo(LONGEST) < 0 ? time : LONGEST).toNanos();
@@ -45,7 +45,7 @@ public final class Deadline {
     return set && left() == 0;
   }
 
-  /** Returns whether a time is set that has not come yet. */
+  /** Returns whether the deadline is set and is still in the future. */
   public boolean isAhead() {
     return set && left() > 0;
   }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 
-/** What every part of a member may use: its identity, settings, clock, log and metrics. Thread-safe. */
+/** The identity, settings, clock, log and metrics that all components of a member share. Thread-safe. */
 public class MemberBasics {
   public final NodeId self;
   public final MembershipConfig config;
@@ -38,7 +38,6 @@ public class MemberBasics {
     this.wake = wake;
   }
 
-  /** Shares the parts of the other. */
   protected MemberBasics(MemberBasics other) {
     this.self = other.self;
     this.config = other.config;

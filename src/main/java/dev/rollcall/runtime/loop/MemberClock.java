@@ -7,11 +7,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The monotonic clock of a member, and random times, so that members that start or resume something together do not
- * stay in step. Thread-safe.
+ * A member's monotonic clock, and the jitter that keeps members from acting in lockstep. Thread-safe.
  *
- * @param longestBackoff the longest pause before a step is tried again
- * @param random returns numbers from 0 (inclusive) to 1 (exclusive)
+ * @param longestBackoff the maximum backoff before a step is retried
+ * @param random supplies numbers from 0 (inclusive) to 1 (exclusive)
  */
 public record MemberClock(LongSupplier nanos, Duration longestBackoff, DoubleSupplier random) {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
@@ -36,7 +35,7 @@ public record MemberClock(LongSupplier nanos, Duration longestBackoff, DoubleSup
     return new Backoff(FIRST_PAUSE, longest, random);
   }
 
-  /** Returns a random time between half and one and a half times this one. */
+  /** Returns a random duration between 0.5 and 1.5 times the given one. */
   public Duration about(Duration time) {
     return time.dividedBy(2).plus(upTo(time));
   }
@@ -46,8 +45,8 @@ public record MemberClock(LongSupplier nanos, Duration longestBackoff, DoubleSup
   }
 
   /**
-   * Returns how long to wait for a watch before reading what it may have missed: at most this long. The time is random,
-   * because a change reaches all members at once, and they should not all read again at once.
+   * Returns the delay before the poll that guards against a lost watch. It is shortened by jitter, because a change
+   * reaches all members at once, and they should not all poll together.
    */
   public Duration refresh(Duration longest) {
     return longest.minus(upTo(longest.dividedBy(4)));

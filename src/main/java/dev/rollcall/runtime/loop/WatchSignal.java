@@ -9,11 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Makes a task poll again when a watch of the store reports a change. A watch may fail at once, for example because a
- * client has too many, or fire without a change. So after polls that found nothing new the pauses grow, up to a poll
- * interval.
+ * Triggers a task's poll when a store watch fires. A watch may fire spuriously, or fail at once if the client has too
+ * many, so polls that find nothing new back off exponentially, up to a poll interval.
  *
- * <p>Only the driver of a member or an observer uses it, except for the thread-safe methods.
+ * <p>Only the driver of a member or an observer uses this class, except for the thread-safe methods.
  */
 public final class WatchSignal {
   private final MemberClock clock;
@@ -45,11 +44,7 @@ public final class WatchSignal {
     wake.run();
   }
 
-  /**
-   * Sets the deadline of the next poll: now if there was no poll yet, or if a change was reported since the latest one.
-   *
-   * @return whether a change was reported
-   */
+  /** Schedules a poll if there has been none yet, or if a change was signalled. Returns whether one was. */
   public boolean set(Deadline deadline) {
     if (!deadline.isSet()) {
       deadline.now();
@@ -63,10 +58,10 @@ public final class WatchSignal {
   }
 
   /**
-   * Records a poll. Earlier reports no longer count; only the watch of this poll does.
+   * Records a poll, and discards the signals that preceded it.
    *
    * @param news whether the poll found anything new
-   * @param watch completes when there may be a change; exceptionally if it failed
+   * @param watch completes when there may be a change, and exceptionally if the watch fails
    */
   public void polled(boolean news, CompletableFuture<Void> watch) {
     if (news || !pollsBecauseTold) {
@@ -92,7 +87,7 @@ public final class WatchSignal {
     failed.set(null);
   }
 
-  /** Returns a complaint if the latest watch failed. Thread-safe. */
+  /** Returns a health issue if the latest watch failed. Thread-safe. */
   public Optional<Complaint> complaint() {
     return Optional.ofNullable(failed.get()).map(failure -> new Complaint(Complaint.Code.WATCH_FAILED,
         "a watch of the store failed, so changes are seen later: " + failure.getMessage()));

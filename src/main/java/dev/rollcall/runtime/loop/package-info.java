@@ -1,4 +1,4 @@
-/** What a loop that waits for deadlines needs: its thread, its clock and its log. Members and observers share it. */
+/** The event loop, clock and callback supervisor of members and observers. Start with {@code MemberThread}. */
 @NullMarked
 package dev.rollcall.runtime.loop;
 

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Renews the lease by heartbeats. While the store cannot be reached, it tries again with growing pauses. The first
- * heartbeat that succeeds ends the outage for all other tasks too. TLA+: {@code SendHeartbeat}.
+ * Renews the lease with heartbeats, and retries with exponential backoff while the store is unavailable. The first
+ * successful heartbeat also resumes the other tasks. TLA+: {@code SendHeartbeat}.
  */
 public final class HeartbeatTask extends MemberTask {
   private final SelfCheck selfCheck;
@@ -57,12 +57,12 @@ public final class HeartbeatTask extends MemberTask {
     }
     boolean hasLease = member.hasLease();
     if (hadLease && !hasLease) {
-      // The machine may have been suspended while this clock stood still.
+      // Renew at once: the machine may have been suspended while the monotonic clock stood still.
       deadline.now();
     }
     hadLease = hasLease;
     if (!member.steps.isStoreReachable() && !asking) {
-      // Other tasks wait for the news that the store can be reached again.
+      // Retry soon, because the other tasks stay suspended until a heartbeat succeeds.
       asking = true;
       failed = true;
       deadline.in(Duration.ofNanos(Math.min(deadline.left(), backoff.next().toNanos())));

@@ -16,10 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what a join waits for. {@link MemberHealth} shows it, and the log has it when the wait begins. Later
- * changes are logged at most once a lease, so that an unstable network does not fill the log.
- *
- * <p>Only the member's driver writes it; {@link #reason} is thread-safe.
+ * Records why a join is waiting, for {@link MemberHealth} and the log. The first reason is logged at once, and later
+ * ones at most once per lease duration, so that an unstable network does not flood the log. Not thread-safe.
  */
 final class JoinStatus {
   private enum Kind { NOTHING, STORE, DELAY, SETTINGS, OTHER_PROCESS, QUORUM }
@@ -86,14 +84,14 @@ final class JoinStatus {
     lastSeen = heartbeat;
     lastWatched = watched;
     String process = describe(other, lives ? " lives: " : ": ");
-    // Leaves out the times, because otherwise each heartbeat of the other process would add a line to the log.
+    // Only a change of the process is logged. Comparing the times would log each of its heartbeats.
     String news = lives ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
         + "without another heartbeat" : "; no heartbeat seen since " + since + "; without one";
     waits(Kind.OTHER_PROCESS, process,
         process + news + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }
 
-  /** Records that the other process has no heartbeat to watch. This is damage. */
+  /** Records that the other process has a record but no heartbeat key, which means that the data is damaged. */
   void waitsForUnwatchable(NodeRecord other) {
     String process = describe(other, ": ");
     waits(Kind.OTHER_PROCESS, process, process + "; it has no heartbeat, so it is never taken over. Run the doctor");

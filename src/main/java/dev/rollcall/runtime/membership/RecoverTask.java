@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives up the incarnation after the store says that the node was failed, or that another process runs as this node
- * now. A failed node may join again. If another process runs as this node, this process stays out. TLA+: {@code
- * NodeRecover}.
+ * Gives up the incarnation after the node was marked as failed or another process took over its id. A failed node may
+ * rejoin; a superseded process does not. TLA+: {@code NodeRecover}.
  */
 public final class RecoverTask extends MemberTask {
   private final RejoinDelay rejoinDelay;
@@ -61,7 +60,7 @@ public final class RecoverTask extends MemberTask {
       NodeRecord record = own.record;
       boolean isAlive = record != null && record.incarnation() == incarnation && record.state().isAlive();
       if (record != null && isAlive && !own.cloned) {
-        // The record has another state than this process assumed, but still belongs to it.
+        // The record still belongs to this process, but its state differs from the assumed one.
         member.changeLifecycle(lifecycle -> lifecycle.corrected(record.state()));
         viewSync.pollAgain();
         return 0;

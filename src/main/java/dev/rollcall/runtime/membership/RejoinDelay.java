@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Wall clocks only affect how long a node waits, and never beyond {@link MemberSettings#rejoinDelay}.
  */
 public final class RejoinDelay {
-  /** How many failures in a row cause no delay. */
+  /** The number of consecutive failures after which a node may still rejoin without a delay. */
   static final int FREE = 3;
 
   private static final int MOST_DOUBLINGS = 20;
@@ -46,10 +46,10 @@ public final class RejoinDelay {
   }
 
   /**
-   * Counts the failure of an incarnation. This must come before this process removes the record: other members learn
-   * from the count that the node did not leave. So a node without a delay counts, too.
+   * Counts an incarnation's failure in the store, even if the delay is disabled. Call this before removing the record,
+   * because other members use the count to tell a failure from a graceful leave.
    *
-   * @return false if that met a conflict, so the record must stay for now
+   * @return false after a conflict, in which case the record must not be removed yet
    */
   boolean count(long incarnation) {
     if (incarnation == counted) {
@@ -66,7 +66,7 @@ public final class RejoinDelay {
         return false;
       }
     }
-    // After an unknown outcome, too: counting twice would be worse than a lost count.
+    // Do not retry after an unknown outcome: counting a failure twice is worse than missing one.
     counted = incarnation;
     return true;
   }

@@ -1,4 +1,4 @@
-/** The tasks that drive a member's lifecycle: join, heartbeat, recover and leave. */
+/** The tasks of a member's lifecycle: join, heartbeat, recover and leave. Start with {@code JoinTask}. */
 @NullMarked
 package dev.rollcall.runtime.membership;
 

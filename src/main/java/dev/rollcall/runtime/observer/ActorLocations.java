@@ -37,7 +37,7 @@ final class ActorLocations {
   static final int CAPACITY = 1 << 16;
   /** How long a caller waits for the store if there is a last known location to answer with. */
   private static final Duration PATIENCE = Duration.ofMillis(250);
-  /** How long watches are ignored after a read that found no change. They may fire early, or for another election. */
+  /** How long watches are ignored after a read found no change. They may fire spuriously, or for another election. */
   static final Duration QUIET = Duration.ofMillis(100);
 
   private final Store store;
@@ -50,10 +50,10 @@ final class ActorLocations {
   private final Map<ActorId, CompletableFuture<Found>> reads = new ConcurrentHashMap<>();
 
   /**
-   * The result of a read.
+   * A cached location.
    *
-   * @param viewNumber the number of the view that the store had then
-   * @param quietUntilNanos until when the watch is ignored
+   * @param viewNumber the store's view number at the time of the read
+   * @param quietUntilNanos the time until which the watch is ignored
    */
   private record Found(Optional<ActorLocation> location, long viewNumber, Watch watch, long quietUntilNanos) {}
 
@@ -72,7 +72,7 @@ final class ActorLocations {
     return locateAfter(actor, 0);
   }
 
-  /** As {@link #locate}, but reads the store unless the cached location is of a later epoch than this one. */
+  /** Locates an actor, using the cache only if the cached epoch is later than the given one. */
   Optional<ActorLocation> locateAfter(ActorId actor, long epoch) {
     Found last = cache.get(actor);
     if (last == null) {
@@ -80,7 +80,7 @@ final class ActorLocations {
     } else if (isTrusted(last, epoch)) {
       return last.location;
     } else if (driver.outage().isOngoing()) {
-      // The driver tries too, but it backs off, and its listener may block.
+      // Probe the store from here too, because the driver backs off and its listener may block.
       if (driver.outage().claimTrial()) {
         CompletableFuture<Found> trial = new CompletableFuture<>();
         if (reads.putIfAbsent(actor, trial) == null) {
@@ -111,13 +111,13 @@ final class ActorLocations {
     Known now = driver.known();
     MemberInfo host = found.location.orElseThrow().host();
     MemberInfo member = now.members().get(host.node());
-    // The observer may not know a member yet that this location already names.
+    // The location may name a member that is newer than the observer's view.
     return found.viewNumber > now.view().number() || (member != null && member.incarnation() == host.incarnation());
   }
 
   /**
-   * Reads a name, or shares the read that is in flight. That one began before this call, so it may have missed what the
-   * caller already knows. If its result is not trusted, the next read answers.
+   * Reads a location, or joins a read that is in flight. A joined read began before this call and may be stale, so if
+   * its result is not trusted, the next read is used.
    */
   private Found fetch(ActorId actor, long epoch, boolean mayGiveUp) {
     for (boolean isFirst = true;; isFirst = false) {
@@ -181,7 +181,7 @@ final class ActorLocations {
           Found found = read(actor);
           cache.put(actor, found);
           driver.outage().end();
-          // Before the result, so that a caller who does not trust it finds a later read.
+          // Remove the read before completing it, so that a caller that rejects the result starts a new one.
           reads.remove(actor, result);
           result.complete(found);
         } catch (Throwable e) {
@@ -225,7 +225,6 @@ final class ActorLocations {
     }
   }
 
-  /** Call this from time to time. */
   void cancelExpiredWatches() {
     watches.cancelExpired();
   }

@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@link ClusterObserver} without its thread. Each call of {@link #run} does the work that is due: it reads the store
- * and tells the listener. One thread at a time may use it, except for methods that are documented as thread-safe.
+ * The logic of a {@link ClusterObserver}, without its thread. Each call of {@link #run} reads the store if a poll is
+ * due, and notifies the listener. Not thread-safe, except where documented.
  */
 public final class ObserverDriver implements AutoCloseable {
   private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
@@ -85,7 +85,7 @@ public final class ObserverDriver implements AutoCloseable {
 
   /**
    * @param clock monotonic nanoseconds
-   * @param random returns numbers from 0 (inclusive) to 1 (exclusive), to keep observers out of step
+   * @param random supplies jitter from 0 (inclusive) to 1 (exclusive)
    * @param wake requests a call of {@link #run} soon; any thread may call it
    */
   public ObserverDriver(Store store, Keys keys, MembershipListener listener, LongSupplier clock,
@@ -109,11 +109,7 @@ public final class ObserverDriver implements AutoCloseable {
     this.outage = new StoreOutage(clock);
   }
 
-  /**
-   * Does all work that is due.
-   *
-   * @return after how many nanoseconds to call again, unless the observer is woken earlier
-   */
+  /** Does all work that is due, and returns the nanoseconds until the next call. */
   public long run() {
     tell();
     if (closed) {
@@ -127,7 +123,7 @@ public final class ObserverDriver implements AutoCloseable {
       try {
         read();
       } catch (UnsupportedFormatException e) {
-        // The complaint says so. The format may be known again after a restore.
+        // The health issue already reports this. Keep retrying, because a restore may bring back a known format.
       }
       tell();
     }
@@ -191,7 +187,7 @@ public final class ObserverDriver implements AutoCloseable {
       Registry registry = new Registry(transaction.snapshot(), keys, damage -> {
         found.put(damage.key(), damage);
         if (keys.nodes().contains(damage.key())) {
-          // Without this record a member would seem to be gone.
+          // Skipping a damaged node record would make that member appear to have left.
           throw damage;
         }
       });
@@ -202,7 +198,7 @@ public final class ObserverDriver implements AutoCloseable {
       watches = List.of(transaction.watch(keys.viewNumber()), transaction.watch(keys.primary()));
       transaction.tryCommit();
     }
-    // Only now, because after a failure the next read must find the same changes.
+    // Update the state last, so that after a failure the next read finds the same changes.
     known = after;
     Optional<PrimaryInfo> former = before.primary.info();
     Optional<PrimaryInfo> next = after.primary.info();
@@ -215,7 +211,7 @@ public final class ObserverDriver implements AutoCloseable {
     signal.polled(!events.isEmpty() || changed, ChangeWatch.firstOf(watches));
   }
 
-  /** Returns what is known after the changes, and adds their events. */
+  /** Reads the membership changes, adds their events, and returns the resulting state. */
   private Known follow(Registry registry, Known before, PrimaryRecord primary, List<Event> events) {
     MembershipView old = before.view;
     if (registry.viewNumber() == old.number()) {
@@ -243,7 +239,7 @@ public final class ObserverDriver implements AutoCloseable {
 
   private void tell() {
     if (listener == MembershipListener.SILENT) {
-      // It needs no view of each change, which may take long to make.
+      // Without a listener, avoid the cost of building a view for each change.
       untold.clear();
     }
     while (!untold.isEmpty() && !closed) {
@@ -260,17 +256,16 @@ public final class ObserverDriver implements AutoCloseable {
     watches = List.of();
   }
 
-  /** Returns the latest state. Thread-safe. */
+  /** Returns the last known state of the cluster. Thread-safe. */
   Known known() {
     return known;
   }
 
-  /** Thread-safe. */
   StoreOutage outage() {
     return outage;
   }
 
-  /** Records that a lookup found the store unavailable, and has this driver find out when that ends. Thread-safe. */
+  /** Records that a lookup found the store unavailable, and triggers a poll to detect its recovery. Thread-safe. */
   void lookupFailed(String why) {
     outage.begin(why);
     signal.raise();
@@ -281,13 +276,13 @@ public final class ObserverDriver implements AutoCloseable {
     return Optional.ofNullable(complaint).or(outage::complaint).or(signal::complaint);
   }
 
-  /** Returns whether the latest state was read lately. Thread-safe. */
+  /** Returns whether the cluster's state was read recently and without errors. Thread-safe. */
   public boolean isCurrent() {
     return !closed && complaint == null && !outage.isOngoing()
         && clock.since(readNanos).compareTo(REFRESH.multipliedBy(2)) <= 0;
   }
 
-  /** Tells the listener nothing from now on. Thread-safe. */
+  /** Stops all further listener callbacks. Thread-safe. */
   void silence() {
     closed = true;
   }

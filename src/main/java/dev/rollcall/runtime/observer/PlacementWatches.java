@@ -30,14 +30,14 @@ final class PlacementWatches {
   private final Map<Integer, Watch> ofGroups = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  /** @param sinceNanos when its transaction began. A watch may be lost, so it is trusted for a limited time */
+  /** @param sinceNanos when the watch's transaction began. A watch may be lost, so it expires */
   record Watch(CompletableFuture<Void> future, long sinceNanos) {
     /** Returns a watch that never fires. */
     static Watch none(long sinceNanos) {
       return new Watch(new CompletableFuture<>(), sinceNanos);
     }
 
-    /** A watch that failed reports nothing. Otherwise a store that has no watches left would be read by every call. */
+    /** A failed watch does not count as fired, or a store that has run out of watches would be read on every call. */
     boolean hasFired() {
       return future.isDone() && !future.isCompletedExceptionally();
     }
@@ -45,7 +45,7 @@ final class PlacementWatches {
 
   /** Divides watches equally among the users that hold any. A user above its share cannot renew them. Thread-safe. */
   static final class Budget {
-    /** Half of what a FoundationDB client allows. The rest is for members and the application. */
+    /** Observers may use half of a FoundationDB client's watches. The rest are for members and the application. */
     static final Budget OF_PROCESS = new Budget(5_000);
 
     private final int size;
@@ -89,11 +89,11 @@ final class PlacementWatches {
   }
 
   /**
-   * Watches a name from the commit of this transaction on, in place of its earlier watch.
+   * Replaces the name's watch with one that starts when this transaction commits.
    *
    * @param shared the result of {@link #shared}
-   * @return if the name gets none: for an actor one that never fires; for an election one that has fired, so that it
-   *     is polled
+   * @return the watch. If the budget is exhausted, an actor gets one that never fires, and an election gets one that
+   *     has already fired, so that it is polled
    */
   Watch add(Transaction transaction, ActorId name, long beganNanos, @Nullable Watch shared) {
     Watch earlier = ofNames.get(name);
@@ -139,7 +139,7 @@ final class PlacementWatches {
     return clock.getAsLong() - watch.sinceNanos > ObserverDriver.REFRESH.toNanos();
   }
 
-  /** Cancels the watches that are no longer trusted, so that names in use get them. */
+  /** Cancels the expired watches, to free the budget for names that are in use. */
   void cancelExpired() {
     open.stream().filter(this::isExpired).forEach(watch -> watch.future.cancel(true));
   }

@@ -1,4 +1,4 @@
-/** Follows a cluster without being a member of it. */
+/** Tracks a cluster without joining it. Start with {@code ObserverDriver}. */
 @NullMarked
 package dev.rollcall.runtime.observer;
 

@@ -1,8 +1,8 @@
 package dev.rollcall.runtime.ownership;
 
 /**
- * How far a member has come in leaving, in order. The member's goal holds the stage; the {@link MemberStatus.Phase phases}
- * of its tables, and whether it serves locks, are derived from it.
+ * The stages of a graceful leave, in order. The member's goal holds the stage, which determines the
+ * {@link MemberStatus.Phase phases} of its ownership tables and whether it serves locks.
  */
 public enum LeaveStage {
   /** The member has not begun to leave. It may not have joined yet. */
@@ -11,7 +11,7 @@ public enum LeaveStage {
   STOPPING_ACTORS,
   /** All actors have stopped, and the remaining locks are released. */
   RELEASING_LOCKS,
-  /** The member holds no name any more, and the application drains. */
+  /** The member holds no actors, elections or locks, and the application's drain hook runs. */
   DRAINING,
   /** The member has left, or is in a terminal state. */
   LEFT;

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The state machine of one name, as pure functions: no store, no clock, no thread. TLA+: {@code Ownership}. */
+/** The ownership state machine of one actor or election, as pure functions. TLA+: {@code Ownership}. */
 public final class Machine {
-  /** The steps that need no event. An actor is scheduled before it is marked, so one that has arrived starts first. */
+  /** Transitions that need no event. SCHEDULE precedes MARK, so that an actor starts before it is released. */
   private static final List<OwnershipAction> AUTOMATIC = List.of(OwnershipAction.ANSWER, OwnershipAction.GRANT, OwnershipAction.REFUSE,
       OwnershipAction.CANCEL, OwnershipAction.SCHEDULE, OwnershipAction.MARK, OwnershipAction.STOP, OwnershipAction.RELEASE, OwnershipAction.ACQUIRE);
 
   private Machine() {}
 
-  /** What the surroundings must do after a step. */
+  /** A side effect that the caller must perform after a step. */
   public enum Effect {
     /** Run the entry's transaction, and report its result. */
     TRANSACT,
@@ -32,7 +32,7 @@ public final class Machine {
     STOP,
     /** Interrupt the jobs, without waiting for a callback to return. */
     INTERRUPT,
-    /** Hand the stopped actor of a leaving member to another one. */
+    /** Hand a stopped actor of a leaving member over to another member. */
     HAND_OVER,
     /** Complete the request's future. */
     GRANT,
@@ -50,7 +50,7 @@ public final class Machine {
   }
 
   /**
-   * Takes the transition of an event, and then all automatic ones.
+   * Applies an event's transition, followed by all enabled automatic transitions.
    *
    * @param epoch the parameter of {@link OwnershipAction#ACQUIRED}
    * @return empty if a guard does not hold
@@ -71,7 +71,7 @@ public final class Machine {
     return Optional.of(new Step(variables.status(), now, effects));
   }
 
-  /** Takes one transition alone, as an action of the specification does, if these guards hold. */
+  /** Applies a single transition, like an action of the specification, if the given guards hold. */
   public static Optional<Step> take(
       MemberStatus status, Entry entry, OwnershipAction transition, List<Condition> guards, long epoch) {
     Variables variables = new Variables(status, entry, epoch);
@@ -92,7 +92,7 @@ public final class Machine {
     return true;
   }
 
-  /** The effects follow from the change of state, so no transition can forget one. */
+  /** Derives the effects from the state change, so that no transition can omit one. */
   private static Entry take(OwnershipAction transition, Variables variables, Entry before, List<Effect> effects) {
     transition.effect(variables);
     Entry after = variables.entry();

@@ -1,32 +1,32 @@
 package dev.rollcall.runtime.ownership;
 
 /**
- * What all names of one kind have in common at a member. Immutable. TLA+: {@code phase}, {@code lease}, and the
- * constants.
+ * The member-wide state that all entries of an ownership table share. Immutable. TLA+: {@code phase}, {@code lease},
+ * and the constants.
  *
  * @param lease whether the member's lease is valid
  */
 public record MemberStatus(Kind kind, Phase phase, boolean lease) {
-  /** What a name loses when the lease expires. */
+  /** The kinds of names, which differ in how they react when the lease expires. */
   public enum Kind {
-    /** Nothing. */
+    /** An actor that keeps its claim and gets no stop callback when the lease expires. */
     ACTOR,
-    /** Its work, which starts again when the lease is regained. TLA+: {@code HasFactory}. */
+    /** An actor whose worker is closed when the lease expires, and reopened later. TLA+: {@code HasFactory}. */
     FACTORY_ACTOR,
-    /** Its work and its claim. TLA+: {@code IsElection}. */
+    /** An election, which loses its work and its claim when the lease expires. TLA+: {@code IsElection}. */
     ELECTION
   }
 
-  /** Where the member is in its lifecycle. */
+  /** The member's lifecycle phase, as the ownership machine sees it. */
   public enum Phase {
-    /** It has no incarnation that may hold names. */
+    /** The member has no incarnation that may hold actors or elections. */
     OUT,
     ACTIVE,
     LEAVING,
     CLOSED
   }
 
-  /** Returns the situation of a member that has not joined. */
+  /** Returns the status of a member that has not joined. */
   public static MemberStatus initial(Kind kind) {
     return new MemberStatus(kind, Phase.OUT, false);
   }

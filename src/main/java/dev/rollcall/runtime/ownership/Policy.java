@@ -5,18 +5,18 @@ import dev.rollcall.runtime.locking.UnderOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the effects of the {@link Machine} for one kind of names: actors or elections. Each method is called in a
- * change of the {@link Owner}, so it must defer whatever blocks or calls the application.
+ * Performs the effects of the {@link Machine} for actors or for elections. The methods run under the {@link Owner}'s
+ * lock, so they must defer anything that blocks or calls the application.
  */
 @UnderOwner
 public interface Policy {
-  /** Has a thread run the transaction and {@linkplain OwnershipTable.Try#conclude conclude} it. */
+  /** Schedules a task that runs the transaction and {@linkplain OwnershipTable.Try#conclude concludes} it. */
   void transact(OwnershipTable.Try attempt);
 
-  /** Has a thread {@linkplain OwnershipTable.Call#begin begin} the callback, invoke it, and report its end. */
+  /** Schedules a task that {@linkplain OwnershipTable.Call#begin begins} and invokes the callback. */
   void call(OwnershipTable.Call call);
 
-  /** Interrupts the work for the name, which may no longer go on. */
+  /** Interrupts the application's work for a name that this member may no longer run. */
   default void interrupt(ActorId name) {}
 
   /** Finds another host for the stopped actor of a member that leaves. */
@@ -30,9 +30,9 @@ public interface Policy {
    */
   void answer(ActorId name, Machine.Effect answer, OwnershipTable.@Nullable Result cause);
 
-  /** Is called after each step and its effects. May take further steps for this name. */
+  /** Called after each step and its effects. May fire further transitions for this name. */
   void changed(ActorId name, Entry before, Entry after, OwnershipTable.@Nullable Result cause);
 
-  /** Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, after the table has followed. */
+  /** Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, after the table's phase has. */
   void stageChanged(LeaveStage before);
 }

@@ -1,4 +1,4 @@
-/** The election of the primary, and the removal of old data, which is the primary's duty. */
+/** The election of the primary, and the primary's removal of old data. Start with {@code PrimaryElection}. */
 @NullMarked
 package dev.rollcall.runtime.primary;
 

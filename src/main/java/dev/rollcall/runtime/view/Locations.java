@@ -25,7 +25,7 @@ public final class Locations {
         });
   }
 
-  /** Elections have names of the same form as actors. */
+  /** Converts an election's name to an id. Election names follow the same rules as actor ids. */
   public static ActorId electionId(String name) {
     try {
       return ActorId.of(name);

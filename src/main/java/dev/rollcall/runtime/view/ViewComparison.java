@@ -18,13 +18,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds out what happened between two views when the store no longer has the changes. Lives as long as its registry.
+ * Derives the membership changes between two views when the store no longer has them. Valid for one transaction.
  *
- * @param recentMillis a failure of a node counts only if it came after this time
- * @param withDetails whether the changes need the addresses and tags of nodes that joined, which may take all records
+ * @param recentMillis the wall-clock time before which a node's recorded failure is ignored
+ * @param withDetails whether to include the addresses and tags of joined nodes, which may need all records
  */
 public record ViewComparison(Registry registry, long recentMillis, boolean withDetails) {
-  /** How many records are read one by one. */
+  /** The maximum number of records to read individually rather than with a range read. */
   private static final int FEW = 16;
 
   /** Returns the differences: first the processes that have ended, then those that joined. */
@@ -62,9 +62,8 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns whether the node has failed lately. Its next process counts the failure before it removes the Failed
-   * record. An old failure does not count, because a process of an earlier release does not record that it was asked to
-   * leave.
+   * Returns whether the node has a recent failure count, which its next process writes before removing the Failed
+   * record. Old counts are ignored, because earlier releases do not record a graceful leave.
    */
   private boolean hasCountedFailure(NodeId node) {
     Optional<Failures> count = registry.readable(() -> registry.failures(node), Optional.empty());

@@ -1,4 +1,4 @@
-/** Follows the view and the primary in the store, and turns their changes into events. */
+/** Tracks the view and the primary, and turns their changes into events. Start with {@code ViewSync}. */
 @NullMarked
 package dev.rollcall.runtime.view;
 
