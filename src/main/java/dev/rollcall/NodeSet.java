@@ -98,9 +98,9 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
     private final long @Nullable [] known;
     private int count;
 
-    Builder(int most) {
-      this.filled = new NodeId[most];
-      this.known = incarnations == null ? null : new long[most];
+    Builder(int capacity) {
+      this.filled = new NodeId[capacity];
+      this.known = incarnations == null ? null : new long[capacity];
     }
 
     void copy(int begin, int end) {

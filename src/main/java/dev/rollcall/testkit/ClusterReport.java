@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 /** Describes the nodes and observers of a {@link TestCluster} for error messages, without blocking. Thread-safe. */
 final class ClusterReport {
-  private static final int MOST_NAMES = 10;
-  private static final int MOST_FRAMES = 25;
+  private static final int MAX_NAMES = 10;
+  private static final int MAX_FRAMES = 25;
   /** The methods in which idle threads wait for work. */
   private static final Set<String> IDLE = Set.of("java.util.concurrent.ThreadPoolExecutor.getTask",
       "dev.rollcall.runtime.loop.MemberThread.pause");
@@ -90,13 +90,13 @@ final class ClusterReport {
 
   private static void list(String label, List<ActorId> names, List<String> lines) {
     if (!names.isEmpty()) {
-      lines.add("  " + label + ": " + some(names));
+      lines.add("  " + label + ": " + abbreviate(names));
     }
   }
 
-  static String some(Collection<ActorId> names) {
-    String first = names.stream().sorted().limit(MOST_NAMES).map(ActorId::value).collect(Collectors.joining(", "));
-    return names.size() > MOST_NAMES ? first + " and " + (names.size() - MOST_NAMES) + " more" : first;
+  static String abbreviate(Collection<ActorId> names) {
+    String first = names.stream().sorted().limit(MAX_NAMES).map(ActorId::value).collect(Collectors.joining(", "));
+    return names.size() > MAX_NAMES ? first + " and " + (names.size() - MAX_NAMES) + " more" : first;
   }
 
   private static void describe(Thread thread, List<String> lines) {
@@ -104,7 +104,7 @@ final class ClusterReport {
     boolean isIdle = stack.stream().anyMatch(at -> IDLE.contains(at.getClassName() + "." + at.getMethodName()));
     if (!stack.isEmpty() && !isIdle) {
       lines.add("thread " + thread.getName() + " is " + thread.getState());
-      stack.stream().limit(MOST_FRAMES).forEach(frame -> lines.add("    at " + frame));
+      stack.stream().limit(MAX_FRAMES).forEach(frame -> lines.add("    at " + frame));
     }
   }
 }

@@ -110,7 +110,7 @@ final class Convergence {
     live.forEach(each -> vacant.addAll(each.activity().campaigns()));
     live.forEach(each -> each.activity().leads().forEach(vacant::remove));
     if (!vacant.isEmpty()) {
-      found.add("no live node leads " + ClusterReport.some(vacant)
+      found.add("no live node leads " + ClusterReport.abbreviate(vacant)
           + "; a lock or job that has lost its term must end before its node can lead again");
     }
   }
@@ -124,7 +124,7 @@ final class Convergence {
       long placed = status.hosts().stream().filter(host -> !host.due() && host.host().node().equals(each.node().id()))
           .mapToLong(HostStatus::placed).sum();
       if (!activity.changing().isEmpty()) {
-        found.add(each.node() + " is starting or stopping " + ClusterReport.some(activity.changing()));
+        found.add(each.node() + " is starting or stopping " + ClusterReport.abbreviate(activity.changing()));
       } else if (placed != activity.started().size()) {
         found.add(each.node() + " has started " + activity.started().size() + " of its " + placed + " actor(s)");
       }

@@ -138,7 +138,7 @@ public final class StoreLink implements Store {
       // Wait for commits in flight, unless the caller is a watch callback that runs inside one of them.
       waitWhile(any -> mustAwaitCommits(), UNLIMITED);
       if (mode == Mode.CLOSED) {
-        watches.keySet().forEach(watch -> notifications.add(() -> watch.told.completeExceptionally(closed())));
+        watches.keySet().forEach(watch -> notifications.add(() -> watch.relayed.completeExceptionally(closed())));
       } else if (isConnected()) {
         watches.values().forEach(missed -> missed.ifPresent(notifications::add));
       }
@@ -365,20 +365,21 @@ public final class StoreLink implements Store {
 
   /** The client's side of a watch, whose notification a fault can delay. */
   private final class Watch {
-    private final CompletableFuture<Void> told = new CompletableFuture<>();
+    private final CompletableFuture<Void> relayed = new CompletableFuture<>();
 
     CompletableFuture<Void> follow(CompletableFuture<Void> source) {
       synchronized (lock) {
         watches.put(this, Optional.empty());
       }
-      told.whenComplete((fired, failure) -> {
+      relayed.whenComplete((fired, failure) -> {
         synchronized (lock) {
           watches.remove(this);
         }
         source.cancel(false);
       });
       source.whenComplete((fired, failure) -> {
-        Runnable notification = failure == null ? () -> told.complete(null) : () -> told.completeExceptionally(failure);
+        Runnable notification =
+            failure == null ? () -> relayed.complete(null) : () -> relayed.completeExceptionally(failure);
         synchronized (lock) {
           // The client itself cancels the watches of a transaction that does not commit.
           if (!isConnected() && !source.isCancelled()) {
@@ -388,7 +389,7 @@ public final class StoreLink implements Store {
         }
         notification.run();
       });
-      return told;
+      return relayed;
     }
   }
 }

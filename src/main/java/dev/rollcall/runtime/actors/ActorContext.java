@@ -49,7 +49,7 @@ public final class ActorContext {
 
   /** Calls the application's strategy, which need not be thread-safe. May block. */
   synchronized Choice choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    Map<ActorId, NodeId> chosen = SecondChoice.choose(strategy, candidates, loads);
+    Map<ActorId, NodeId> chosen = FallbackPlacement.choose(strategy, candidates, loads);
     Set<NodeId> targets = new HashSet<>(chosen.values());
     Limits limits =
         Limits.of(strategy, loads.stream().filter(load -> targets.isEmpty() || targets.contains(load.node())).toList());

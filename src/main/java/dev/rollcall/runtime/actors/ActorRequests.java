@@ -185,11 +185,11 @@ final class ActorRequests {
    */
   private final class Confirmation extends Request<Void> {
     @UnderOwner
-    private final Consumer<Throwable> whenUnread;
+    private final Consumer<Throwable> onReadFailure;
 
-    Confirmation(ActorId actor, @UnderOwner Consumer<Throwable> whenUnread) {
+    Confirmation(ActorId actor, @UnderOwner Consumer<Throwable> onReadFailure) {
       super(actor, null);
-      this.whenUnread = whenUnread;
+      this.onReadFailure = onReadFailure;
     }
 
     @Override
@@ -209,7 +209,7 @@ final class ActorRequests {
         }
       }, thrown -> {
         dequeue();
-        whenUnread.accept(thrown);
+        onReadFailure.accept(thrown);
       });
     }
   }
@@ -248,7 +248,7 @@ final class ActorRequests {
     @Override
     void begin() {
       if (table.entry(actor).isIdle() && table.status().phase() == Phase.ACTIVE && table.status().lease()
-          && member.steps.shown().believesPrimary()) {
+          && member.steps.published().believesPrimary()) {
         prepare(this::takeOverIfReleased, this::ask, thrown -> fail(asRefusal(actor, thrown)));
       } else {
         ask(false);
@@ -262,7 +262,7 @@ final class ActorRequests {
         return false;
       }
       ActorOutcome outcome = context.actions.action(MigrateActors.class)
-          .perform(member.node, member.steps.shown(), Map.of(actor, member.self));
+          .perform(member.node, member.steps.published(), Map.of(actor, member.self));
       if (outcome instanceof ActorOutcome.Refused refused && refused.reason() != Refusal.NOT_DUE) {
         throw new ActorRefusedException(actor, refused.reason());
       }
@@ -303,8 +303,8 @@ final class ActorRequests {
     });
   }
 
-  /** @param aim records the target, just before the request is passed to the ownership machine */
-  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, @UnderOwner Runnable aim) {
+  /** @param recordTarget records the target, just before the request is passed to the ownership machine */
+  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, @UnderOwner Runnable recordTarget) {
     add(new Request<>(actor, answer) {
       /** Checks the target first, because an actor that cannot move must keep running. */
       @Override
@@ -319,7 +319,7 @@ final class ActorRequests {
         if (Machine.step(table.status(), table.entry(actor), OwnershipAction.MOVE, 0).isEmpty()) {
           fail(new ActorRefusedException(actor, Refusal.NOT_PLACED_HERE));
         } else if (targetTakesActors) {
-          aim.run();
+          recordTarget.run();
           table.request(actor, OwnershipAction.MOVE);
         } else {
           fail(new ActorRefusedException(actor,

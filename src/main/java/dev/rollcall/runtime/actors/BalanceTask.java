@@ -37,24 +37,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BalanceTask extends MemberTask {
   /** The maximum number of actors to move in one round. */
-  private static final int MOST = 100;
+  private static final int MAX_MOVES = 100;
 
   /**
    * The size of the random sample of nodes to compare. Before actors move, all nodes are compared, because a zone with
    * few nodes in the sample would look empty to the strategy.
    */
-  private static final int MOST_NODES = 64;
+  private static final int MAX_SAMPLED_NODES = 64;
 
   /** A member is overloaded if the strategy would move at least a fifth of the sampled actors. */
-  private static final int TOO_MANY = 5;
+  private static final int OVERLOAD_DIVISOR = 5;
 
   /** The strategy is asked to place a sample of a quarter of the member's actors. */
-  private static final int SAMPLE = 4;
+  private static final int SAMPLE_DIVISOR = 4;
 
   /** One round moves at most a sixteenth of the member's actors. */
-  private static final int PART = 16;
+  private static final int MOVE_DIVISOR = 16;
 
-  private static final int ROUNDS = 10;
+  private static final int ROUNDS_PER_LEASE = 10;
 
   private final Supplier<Set<NodeId>> maybeDead;
   private final boolean balances;
@@ -65,7 +65,7 @@ public final class BalanceTask extends MemberTask {
   private boolean comparesAll;
   /** Whether the latest comparison left out a host that may soon accept actors again. */
   private boolean awaitsHost;
-  private @Nullable Question question;
+  private @Nullable StrategyQuery query;
   /** The nodes that were sent their first actor, and have not yet become available for more. */
   private final Set<NodeId> tried = new HashSet<>();
   /** The deadline until which rebalancing waits for new hosts to start their first actor. */
@@ -76,7 +76,7 @@ public final class BalanceTask extends MemberTask {
    *
    * @param loads the eligible hosts, with the sample subtracted from this member's load
    */
-  private record Question(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
+  private record StrategyQuery(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
 
   public BalanceTask(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead, boolean balances) {
     super(member);
@@ -92,7 +92,7 @@ public final class BalanceTask extends MemberTask {
     if (!balances || !member.isActive() || member.goal() instanceof Goal.Leave) {
       deadline.off();
       comparesAll = false;
-      question = null;
+      query = null;
       placement.forgetFailure();
       return Deadline.NEVER;
     }
@@ -105,14 +105,14 @@ public final class BalanceTask extends MemberTask {
       churn.follow(view, this::pause).ifPresent(this::beginAgainIn);
     }
     if (!isBusy() && deadline.isDue()) {
-      Question asked = question;
-      question = null;
+      StrategyQuery asked = query;
+      query = null;
       if (!member.events.isIdle()) {
-        deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
+        deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
       } else if (asked == null) {
-        ask();
+        queryStrategy();
       } else {
-        answered(asked);
+        applyChoice(asked);
       }
     }
     return isBusy() ? Deadline.NEVER : deadline.left();
@@ -120,7 +120,7 @@ public final class BalanceTask extends MemberTask {
 
   private void beginAgainIn(Duration time) {
     comparesAll = false;
-    question = null;
+    query = null;
     deadline.in(time);
   }
 
@@ -140,22 +140,23 @@ public final class BalanceTask extends MemberTask {
   }
 
   /** Returns the time until the next comparison, when there is nothing to move. */
-  private Duration rest() {
+  private Duration idleDelay() {
     return awaitsHost ? member.config.leaseDuration() : pause().multipliedBy(2);
   }
 
-  private void ask() {
+  private void queryStrategy() {
     awaitsHost = false;
     int own = actors.table().count();
     ActorHost here = new ActorHost(member.self, member.process().incarnation());
-    List<MigrationCandidate> some = movable(Math.min(MOST, (own + SAMPLE - 1) / SAMPLE)).stream()
+    List<MigrationCandidate> sample = movable(Math.min(MAX_MOVES, (own + SAMPLE_DIVISOR - 1) / SAMPLE_DIVISOR)).stream()
         .map(actor -> new MigrationCandidate(actor, here)).toList();
     SortedMap<NodeId, NodeLoad> loads =
-        some.isEmpty() ? new TreeMap<>()
-            : comparesAll ? allLoads() : actors.directory().loads(nodes(), () -> awaitsHost = true, member.damage::found);
+        sample.isEmpty() ? new TreeMap<>()
+            : comparesAll ? allLoads()
+                : actors.directory().loads(nodes(), () -> awaitsHost = true, member.damage::found);
     tried.removeIf(node -> loads.containsKey(node) || triedUntil.isDue());
     if (!tried.isEmpty()) {
-      deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
+      deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
       return;
     }
     // This host is missing from the loads if its data is unreadable. That must not cause its actors to move.
@@ -163,20 +164,20 @@ public final class BalanceTask extends MemberTask {
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
       churn.balanced();
-      deadline.in(rest());
+      deadline.in(idleDelay());
       return;
     }
     loads.computeIfPresent(member.self,
-        (node, load) -> new NodeLoad(node, Math.max(0, load.actors() - some.size()), load.tags()));
-    question = new Question(some, loads);
-    placement.begin(some, loads);
+        (node, load) -> new NodeLoad(node, Math.max(0, load.actors() - sample.size()), load.tags()));
+    query = new StrategyQuery(sample, loads);
+    placement.begin(sample, loads);
   }
 
   /** Returns a random sample of the movable actors, so that the same ones do not always move. */
-  private List<ActorId> movable(int most) {
+  private List<ActorId> movable(int limit) {
     List<ActorId> movable = new ArrayList<>(actors.movable());
     Collections.rotate(movable, (int) (clock.random().getAsDouble() * movable.size()));
-    return movable.subList(0, Math.min(most, movable.size()));
+    return movable.subList(0, Math.min(limit, movable.size()));
   }
 
   private SortedMap<NodeId, NodeLoad> allLoads() {
@@ -193,13 +194,13 @@ public final class BalanceTask extends MemberTask {
     others.removeAll(maybeDead.get());
     others.removeIf(churn::isNew);
     Collections.rotate(others, (int) (clock.random().getAsDouble() * others.size()));
-    List<NodeId> some = new ArrayList<>(others.subList(0, Math.min(MOST_NODES, others.size())));
-    some.add(member.self);
-    return some;
+    List<NodeId> sample = new ArrayList<>(others.subList(0, Math.min(MAX_SAMPLED_NODES, others.size())));
+    sample.add(member.self);
+    return sample;
   }
 
   /** Moves a single actor to a failing node that offers a trial, if the strategy has chosen one. */
-  private boolean beginsTrial(Question asked, Map<ActorId, NodeId> moves) {
+  private boolean beginsTrial(StrategyQuery asked, Map<ActorId, NodeId> moves) {
     Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
         .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
     trial.ifPresent(move -> {
@@ -210,35 +211,35 @@ public final class BalanceTask extends MemberTask {
   }
 
   /** Moves actors if the strategy would place enough of the sample on other nodes. */
-  private void answered(Question asked) {
+  private void applyChoice(StrategyQuery asked) {
     Map<ActorId, NodeId> moves = DueActors.moves(asked.actors, asked.loads, placement.answer().orElse(Map.of()));
     moves.values().removeIf(member.self::equals);
     if (beginsTrial(asked, moves)) {
       return;
     }
     // Members of a larger cluster compare all nodes less often, to bound the total read load.
-    int parts = Math.max(1, member.process().view().size() / MOST_NODES);
-    if (moves.isEmpty() || moves.size() * TOO_MANY < asked.actors.size()) {
+    int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);
+    if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < asked.actors.size()) {
       comparesAll = false;
       churn.balanced();
-      deadline.in(rest());
+      deadline.in(idleDelay());
       return;
-    } else if (!comparesAll && member.process().view().size() > MOST_NODES + 1) {
+    } else if (!comparesAll && member.process().view().size() > MAX_SAMPLED_NODES + 1) {
       comparesAll = true;
       deadline.in(clock.upTo(pause().multipliedBy(parts)));
       return;
     }
-    int most = Math.max(1, actors.table().count() / PART);
+    int limit = Math.max(1, actors.table().count() / MOVE_DIVISOR);
     Map<ActorId, NodeId> now = new TreeMap<>();
     moves.forEach((actor, node) -> {
       // A node with few actors may be unable to start any, so a round at most doubles their number.
       long load = Objects.requireNonNull(asked.loads.get(node)).actors();
-      if (now.size() < most && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
+      if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
         now.put(actor, node);
       }
     });
     triedUntil.in(pause());
-    deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS));
+    deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS_PER_LEASE));
     actors.rebalance(now, placement.limits());
   }
 }

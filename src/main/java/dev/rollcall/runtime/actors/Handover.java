@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Handover {
   /** The number of failed batches after which the handover ends. A batch fails if its target leaves, for example. */
-  private static final int MOST_FAILURES = 3;
+  private static final int MAX_FAILURES = 3;
 
   private final MemberContext member;
   private final Supplier<Set<NodeId>> maybeDead;
@@ -123,7 +123,7 @@ public final class Handover {
       } else {
         // NOT_PLACED_HERE means that a commit with an unknown outcome moved actors. The final scan finds the rest.
         stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
-        done = ++failures == MOST_FAILURES;
+        done = ++failures == MAX_FAILURES;
       }
     }
   }

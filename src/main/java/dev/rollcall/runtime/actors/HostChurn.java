@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostChurn {
   /** Consecutive changes postpone rebalancing by at most this many lease durations, plus one delay. */
-  private static final int MOST_LEASES = 7;
+  private static final int MAX_DELAY_LEASES = 7;
   /** A wait ends once no host has joined or left for this many lease durations. */
-  private static final int CALM_LEASES = 10;
+  private static final int STABLE_LEASES = 10;
   /** A new node receives no actors for this many lease durations, because it may leave again soon. */
   private static final int NEW_LEASES = 2;
   /** The maximum number of records to read per view. Members whose records were not read count as hosts. */
-  private static final int MOST_RECORDS = 64;
+  private static final int MAX_RECORDS = 64;
 
   private final MemberContext member;
   private final Duration lease;
@@ -75,18 +75,18 @@ final class HostChurn {
   Optional<Duration> follow(MembershipView next, Supplier<Duration> pauses) {
     Set<NodeId> restarted = next.restartedSince(view);
     List<NodeId> gone = Stream.concat(view.membersWithout(next).stream(), restarted.stream()).toList();
-    List<NodeId> come = Stream.concat(next.membersWithout(view).stream(), restarted.stream()).toList();
+    List<NodeId> joined = Stream.concat(next.membersWithout(view).stream(), restarted.stream()).toList();
     // Read first, so that the state stays unchanged if the store is unavailable.
-    Map<NodeId, Boolean> read = read(next.size() > MOST_RECORDS ? come.stream()
-        : next.members().stream().filter(node -> come.contains(node) || !hosts.containsKey(node)));
+    Map<NodeId, Boolean> read = read(next.size() > MAX_RECORDS ? joined.stream()
+        : next.members().stream().filter(node -> joined.contains(node) || !hosts.containsKey(node)));
     List<NodeId> goneHosts = gone.stream().filter(this::isHost).toList();
     MembershipView before = view;
     gone.forEach(hosts::remove);
     hosts.putAll(read);
     joinedNanos.values().removeIf(this::isLongAgo);
-    come.forEach(node -> joinedNanos.put(node, member.clock.now()));
+    joined.forEach(node -> joinedNanos.put(node, member.clock.now()));
     view = next;
-    return goneHosts.isEmpty() && come.stream().noneMatch(this::isHost) ? Optional.empty()
+    return goneHosts.isEmpty() && joined.stream().noneMatch(this::isHost) ? Optional.empty()
         : delay(pauses.get(), before, goneHosts);
   }
 
@@ -97,9 +97,9 @@ final class HostChurn {
     }
     if (begins || goneHosts.stream()
         .anyMatch(node -> first.contains(node) && first.incarnation(node) == before.incarnation(node))) {
-      limit.in(lease.multipliedBy(MOST_LEASES).plus(pause));
+      limit.in(lease.multipliedBy(MAX_DELAY_LEASES).plus(pause));
     }
-    waiting.in(lease.multipliedBy(CALM_LEASES));
+    waiting.in(lease.multipliedBy(STABLE_LEASES));
     return limit.isDue() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.min(pause.toNanos(), limit.left())));
   }
 
@@ -124,7 +124,7 @@ final class HostChurn {
 
   /** Reads whether each node hosts actors. Omits damaged records; a node without a record is not a host. */
   private Map<NodeId, Boolean> read(Stream<NodeId> unknown) {
-    List<NodeId> nodes = unknown.limit(MOST_RECORDS).toList();
+    List<NodeId> nodes = unknown.limit(MAX_RECORDS).toList();
     Map<NodeId, Boolean> read = new HashMap<>();
     if (!nodes.isEmpty()) {
       try (Transaction transaction = member.node.begin()) {

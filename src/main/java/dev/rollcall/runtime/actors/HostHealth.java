@@ -148,10 +148,10 @@ final class HostHealth {
     failed(actor, lease / 2, now);
   }
 
-  private void degrade(boolean isNews, long now) {
+  private void degrade(boolean isNewFailure, long now) {
     if (state == State.TRIAL) {
       eject(now);
-    } else if (state != State.EJECTED && isNews) {
+    } else if (state != State.EJECTED && isNewFailure) {
       state = State.SUSPECT;
       stateEnds = now + lease;
     } else if (state == State.HEALTHY) {
@@ -190,14 +190,14 @@ final class HostHealth {
       pending.clear();
       degrade(true, now);
     }
-    boolean isOver = now - stateEnds >= 0;
+    boolean hasExpired = now - stateEnds >= 0;
     if (!isFailing() && hung.size() + failures.size() - undecided().size() >= FAILURES_TO_EJECT) {
       eject(now);
-    } else if (isFailing() ? hung.size() + failures.size() < FAILURES_TO_EJECT : state == State.SUSPECT && isOver) {
+    } else if (isFailing() ? hung.size() + failures.size() < FAILURES_TO_EJECT : state == State.SUSPECT && hasExpired) {
       state = State.UNPROVEN;
-    } else if (state == State.EJECTED && isOver && hung.size() >= FAILURES_TO_EJECT) {
+    } else if (state == State.EJECTED && hasExpired && hung.size() >= FAILURES_TO_EJECT) {
       eject(now);
-    } else if (state == State.EJECTED && isOver) {
+    } else if (state == State.EJECTED && hasExpired) {
       state = State.TRIAL;
     }
     return Math.min(pending.isEmpty() ? Long.MAX_VALUE : lastProgress + lease - now,

@@ -35,7 +35,7 @@ public final class MigrationTask extends MemberTask {
   private static final int WAITING_BATCHES = 16;
 
   /** The largest cluster in which the failure detector's poll reads all node records for this task. */
-  private static final int FEW_NODES = 100;
+  private static final int MAX_NODES_IN_SHARED_POLL = 100;
 
   private final ActorContext context;
   private final PlacementCall placement;
@@ -83,7 +83,7 @@ public final class MigrationTask extends MemberTask {
   @Override
   protected Optional<SharedPoll> sharedPoll() {
     Keys keys = member.node.keys();
-    return !isIdle || !isDueSoon() || members > FEW_NODES ? Optional.empty()
+    return !isIdle || !isDueSoon() || members > MAX_NODES_IN_SHARED_POLL ? Optional.empty()
         : Optional.of(new SharedPoll(reads -> Stream.of(keys.actors().hosts(), keys.nodes()).forEach(reads::range),
             snapshot -> {
               if (queue.isIdle(snapshot)) {
@@ -132,7 +132,7 @@ public final class MigrationTask extends MemberTask {
 
   private void plan() {
     try {
-      DueActors read = queue.read(!isIdle || members <= FEW_NODES);
+      DueActors read = queue.read(!isIdle || members <= MAX_NODES_IN_SHARED_POLL);
       isIdle = read.isNone();
       noHost = read.candidates().isEmpty() || !read.loads().isEmpty() ? Optional.empty()
           : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + read.count() + "), and no node accepts actors"));

@@ -48,13 +48,13 @@ import org.jspecify.annotations.Nullable;
  * <p>TLA+: {@code PlaceActor}.
  */
 final class PlaceRequests {
-  private static final int MOST_TRIES = 10;
+  private static final int MAX_ATTEMPTS = 10;
   private static final int BATCH = 500;
 
   private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
   /** Refusals that a retry may overcome. */
-  private static final Set<Refusal> PASSING =
+  private static final Set<Refusal> TRANSIENT =
       EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
   private final MemberContext member;
@@ -134,7 +134,7 @@ final class PlaceRequests {
     try {
       placed = place(batch);
     } catch (StoreUnavailableException e) {
-      batch.forEach(request -> again(request, Refusal.STORE_UNAVAILABLE));
+      batch.forEach(request -> retry(request, Refusal.STORE_UNAVAILABLE));
     } catch (CompletionException e) {
       batch.forEach(request -> request.fail(Objects.requireNonNullElse(e.getCause(), e)));
     } catch (Throwable e) {
@@ -247,9 +247,9 @@ final class PlaceRequests {
       request.answer.complete(performed.placement(request.actor));
     } else if (result.outcome() instanceof ActorOutcome.OutcomeUnknown unknown) {
       request.ifApplied = unknown.ifApplied().get(request.actor);
-      again(request, Refusal.CONFLICT);
+      retry(request, Refusal.CONFLICT);
     } else {
-      again(request, ((ActorOutcome.Refused) result.outcome()).reason());
+      retry(request, ((ActorOutcome.Refused) result.outcome()).reason());
     }
   }
 
@@ -260,11 +260,11 @@ final class PlaceRequests {
   }
 
   /** Retries at once if another member has placed the actor, and with backoff after a transient refusal. */
-  private void again(Request request, Refusal why) {
+  private void retry(Request request, Refusal why) {
     request.tries++;
-    if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {
+    if (why == Refusal.NOT_VACANT && request.tries < MAX_ATTEMPTS) {
       owner.change(() -> add(request));
-    } else if (PASSING.contains(why) && context.triesAgain.test(request.tries)) {
+    } else if (TRANSIENT.contains(why) && context.triesAgain.test(request.tries)) {
       Duration pause = request.backoff.next();
       owner.change(() -> owner.after(pause, () -> add(request)));
     } else {

@@ -31,7 +31,7 @@ final class RestartDelay {
   /** The maximum restart backoff, before jitter. */
   static final Duration LONGEST = Duration.ofMinutes(5);
 
-  private static final int MOST_DOUBLINGS = 20;
+  private static final int MAX_DOUBLINGS = 20;
 
   private final MemberBasics member;
   private final Function<List<ActorId>, Map<ActorId, Placement>> locate;
@@ -60,10 +60,10 @@ final class RestartDelay {
   /** Returns the actors that need a host and are not in backoff, each with the nodes on which it failed. */
   List<MigrationCandidate> ready(DueActors due) {
     forgetStarted(due.candidates());
-    Set<NodeId> sound = due.loads().values().stream().filter(load -> !load.onTrial()).map(NodeLoad::node)
+    Set<NodeId> healthy = due.loads().values().stream().filter(load -> !load.onTrial()).map(NodeLoad::node)
         .collect(Collectors.toUnmodifiableSet());
     // If all hosts are failing, all of them are eligible.
-    Set<NodeId> hosts = sound.isEmpty() ? Set.copyOf(due.loads().keySet()) : sound;
+    Set<NodeId> hosts = healthy.isEmpty() ? Set.copyOf(due.loads().keySet()) : healthy;
     List<MigrationCandidate> ready = new ArrayList<>();
     for (MigrationCandidate candidate : due.candidates()) {
       if (!candidate.from().isReleased()) {
@@ -123,7 +123,7 @@ final class RestartDelay {
     if (failures == 0) {
       return Duration.ZERO;
     }
-    Duration delay = member.settings.pollInterval().multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLINGS));
+    Duration delay = member.settings.pollInterval().multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
     return member.clock.about(delay.compareTo(LONGEST) < 0 ? delay : LONGEST);
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
-  private Runnable beatIfDue = () -> {};
+  private Runnable heartbeatIfDue = () -> {};
 
   HeartbeatFirst(Store store) {
     super(store);
@@ -23,7 +23,7 @@ public final class HeartbeatFirst extends ForwardingStore {
    * @param heartbeat sends the heartbeat if it is due; throws {@link StoreUnavailableException} if that fails
    */
   public long during(LongSupplier task, Runnable heartbeat) {
-    beatIfDue = heartbeat;
+    heartbeatIfDue = heartbeat;
     driver = Thread.currentThread();
     try {
       return task.getAsLong();
@@ -39,7 +39,7 @@ public final class HeartbeatFirst extends ForwardingStore {
       // Prevent transactions that the heartbeat causes from sending another heartbeat.
       driver = null;
       try {
-        beatIfDue.run();
+        heartbeatIfDue.run();
       } finally {
         driver = caller;
       }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the protocol steps of one process, one at a time. The caller decides whether to retry a refused step. An unknown
  * outcome is resolved before the next step; until then, the process claims only what holds either way.
  *
- * <p>Not thread-safe, except for {@link #shown} and {@link #complaint}.
+ * <p>Not thread-safe, except for {@link #published} and {@link #complaint}.
  */
 public final class StepRunner {
   private static final long IDLE = Long.MIN_VALUE;
@@ -39,10 +39,10 @@ public final class StepRunner {
   private final Backoff backoff;
   private final Deadline settleAt;
   private ProcessState process = ProcessState.NEW;
-  private volatile ProcessState shown = ProcessState.NEW;
+  private volatile ProcessState published = ProcessState.NEW;
   private volatile @Nullable Pending pending;
   /** The problem with the latest step, or with a later read; null if the store answered. */
-  private volatile @Nullable Complaint trouble;
+  private volatile @Nullable Complaint storeIssue;
   /** The monotonic time at which the current store access began, or {@link #IDLE}. */
   private volatile long workingSince = IDLE;
 
@@ -62,8 +62,8 @@ public final class StepRunner {
   }
 
   /** Returns the process state for other threads, which is valid whether or not the step in flight commits. */
-  public ProcessState shown() {
-    return shown;
+  public ProcessState published() {
+    return published;
   }
 
   /**
@@ -80,7 +80,7 @@ public final class StepRunner {
   }
 
   public boolean isStoreReachable() {
-    return trouble == null;
+    return storeIssue == null;
   }
 
   /** Returns a health issue if the store is unavailable or a call has exceeded the step timeout. Thread-safe. */
@@ -90,7 +90,7 @@ public final class StepRunner {
     return taken.compareTo(context.config().stepTimeout()) > 0
         ? Optional
             .of(new Complaint(Code.STORE_UNREACHABLE, "the store has not answered for " + taken.toMillis() + " ms"))
-        : Optional.ofNullable(trouble);
+        : Optional.ofNullable(storeIssue);
   }
 
   /** Records the start of work that may block on the store. */
@@ -104,7 +104,7 @@ public final class StepRunner {
 
   /** Records whether the store answered a read outside any step. */
   public void storeAnswered(boolean is) {
-    trouble = is ? null : new Complaint(Code.STORE_UNREACHABLE, "the store did not answer");
+    storeIssue = is ? null : new Complaint(Code.STORE_UNREACHABLE, "the store did not answer");
   }
 
   /** Changes the state of the process without a step, after its failure detector polled. */
@@ -124,7 +124,7 @@ public final class StepRunner {
     if (unsettled != null) {
       throw new IllegalStateException(action.name() + " must wait until " + unsettled.action.name() + " is settled");
     }
-    shown = action.inFlight(process);
+    published = action.inFlight(process);
     long began = context.clock().getAsLong();
     conclude(action, target, then, attempt(action, () -> action.perform(context, process, target, open)), began);
   }
@@ -144,12 +144,12 @@ public final class StepRunner {
         // Repairing the damaged heartbeat key gives it a new counter.
         expectAnyHeartbeat();
       }
-      shown = process;
+      published = process;
       throw e;
     } catch (Throwable e) {
-      process = shown;
+      process = published;
       expectAnyHeartbeat();
-      trouble = new Complaint(Code.STEP_FAILED, action.name() + " ended with " + e);
+      storeIssue = new Complaint(Code.STEP_FAILED, action.name() + " ended with " + e);
       throw e;
     } finally {
       // Restart the timer, because the calling task may access the store again.
@@ -186,7 +186,7 @@ public final class StepRunner {
       ProtocolAction action, @Nullable NodeId target, Consumer<StepOutcome> then, StepOutcome outcome, long began) {
     metrics.step(action.name(), result(outcome), Duration.ofNanos(context.clock().getAsLong() - began));
     process = outcome.process();
-    shown = process;
+    published = process;
     if (outcome instanceof StepOutcome.OutcomeUnknown unknown) {
       storeAnswered(false);
       pending = new Pending(action, target, unknown, then);
@@ -195,14 +195,14 @@ public final class StepRunner {
     }
     backoff.reset();
     if (outcome instanceof StepOutcome.Refused refused) {
-      storeAnswered(!isOutOfReach(refused.reason()));
+      storeAnswered(!indicatesOutage(refused.reason()));
     } else if (!action.actsWithoutStore()) {
       storeAnswered(true);
     }
     then.accept(outcome);
   }
 
-  private static boolean isOutOfReach(Refusal reason) {
+  private static boolean indicatesOutage(Refusal reason) {
     return reason == Refusal.STORE_UNAVAILABLE || reason == Refusal.LEASE_STILL_LIVE;
   }
 

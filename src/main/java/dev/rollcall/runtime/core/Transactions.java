@@ -54,7 +54,7 @@ public final class Transactions {
   }
 
   /** Returns the protocol step for any attempt other than a move. */
-  public StepGroup.Step step(OwnershipTable.Try attempt) {
+  public StepGroup.Step step(OwnershipTable.TxnAttempt attempt) {
     Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();
     return switch (attempt.entry().txn()) {
@@ -68,7 +68,7 @@ public final class Transactions {
     };
   }
 
-  public StepGroup.Step move(OwnershipTable.Try attempt, NodeId target, Limits limits) {
+  public StepGroup.Step move(OwnershipTable.TxnAttempt attempt, NodeId target, Limits limits) {
     return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name(), target), 0);
   }
 
@@ -77,11 +77,12 @@ public final class Transactions {
   }
 
   /** Performs the steps as one group and returns their results; empty if the group must be split. */
-  public Optional<Map<OwnershipTable.Try, OwnershipTable.Result>> perform(Map<OwnershipTable.Try, StepGroup.Step> steps) {
-    ProcessState process = member.steps.shown();
-    Map<OwnershipTable.Try, OwnershipTable.Result> results = new LinkedHashMap<>();
+  public Optional<Map<OwnershipTable.TxnAttempt, OwnershipTable.Result>> perform(
+      Map<OwnershipTable.TxnAttempt, StepGroup.Step> steps) {
+    ProcessState process = member.steps.published();
+    Map<OwnershipTable.TxnAttempt, OwnershipTable.Result> results = new LinkedHashMap<>();
     steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
-    List<OwnershipTable.Try> current =
+    List<OwnershipTable.TxnAttempt> current =
         steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
     List<StepGroup.Result> performed =
         StepGroup.perform(node, process, current.stream().map(steps::get).toList()).orElse(null);

@@ -46,15 +46,15 @@ import java.util.stream.Collectors;
  * <p>TLA+: {@code FindSilent}; in the specification a node may monitor every other node.
  */
 public final class HeartbeatWatch {
-  private static final int MOST_ALSO_WATCHED = 16;
+  private static final int MAX_ALSO_WATCHED = 16;
 
   private final MemberContext member;
   private final Observer observer;
   private final PollReads reads;
-  private final Deadline narrows;
-  private final Deadline compares;
+  private final Deadline wideUntil;
+  private final Deadline nextComparison;
   private final Duration recent;
-  private final int tooMany;
+  private final int deathsToWiden;
   private final Map<NodeId, Long> foundDead = new HashMap<>();
   private SortedSet<NodeId> doomed = Collections.emptySortedSet();
   private Set<NodeId> suspected = Set.of();
@@ -65,7 +65,7 @@ public final class HeartbeatWatch {
   private long polledNanos;
   private boolean widened;
   /** The number of successors in a widened window, excluding suspected nodes and those with enough failure votes. */
-  private int many = MemberSettings.MANY_WATCHED;
+  private int wideWindow = MemberSettings.MANY_WATCHED;
   private Map<NodeId, Heartbeat> compared = Map.of();
   private Set<NodeId> alsoWatched = Set.of();
 
@@ -73,13 +73,13 @@ public final class HeartbeatWatch {
     this.member = member;
     this.observer = new Observer(this::read, member.damage::found);
     this.reads = new PollReads(member);
-    this.narrows = member.clock.deadline();
-    this.compares = member.clock.deadline();
+    this.wideUntil = member.clock.deadline();
+    this.nextComparison = member.clock.deadline();
     this.recent = member.config.failureTimeout().plus(member.settings.pollInterval().multipliedBy(2));
     // Widen the window early enough that each dead node is monitored by as many live nodes as votes are needed.
     int successors = member.config.successors();
-    this.tooMany = Math.max(1, Math.min(successors / 2, successors - member.config.votes() + 1));
-    compares.now();
+    this.deathsToWiden = Math.max(1, Math.min(successors / 2, successors - member.config.votes() + 1));
+    nextComparison.now();
   }
 
   /**
@@ -125,7 +125,7 @@ public final class HeartbeatWatch {
 
   /** Returns whether the window of monitored nodes is widened, which makes polls expensive. */
   boolean isWide() {
-    return narrows.isAhead();
+    return wideUntil.isAhead();
   }
 
   private Set<NodeId> polled(UnaryOperator<ProcessState> watching) {
@@ -219,34 +219,34 @@ public final class HeartbeatWatch {
       }
     }
     if (isWide()) {
-      targets.putAll(readMany(registry));
+      targets.putAll(readWideWindow(registry));
     } else {
-      many = MemberSettings.MANY_WATCHED;
+      wideWindow = MemberSettings.MANY_WATCHED;
       compared = Map.of();
-      compares.now();
+      nextComparison.now();
     }
     widened = false;
     return targets;
   }
 
-  private Map<NodeId, Heartbeat> readMany(Registry registry) {
+  private Map<NodeId, Heartbeat> readWideWindow(Registry registry) {
     // Also read the nodes with enough failure votes, because those votes lapse if the voters die.
     int settled = doomed.size() + suspected.size();
-    Map<NodeId, Heartbeat> read = registry.successors(member.self, many + settled);
-    if (compares.isDue()) {
-      if (read.size() >= many + settled && doMostStandStill(read)) {
-        many *= MemberSettings.WATCHED_GROWTH;
+    Map<NodeId, Heartbeat> read = registry.successors(member.self, wideWindow + settled);
+    if (nextComparison.isDue()) {
+      if (read.size() >= wideWindow + settled && areMostUnchanged(read)) {
+        wideWindow *= MemberSettings.WATCHED_GROWTH;
         widen();
-        read = registry.successors(member.self, many + settled);
+        read = registry.successors(member.self, wideWindow + settled);
       }
       compared = read;
-      compares.in(member.settings.heartbeatInterval().dividedBy(2));
+      nextComparison.in(member.settings.heartbeatInterval().dividedBy(2));
     }
     return read;
   }
 
   /** Returns whether at most a quarter of the heartbeats have advanced. Among live nodes, at least half would have. */
-  private boolean doMostStandStill(Map<NodeId, Heartbeat> read) {
+  private boolean areMostUnchanged(Map<NodeId, Heartbeat> read) {
     long still = read.entrySet().stream().filter(beat -> beat.getValue().equals(compared.get(beat.getKey()))).count();
     return still * 4 > read.size() * 3L;
   }
@@ -259,19 +259,19 @@ public final class HeartbeatWatch {
       more |= foundDead.putIfAbsent(node, now) == null;
     }
     foundDead.values().removeIf(since -> Duration.ofNanos(now - since).compareTo(recent) > 0);
-    if (more && foundDead.size() >= tooMany) {
-      widened = !narrows.isAhead();
+    if (more && foundDead.size() >= deathsToWiden) {
+      widened = !wideUntil.isAhead();
       widen();
     }
   }
 
   /** Also monitors a limited number of the given nodes, whose crashes this member must detect quickly. */
   public void watchAlso(Collection<NodeId> nodes) {
-    alsoWatched = nodes.stream().sorted().limit(MOST_ALSO_WATCHED).collect(Collectors.toUnmodifiableSet());
+    alsoWatched = nodes.stream().sorted().limit(MAX_ALSO_WATCHED).collect(Collectors.toUnmodifiableSet());
   }
 
   /** Temporarily widens the window of monitored nodes, starting with the next poll. */
   public void widen() {
-    narrows.in(recent);
+    wideUntil.in(recent);
   }
 }

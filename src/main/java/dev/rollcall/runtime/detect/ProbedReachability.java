@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class ProbedReachability implements Reachability {
   /** The maximum number of node names in a message, because there may be ten thousand. */
-  private static final int MOST_NAMES = 10;
+  private static final int MAX_NAMES = 10;
 
   private final NodeId self;
   private final PeerProbes probes;
@@ -57,11 +57,11 @@ public final class ProbedReachability implements Reachability {
   /** Describes how many of the nodes that count towards the quorum are reachable, and names the rest. */
   public String describe(Electorate electorate) {
     Collection<NodeId> council = electorate.council(self);
-    List<NodeId> away = council.stream().filter(node -> !reaches(node)).toList();
-    String names = away.stream().limit(MOST_NAMES).map(NodeId::value).collect(Collectors.joining(" "));
-    return "reaches " + (council.size() - away.size()) + " of " + council.size()
+    List<NodeId> unreachable = council.stream().filter(node -> !reaches(node)).toList();
+    String names = unreachable.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(" "));
+    return "reaches " + (council.size() - unreachable.size()) + " of " + council.size()
         + " living nodes, itself included, and "
         + "needs " + electorate.quorumSize(self) + "; no answer from " + names
-        + (away.size() <= MOST_NAMES ? "" : " and " + (away.size() - MOST_NAMES) + " more");
+        + (unreachable.size() <= MAX_NAMES ? "" : " and " + (unreachable.size() - MAX_NAMES) + " more");
   }
 }

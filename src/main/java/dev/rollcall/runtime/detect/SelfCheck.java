@@ -20,7 +20,7 @@ public final class SelfCheck {
   private final Duration late;
   private final Duration slow;
   private final Duration pause;
-  private int toGo;
+  private int heartbeatsToRecover;
   private List<Complaint> complaints = List.of();
 
   public SelfCheck(MemberSettings settings) {
@@ -42,7 +42,7 @@ public final class SelfCheck {
   public boolean woke(Duration late) {
     boolean paused = late.compareTo(pause) > 0;
     if (paused) {
-      complain(Code.PAUSED, "paused for " + late.toMillis() + " ms");
+      report(Code.PAUSED, "paused for " + late.toMillis() + " ms");
     }
     return paused;
   }
@@ -55,28 +55,28 @@ public final class SelfCheck {
    */
   public void beat(Duration sinceLast, Duration took) {
     if (took.compareTo(slow) > 0) {
-      complain(Code.STORE_SLOW, "the store took " + took.toMillis() + " ms for a heartbeat");
+      report(Code.STORE_SLOW, "the store took " + took.toMillis() + " ms for a heartbeat");
     } else if (sinceLast.compareTo(late) > 0) {
-      complain(Code.HEARTBEAT_LATE, "a heartbeat was sent " + sinceLast.toMillis() + " ms after the previous one");
+      report(Code.HEARTBEAT_LATE, "a heartbeat was sent " + sinceLast.toMillis() + " ms after the previous one");
     } else {
-      toGo = Math.max(0, toGo - 1);
-      complaints = toGo == 0 ? List.of() : complaints;
+      heartbeatsToRecover = Math.max(0, heartbeatsToRecover - 1);
+      complaints = heartbeatsToRecover == 0 ? List.of() : complaints;
     }
   }
 
   /** Forgets all problems, because a new incarnation begins. */
   public void reset() {
-    toGo = 0;
+    heartbeatsToRecover = 0;
     complaints = List.of();
   }
 
-  private void complain(Code code, String text) {
-    Complaint trouble = new Complaint(code, text);
-    List<Complaint> all = toGo == ON_TIME ? new ArrayList<>(complaints) : new ArrayList<>();
-    if (!all.contains(trouble) && all.size() < ON_TIME) {
-      all.add(trouble);
+  private void report(Code code, String text) {
+    Complaint issue = new Complaint(code, text);
+    List<Complaint> all = heartbeatsToRecover == ON_TIME ? new ArrayList<>(complaints) : new ArrayList<>();
+    if (!all.contains(issue) && all.size() < ON_TIME) {
+      all.add(issue);
     }
-    toGo = ON_TIME;
+    heartbeatsToRecover = ON_TIME;
     complaints = List.copyOf(all);
   }
 }

@@ -9,7 +9,7 @@ public final class Deadline {
   public static final long NEVER = Long.MAX_VALUE;
 
   /** Delays are capped at half the clock's range, so that differences do not overflow. */
-  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE / 2);
+  private static final Duration MAX_DELAY = Duration.ofNanos(Long.MAX_VALUE / 2);
 
   private final LongSupplier clock;
   private boolean set;
@@ -26,7 +26,7 @@ public final class Deadline {
   /** Sets the deadline relative to a clock reading, which may be in the past. */
   public void at(long sinceNanos, Duration time) {
     set = true;
-    atNanos = sinceNanos + (time.compareTo(LONGEST) < 0 ? time : LONGEST).toNanos();
+    atNanos = sinceNanos + (time.compareTo(MAX_DELAY) < 0 ? time : MAX_DELAY).toNanos();
   }
 
   public void now() {

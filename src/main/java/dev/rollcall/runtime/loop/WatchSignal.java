@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class WatchSignal {
   private final MemberClock clock;
   private final Runnable wake;
-  private final Backoff nothingNew;
-  private final AtomicBoolean told = new AtomicBoolean();
+  private final Backoff idleBackoff;
+  private final AtomicBoolean isRaised = new AtomicBoolean();
   private final AtomicReference<Throwable> failed = new AtomicReference<>();
-  private boolean pollsBecauseTold;
+  private boolean pollsAfterSignal;
   private long polledNanos;
   private Duration pause = Duration.ZERO;
 
@@ -35,12 +35,12 @@ public final class WatchSignal {
   public WatchSignal(MemberClock clock, Duration longestPause, Runnable wake) {
     this.clock = clock;
     this.wake = wake;
-    this.nothingNew = clock.backoff(longestPause);
+    this.idleBackoff = clock.backoff(longestPause);
   }
 
   /** Reports a possible change. Thread-safe. */
   public void raise() {
-    told.set(true);
+    isRaised.set(true);
     wake.run();
   }
 
@@ -49,8 +49,8 @@ public final class WatchSignal {
     if (!deadline.isSet()) {
       deadline.now();
     }
-    if (told.getAndSet(false)) {
-      pollsBecauseTold = true;
+    if (isRaised.getAndSet(false)) {
+      pollsAfterSignal = true;
       deadline.at(polledNanos, pause);
       return true;
     }
@@ -60,19 +60,19 @@ public final class WatchSignal {
   /**
    * Records a poll, and discards the signals that preceded it.
    *
-   * @param news whether the poll found anything new
+   * @param hasChanged whether the poll found anything new
    * @param watch completes when there may be a change, and exceptionally if the watch fails
    */
-  public void polled(boolean news, CompletableFuture<Void> watch) {
-    if (news || !pollsBecauseTold) {
-      nothingNew.reset();
+  public void polled(boolean hasChanged, CompletableFuture<Void> watch) {
+    if (hasChanged || !pollsAfterSignal) {
+      idleBackoff.reset();
       pause = Duration.ZERO;
     } else {
-      pause = nothingNew.next();
+      pause = idleBackoff.next();
     }
-    pollsBecauseTold = false;
+    pollsAfterSignal = false;
     polledNanos = clock.now();
-    told.set(false);
+    isRaised.set(false);
     failed.set(null);
     watch.whenComplete((fired, failure) -> {
       if (failure != null) {

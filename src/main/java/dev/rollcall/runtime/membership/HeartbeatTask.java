@@ -21,8 +21,8 @@ public final class HeartbeatTask extends MemberTask {
   private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   private final Runnable onRenewal;
-  private boolean beaten;
-  private boolean asking;
+  private boolean hasSent;
+  private boolean isProbingStore;
   private boolean failed;
   private boolean hadLease;
   private long lastNanos;
@@ -44,8 +44,8 @@ public final class HeartbeatTask extends MemberTask {
   protected long run() {
     if (!member.process().isRunning() || member.isExpelled()) {
       deadline.off();
-      beaten = false;
-      asking = false;
+      hasSent = false;
+      isProbingStore = false;
       hadLease = false;
       return Deadline.NEVER;
     }
@@ -61,9 +61,9 @@ public final class HeartbeatTask extends MemberTask {
       deadline.now();
     }
     hadLease = hasLease;
-    if (!member.steps.isStoreReachable() && !asking) {
+    if (!member.steps.isStoreReachable() && !isProbingStore) {
       // Retry soon, because the other tasks stay suspended until a heartbeat succeeds.
-      asking = true;
+      isProbingStore = true;
       failed = true;
       deadline.in(Duration.ofNanos(Math.min(deadline.left(), backoff.next().toNanos())));
     }
@@ -93,9 +93,9 @@ public final class HeartbeatTask extends MemberTask {
   private void ended(long began, StepOutcome outcome) {
     if (outcome instanceof StepOutcome.Performed) {
       Duration took = clock.since(began);
-      selfCheck.beat(beaten ? Duration.ofNanos(began - lastNanos) : Duration.ZERO, took);
-      beaten = true;
-      asking = false;
+      selfCheck.beat(hasSent ? Duration.ofNanos(began - lastNanos) : Duration.ZERO, took);
+      hasSent = true;
+      isProbingStore = false;
       lastNanos = began;
       backoff.reset();
       Duration interval = settings.heartbeatInterval();

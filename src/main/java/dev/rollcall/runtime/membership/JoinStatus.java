@@ -29,7 +29,7 @@ final class JoinStatus {
   private Kind logged = Kind.NOTHING;
   private String loggedDetails = "";
   private @Nullable Heartbeat lastSeen;
-  private boolean lives;
+  private boolean isAlive;
   private Duration lastWatched = Duration.ZERO;
   private Instant since = Instant.EPOCH;
 
@@ -77,18 +77,19 @@ final class JoinStatus {
    */
   void waitsForOtherProcess(NodeRecord other, Heartbeat heartbeat, Duration watched, Duration timeout) {
     boolean sameProcess = lastSeen != null && lastSeen.incarnation() == heartbeat.incarnation();
-    lives = sameProcess && (lives || !heartbeat.equals(lastSeen));
+    isAlive = sameProcess && (isAlive || !heartbeat.equals(lastSeen));
     if (!heartbeat.equals(lastSeen) || watched.compareTo(lastWatched) < 0) {
       since = member.node.wallClock().instant().minus(watched).truncatedTo(ChronoUnit.MILLIS);
     }
     lastSeen = heartbeat;
     lastWatched = watched;
-    String process = describe(other, lives ? " lives: " : ": ");
+    String process = describe(other, isAlive ? " lives: " : ": ");
     // Only a change of the process is logged. Comparing the times would log each of its heartbeats.
-    String news = lives ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
+    String heartbeatText = isAlive
+        ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
         + "without another heartbeat" : "; no heartbeat seen since " + since + "; without one";
     waits(Kind.OTHER_PROCESS, process,
-        process + news + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
+        process + heartbeatText + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }
 
   /** Records that the other process has a record but no heartbeat key, which means that the data is damaged. */

@@ -28,20 +28,20 @@ public final class RejoinDelay {
   /** The number of consecutive failures after which a node may still rejoin without a delay. */
   static final int FREE = 3;
 
-  private static final int MOST_DOUBLINGS = 20;
+  private static final int MAX_DOUBLINGS = 20;
 
   private final MemberContext member;
-  private final Duration longest;
-  private final Deadline over;
+  private final Duration maxDelay;
+  private final Deadline delayEnd;
   private final Deadline primarySilent;
   private Instant end = Instant.EPOCH;
-  private @Nullable Heartbeat primaryBeat;
+  private @Nullable Heartbeat primaryHeartbeat;
   private long counted;
 
   public RejoinDelay(MemberContext member) {
     this.member = member;
-    this.longest = member.settings.rejoinDelay();
-    this.over = member.clock.deadline();
+    this.maxDelay = member.settings.rejoinDelay();
+    this.delayEnd = member.clock.deadline();
     this.primarySilent = member.clock.deadline();
   }
 
@@ -55,7 +55,7 @@ public final class RejoinDelay {
     if (incarnation == counted) {
       return true;
     }
-    over.off();
+    delayEnd.off();
     Keys keys = member.node.keys();
     long now = nowMillis();
     try (Transaction transaction = member.node.begin()) {
@@ -73,19 +73,20 @@ public final class RejoinDelay {
 
   /** Returns why the node may not join yet, and for how long; empty if it may. */
   Optional<String> reason() {
-    if (longest.isZero()) {
+    if (maxDelay.isZero()) {
       return Optional.empty();
     }
     Optional<Failures> damping =
         member
             .readLenient(registry -> read(registry).filter(failures -> failures.count() > FREE && isDamped(registry)));
-    if (damping.isPresent() && !over.isSet()) {
+    if (damping.isPresent() && !delayEnd.isSet()) {
       Duration left = left(damping.get());
-      over.in(left);
+      delayEnd.in(left);
       end = member.node.wallClock().instant().plus(left).truncatedTo(ChronoUnit.SECONDS);
     }
-    return damping.filter(failures -> !over.isDue()).map(failures -> "the end of its delay, at " + end + ": it failed "
-        + failures.count() + " times, each within " + calm().toSeconds() + " s of the last");
+    return damping.filter(failures -> !delayEnd.isDue())
+        .map(failures -> "the end of its delay, at " + end + ": it failed "
+        + failures.count() + " times, each within " + resetAfter().toSeconds() + " s of the last");
   }
 
   private boolean isDamped(Registry registry) {
@@ -94,15 +95,15 @@ public final class RejoinDelay {
       Stream.of(keys.nodes(), keys.heartbeats(), keys.failures()).forEach(reads::range);
       reads.key(keys.primary());
     });
-    return registry.readable(() -> registry.record(member.self) == null, false) && primaryBeats(registry)
+    return registry.readable(() -> registry.record(member.self) == null, false) && isPrimaryAlive(registry)
         && !isOneOfMany(registry);
   }
 
-  private boolean primaryBeats(Registry registry) {
+  private boolean isPrimaryAlive(Registry registry) {
     Optional<Heartbeat> beat = registry.readable(
         () -> registry.primary().holder().flatMap(holder -> registry.heartbeat(holder.node())), Optional.empty());
-    if (beat.isPresent() && !beat.get().equals(primaryBeat)) {
-      primaryBeat = beat.get();
+    if (beat.isPresent() && !beat.get().equals(primaryHeartbeat)) {
+      primaryHeartbeat = beat.get();
       primarySilent.in(member.config.failureTimeout());
     }
     return beat.isPresent() && !primarySilent.isDue();
@@ -121,19 +122,19 @@ public final class RejoinDelay {
   }
 
   private Duration left(Failures failures) {
-    long doublings = Math.min(failures.count() - FREE - 1, MOST_DOUBLINGS);
-    Duration delay = shorter(longest, member.config.failureTimeout().multipliedBy(1L << doublings));
+    long doublings = Math.min(failures.count() - FREE - 1, MAX_DOUBLINGS);
+    Duration delay = shorter(maxDelay, member.config.failureTimeout().multipliedBy(1L << doublings));
     Duration since = Duration.ofMillis(Math.max(0, nowMillis() - failures.atMillis()));
     return since.compareTo(delay) > 0 ? Duration.ZERO : delay.minus(since);
   }
 
   private boolean isRecent(Failures failures, long nowMillis) {
-    return nowMillis - failures.atMillis() <= calm().toMillis();
+    return nowMillis - failures.atMillis() <= resetAfter().toMillis();
   }
 
   /** Returns the time without a failure after which the count starts again at 1. */
-  private Duration calm() {
-    return longest.multipliedBy(2);
+  private Duration resetAfter() {
+    return maxDelay.multipliedBy(2);
   }
 
   private long nowMillis() {

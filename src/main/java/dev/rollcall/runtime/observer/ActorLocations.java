@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
 final class ActorLocations {
   static final int CAPACITY = 1 << 16;
   /** How long a caller waits for the store if there is a last known location to answer with. */
-  private static final Duration PATIENCE = Duration.ofMillis(250);
+  private static final Duration FALLBACK_TIMEOUT = Duration.ofMillis(250);
   /** How long watches are ignored after a read found no change. They may fire spuriously, or for another election. */
   static final Duration QUIET = Duration.ofMillis(100);
 
@@ -148,7 +148,7 @@ final class ActorLocations {
 
   private Found await(CompletableFuture<Found> read, boolean mayGiveUp) {
     if (mayGiveUp && !endsInTime(read)) {
-      String why = "the store has not answered for " + PATIENCE.toMillis() + " ms";
+      String why = "the store has not answered for " + FALLBACK_TIMEOUT.toMillis() + " ms";
       driver.lookupFailed(why);
       throw StoreUnavailableException.withoutStackTrace(why);
     }
@@ -164,7 +164,7 @@ final class ActorLocations {
 
   private static boolean endsInTime(CompletableFuture<Found> read) {
     try {
-      read.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      read.get(FALLBACK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       return true;
     } catch (ExecutionException | TimeoutException e) {
       return read.isDone();
@@ -220,8 +220,8 @@ final class ActorLocations {
       Watch watch = watches.add(transaction, actor, began, shared);
       transaction.tryCommit();
       Found before = cache.get(actor);
-      boolean firedInVain = before != null && before.watch.hasFired() && before.location.equals(location);
-      return new Found(location, viewNumber, watch, firedInVain ? began + QUIET.toNanos() : began);
+      boolean firedSpuriously = before != null && before.watch.hasFired() && before.location.equals(location);
+      return new Found(location, viewNumber, watch, firedSpuriously ? began + QUIET.toNanos() : began);
     }
   }
 

@@ -71,7 +71,7 @@ public final class ObserverDriver implements AutoCloseable {
   private final Deadline retry;
   private final Backoff pauses;
   private final StoreOutage outage;
-  private final Queue<Event> untold = new ArrayDeque<>();
+  private final Queue<Event> undelivered = new ArrayDeque<>();
   private Map<Bytes, DamagedValueException> damaged = Map.of();
   private List<CompletableFuture<Void>> watches = List.of();
   private volatile Known known = new Known(MembershipView.NONE, Collections.emptySortedMap(), PrimaryRecord.NONE);
@@ -111,7 +111,7 @@ public final class ObserverDriver implements AutoCloseable {
 
   /** Does all work that is due, and returns the nanoseconds until the next call. */
   public long run() {
-    tell();
+    deliverEvents();
     if (closed) {
       return Deadline.NEVER;
     }
@@ -125,7 +125,7 @@ public final class ObserverDriver implements AutoCloseable {
       } catch (UnsupportedFormatException e) {
         // The health issue already reports this. Keep retrying, because a restore may bring back a known format.
       }
-      tell();
+      deliverEvents();
     }
     return retry.isSet() ? retry.left() : deadline.left();
   }
@@ -157,7 +157,7 @@ public final class ObserverDriver implements AutoCloseable {
       }
       failures.error("observation failed", "; will retry", e);
     } finally {
-      tellDamage(found);
+      reportDamage(found);
     }
   }
 
@@ -168,10 +168,10 @@ public final class ObserverDriver implements AutoCloseable {
     retry.in(pauses.next());
   }
 
-  private void tellDamage(Map<Bytes, DamagedValueException> found) {
+  private void reportDamage(Map<Bytes, DamagedValueException> found) {
     found.forEach((key, damage) -> {
       if (!damaged.containsKey(key)) {
-        untold.add(new Event("damaged", told -> told.damaged(Keys.describe(key), damage.problem())));
+        undelivered.add(new Event("damaged", target -> target.damaged(Keys.describe(key), damage.problem())));
       }
     });
     damaged = found;
@@ -204,10 +204,10 @@ public final class ObserverDriver implements AutoCloseable {
     Optional<PrimaryInfo> next = after.primary.info();
     boolean changed = !former.equals(next);
     former.filter(lost -> changed)
-        .ifPresent(lost -> untold.add(new Event("primaryLost", told -> told.primaryLost(lost))));
-    untold.addAll(events);
+        .ifPresent(lost -> undelivered.add(new Event("primaryLost", target -> target.primaryLost(lost))));
+    undelivered.addAll(events);
     next.filter(elected -> changed)
-        .ifPresent(elected -> untold.add(new Event("primaryElected", told -> told.primaryElected(elected))));
+        .ifPresent(elected -> undelivered.add(new Event("primaryElected", target -> target.primaryElected(elected))));
     signal.polled(!events.isEmpty() || changed, ChangeWatch.firstOf(watches));
   }
 
@@ -237,13 +237,13 @@ public final class ObserverDriver implements AutoCloseable {
     return new Known(view, Collections.unmodifiableSortedMap(members), primary);
   }
 
-  private void tell() {
+  private void deliverEvents() {
     if (listener == MembershipListener.SILENT) {
       // Without a listener, avoid the cost of building a view for each change.
-      untold.clear();
+      undelivered.clear();
     }
-    while (!untold.isEmpty() && !closed) {
-      Event event = untold.remove();
+    while (!undelivered.isEmpty() && !closed) {
+      Event event = undelivered.remove();
       Throwable thrown = supervisor.run(() -> event.call().accept(listener));
       if (thrown != null) {
         failures.warn("listener failed", " event=" + event.name(), thrown);

@@ -8,7 +8,7 @@ import dev.rollcall.runtime.ownership.Entry.Intent;
 import dev.rollcall.runtime.ownership.Entry.Work;
 import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
-/** The guards of the {@link OwnershipAction transitions}. Each is one conjunct of an action in {@code Ownership.tla}. */
+/** The guards of the {@link OwnershipAction transitions}. Each is a conjunct in {@code Ownership.tla}. */
 public enum Condition {
   ACTOR, ELECTION,
   LEASE, NO_LEASE, OUT, ACTIVE, JOINED, NOT_CLOSED,

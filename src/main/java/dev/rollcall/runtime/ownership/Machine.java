@@ -13,8 +13,10 @@ import java.util.Optional;
 /** The ownership state machine of one actor or election, as pure functions. TLA+: {@code Ownership}. */
 public final class Machine {
   /** Transitions that need no event. SCHEDULE precedes MARK, so that an actor starts before it is released. */
-  private static final List<OwnershipAction> AUTOMATIC = List.of(OwnershipAction.ANSWER, OwnershipAction.GRANT, OwnershipAction.REFUSE,
-      OwnershipAction.CANCEL, OwnershipAction.SCHEDULE, OwnershipAction.MARK, OwnershipAction.STOP, OwnershipAction.RELEASE, OwnershipAction.ACQUIRE);
+  private static final List<OwnershipAction> AUTOMATIC = List.of(
+      OwnershipAction.ANSWER, OwnershipAction.GRANT, OwnershipAction.REFUSE,
+      OwnershipAction.CANCEL, OwnershipAction.SCHEDULE, OwnershipAction.MARK,
+      OwnershipAction.STOP, OwnershipAction.RELEASE, OwnershipAction.ACQUIRE);
 
   private Machine() {}
 

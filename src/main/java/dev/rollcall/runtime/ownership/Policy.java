@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 @UnderOwner
 public interface Policy {
-  /** Schedules a task that runs the transaction and {@linkplain OwnershipTable.Try#conclude concludes} it. */
-  void transact(OwnershipTable.Try attempt);
+  /** Schedules a task that runs the transaction and {@linkplain OwnershipTable.TxnAttempt#conclude concludes} it. */
+  void transact(OwnershipTable.TxnAttempt attempt);
 
   /** Schedules a task that {@linkplain OwnershipTable.Call#begin begins} and invokes the callback. */
   void call(OwnershipTable.Call call);

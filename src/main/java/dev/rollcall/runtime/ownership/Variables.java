@@ -79,12 +79,12 @@ public final class Variables {
     return request == Request.SENT ? answer : request;
   }
 
-  void asks(Intent what) {
+  void submit(Intent what) {
     intent = what;
     request = Request.WAITING;
   }
 
-  void freed(Request answer) {
+  void free(Request answer) {
     claim = Claim.FREE;
     txn = Txn.NONE;
     doubt = false;
@@ -94,7 +94,7 @@ public final class Variables {
     intent = isElection || answer == Request.WAITING ? intent : Intent.NONE;
   }
 
-  void ends(Ending how) {
+  void markEnding(Ending how) {
     if ((claim == Claim.ACQUIRING || claim == Claim.HELD) && ending == Ending.NONE) {
       ending = how;
     }
@@ -108,24 +108,25 @@ public final class Variables {
 
   void releasing() {
     if (ending == Ending.LEAVE) {
-      freed(request);
+      free(request);
       return;
     }
-    boolean serves = (intent == Intent.RELEASE && ending == Ending.VACATE) || (intent == Intent.MOVE && ending == Ending.MOVE);
+    boolean serves =
+        (intent == Intent.RELEASE && ending == Ending.VACATE) || (intent == Intent.MOVE && ending == Ending.MOVE);
     claim = Claim.RELEASING;
     txn = ending == Ending.VACATE ? Txn.VACATE : ending == Ending.MOVE ? Txn.MOVE : Txn.ABANDON;
     request = !isElection && isOpen() && serves ? Request.SENT : request;
   }
 
-  void abandons(Request answer) {
+  void abandon(Request answer) {
     txn = Txn.NONE;
     request = answer;
     ending = ending == Ending.MOVE ? Ending.ABANDON : ending;
   }
 
-  void drops() {
+  void drop() {
     boolean mayPlace = intent == Intent.ACQUIRE && (txn == Txn.ACQUIRE || doubt);
     boolean isInDoubt = request == Request.SENT && (claim == Claim.RELEASING || mayPlace);
-    freed(isElection || !isOpen() ? request : isInDoubt ? Request.UNKNOWN : Request.REFUSED);
+    free(isElection || !isOpen() ? request : isInDoubt ? Request.UNKNOWN : Request.REFUSED);
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record ViewComparison(Registry registry, long recentMillis, boolean withDetails) {
   /** The maximum number of records to read individually rather than with a range read. */
-  private static final int FEW = 16;
+  private static final int MAX_POINT_READS = 16;
 
   /** Returns the differences: first the processes that have ended, then those that joined. */
   public List<MembershipChange> changes(MembershipView before, MembershipView after) {
@@ -35,7 +35,7 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
     Keys keys = registry.keys();
     registry.prefetch(reads -> {
       ended.forEach(node -> Stream.of(keys.node(node), keys.eviction(node), keys.failures(node)).forEach(reads::key));
-      if (withDetails && joined.size() <= FEW) {
+      if (withDetails && joined.size() <= MAX_POINT_READS) {
         joined.forEach(node -> reads.key(keys.node(node)));
       }
     });
@@ -71,7 +71,7 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   private List<MembershipChange> joined(MembershipView after, SortedSet<NodeId> joined) {
-    if (withDetails && joined.size() > FEW) {
+    if (withDetails && joined.size() > MAX_POINT_READS) {
       registry.records();
     }
     List<MembershipChange> changes = new ArrayList<>();

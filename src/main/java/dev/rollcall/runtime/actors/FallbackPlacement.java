@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * that has failed before. No actor goes to a node that has just failed to start it, if the strategy accepts another.
  * For such actors the strategy is asked again, without those nodes. Stateless.
  */
-final class SecondChoice {
-  private SecondChoice() {}
+final class FallbackPlacement {
+  private FallbackPlacement() {}
 
   static Map<ActorId, NodeId> choose(
       PlacementStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
@@ -43,12 +43,12 @@ final class SecondChoice {
       }
     }
     byFailedAt.forEach((failedAt, again) -> {
-      List<NodeLoad> sound = loads.stream().filter(load -> !load.onTrial()).toList();
-      List<NodeLoad> others = sound.stream().filter(load -> !failedAt.contains(load.node())).toList();
+      List<NodeLoad> healthy = loads.stream().filter(load -> !load.onTrial()).toList();
+      List<NodeLoad> others = healthy.stream().filter(load -> !failedAt.contains(load.node())).toList();
       chooseAgain(strategy, again, others, chosen);
       // If the other nodes are full, fall back to nodes on which the actor has failed.
-      if (others.size() < sound.size()) {
-        chooseAgain(strategy, again.stream().filter(c -> !chosen.containsKey(c.actor())).toList(), sound, chosen);
+      if (others.size() < healthy.size()) {
+        chooseAgain(strategy, again.stream().filter(c -> !chosen.containsKey(c.actor())).toList(), healthy, chosen);
       }
     });
     return chosen;

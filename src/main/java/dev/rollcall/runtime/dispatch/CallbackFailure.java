@@ -5,10 +5,10 @@ import dev.rollcall.runtime.loop.MemberBasics;
 import dev.rollcall.runtime.ownership.Owner;
 
 /** An exception that the application threw for an actor or election, with its monotonic timestamp. */
-public record ThrownFor(ActorId subject, Throwable thrown, long atNanos) {
+public record CallbackFailure(ActorId subject, Throwable thrown, long atNanos) {
 
-  public static ThrownFor now(Owner owner, ActorId subject, Throwable thrown) {
-    return new ThrownFor(subject, thrown, owner.nanos());
+  public static CallbackFailure now(Owner owner, ActorId subject, Throwable thrown) {
+    return new CallbackFailure(subject, thrown, owner.nanos());
   }
 
   /** Returns whether the exception is at most a failure timeout old, and so is still reported as a health issue. */
