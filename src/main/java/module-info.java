@@ -3,6 +3,7 @@
 module dev.rollcall {
   requires org.slf4j;
   requires static transitive org.jspecify;
+  requires static com.google.errorprone.annotations;
   requires static fdb.java;
   requires static micrometer.core;
 

@@ -144,7 +144,6 @@ class ArchitectureTest {
   /** Lists the runtime's layers from bottom to top. Every new runtime package must be added here. */
   @ArchTest
   static final ArchRule runtime_packages_depend_only_on_lower_layers = layers(List.of(
-      List.of(".locking"),
       List.of(".loop", ".ownership"),
       List.of(".dispatch", ".probe"),
       List.of(".core"),

@@ -3,7 +3,6 @@ package dev.rollcall.metrics;
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
-import dev.rollcall.runtime.locking.GuardedBy;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("exports") // A caller that has a MeterRegistry already reads Micrometer's module.
 public final class MembershipMeters implements MemberMetrics, MeterBinder {
   private final Set<MeterRegistry> registries = ConcurrentHashMap.newKeySet();
-  @GuardedBy("this")
   private @Nullable ClusterMember member;
   private volatile Tags tags = Tags.empty();
 

@@ -1,6 +1,5 @@
 package dev.rollcall.testkit;
 
-import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +36,15 @@ public final class StoreLink implements Store {
   private final Object lock = new Object();
   volatile Latency latency = Latency.NONE;
 
-  @GuardedBy("lock")
+  // Guarded by the lock. Not annotated, because users compile against this class without Error Prone.
   private Mode mode = Mode.HEALTHY;
-  @GuardedBy("lock")
   private Duration delay = Duration.ZERO;
   /** The thread that injected the fault, and so is expected to heal it. */
-  @GuardedBy("lock")
   private @Nullable Thread injector;
-  @GuardedBy("lock")
   private final List<Thread> committing = new ArrayList<>();
   /** The open transactions that had to wait for the link to be healed. */
-  @GuardedBy("lock")
   private final Set<Passage> held = new HashSet<>();
   /** The pending watches, each with the notification that a fault is delaying, if any. */
-  @GuardedBy("lock")
   private final Map<Watch, Optional<Runnable>> watches = new HashMap<>();
 
   private enum Mode { HEALTHY, SLOW, CUT_OFF, HANGING, PAUSED, CLOSED }
@@ -131,12 +125,13 @@ public final class StoreLink implements Store {
       if (next != Mode.CLOSED) {
         requireOpen();
       }
+      Thread self = Thread.currentThread();
       mode = next;
       delay = nextDelay;
-      injector = Thread.currentThread();
+      injector = self;
       lock.notifyAll();
       // Wait for commits in flight, unless the caller is a watch callback that runs inside one of them.
-      waitWhile(any -> mustAwaitCommits(), UNLIMITED);
+      waitWhile(() -> !isConnected() && !committing.isEmpty() && !committing.contains(self), UNLIMITED);
       if (mode == Mode.CLOSED) {
         watches.keySet().forEach(watch -> notifications.add(() -> watch.relayed.completeExceptionally(closed())));
       } else if (isConnected()) {
@@ -146,13 +141,6 @@ public final class StoreLink implements Store {
     notifications.forEach(Runnable::run);
   }
 
-  private boolean mustAwaitCommits() {
-    synchronized (lock) {
-      return !isConnected() && !committing.isEmpty() && !committing.contains(Thread.currentThread());
-    }
-  }
-
-  @GuardedBy("lock")
   private void requireOpen() {
     if (mode == Mode.CLOSED) {
       throw new IllegalStateException(
@@ -193,13 +181,12 @@ public final class StoreLink implements Store {
     }
   }
 
-  /** Waits uninterruptibly while the condition holds, and returns false on a timeout. */
-  @GuardedBy("lock")
-  private boolean waitWhile(Predicate<Mode> condition, long nanos) {
+  /** Waits on the lock, uninterruptibly, while the condition holds, and returns false on a timeout. */
+  private boolean waitWhile(BooleanSupplier condition, long nanos) {
     long began = System.nanoTime();
     boolean interrupted = false;
     try {
-      while (condition.test(mode)) {
+      while (condition.getAsBoolean()) {
         long left = nanos - (System.nanoTime() - began);
         if (left <= 0) {
           return false;
@@ -243,7 +230,7 @@ public final class StoreLink implements Store {
     @Override
     public void sleep(long nanos) {
       synchronized (lock) {
-        waitWhile(current -> current != Mode.CLOSED, nanos);
+        waitWhile(() -> mode != Mode.CLOSED, nanos);
       }
     }
 
@@ -290,7 +277,7 @@ public final class StoreLink implements Store {
         if (mode == Mode.SLOW) {
           long nanos = TimeUnit.NANOSECONDS.convert(delay);
           long left = leftNanos();
-          if (!waitWhile(current -> current == Mode.SLOW, Math.min(nanos, left)) && left < nanos) {
+          if (!waitWhile(() -> mode == Mode.SLOW, Math.min(nanos, left)) && left < nanos) {
             throw timedOut();
           }
           reach();
@@ -320,7 +307,7 @@ public final class StoreLink implements Store {
                 + StoreLink.this + "). Heal it first, call from another thread, or use TestCluster.store()");
           }
           held.add(this);
-          if (!waitWhile(current -> current == fault, endless ? UNLIMITED : leftNanos())) {
+          if (!waitWhile(() -> mode == fault, endless ? UNLIMITED : leftNanos())) {
             return false;
           }
         }

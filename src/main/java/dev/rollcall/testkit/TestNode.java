@@ -5,7 +5,6 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
-import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
@@ -223,7 +222,6 @@ public final class TestNode {
 
   /** The monotonic and wall clocks of one process, which a test can stop. */
   private static final class PausableClock {
-    @GuardedBy("this")
     private @Nullable Reading stoppedAt;
 
     private record Reading(long nanos, Instant instant) {}

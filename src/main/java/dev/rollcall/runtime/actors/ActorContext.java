@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.actors;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.rollcall.ActorId;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
@@ -11,7 +12,6 @@ import dev.rollcall.migration.Limits;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
-import dev.rollcall.runtime.locking.GuardedBy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

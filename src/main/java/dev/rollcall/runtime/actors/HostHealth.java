@@ -2,7 +2,7 @@ package dev.rollcall.runtime.actors;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Availability;
-import dev.rollcall.runtime.locking.UnderOwner;
+import dev.rollcall.runtime.ownership.UnderOwner;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

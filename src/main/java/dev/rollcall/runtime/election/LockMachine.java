@@ -1,6 +1,6 @@
 package dev.rollcall.runtime.election;
 
-import dev.rollcall.runtime.locking.UnderOwner;
+import dev.rollcall.runtime.ownership.UnderOwner;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;

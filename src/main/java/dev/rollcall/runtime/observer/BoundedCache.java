@@ -1,6 +1,6 @@
 package dev.rollcall.runtime.observer;
 
-import dev.rollcall.runtime.locking.GuardedBy;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.rollcall.runtime.observer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.ActorKeys;
-import dev.rollcall.runtime.locking.GuardedBy;
 import dev.rollcall.store.Transaction;
 import java.util.IdentityHashMap;
 import java.util.Map;

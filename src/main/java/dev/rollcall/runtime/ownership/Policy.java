@@ -1,7 +1,6 @@
 package dev.rollcall.runtime.ownership;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.runtime.locking.UnderOwner;
 import org.jspecify.annotations.Nullable;
 
 /**

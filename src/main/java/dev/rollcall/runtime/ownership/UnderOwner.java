@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.locking;
+package dev.rollcall.runtime.ownership;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
