@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  */
 final class MemberGauges {
   /** The maximum number of per-election gauges. None is evicted, because each is a permanent time series. */
-  static final int MOST_ELECTIONS = 100;
+  static final int MAX_ELECTIONS = 100;
   /** The gauges of all members that are not closed. */
   private static final Map<Place, MemberGauges> SHOWN = new HashMap<>();
 
@@ -109,7 +109,7 @@ final class MemberGauges {
   }
 
   private void register(String election) {
-    if (elections.size() < MOST_ELECTIONS && elections.add(election)) {
+    if (elections.size() < MAX_ELECTIONS && elections.add(election)) {
       show("rollcall.elections.leader", "Whether this member leads the election under a valid lease",
           Tags.of("election", election), member -> oneIf(member.election(election).isLeader()));
     }

@@ -130,7 +130,7 @@ class ActorMetersTest {
     assertThat(reports.value()).isEqualTo(1);
     Await.result(n1.election("reports").resign());
     assertThat(reports.value()).isZero();
-    int many = MemberGauges.MOST_ELECTIONS + 20;
+    int many = MemberGauges.MAX_ELECTIONS + 20;
     for (int i = 0; i < many; i++) {
       Await.result(n1.election("e" + i).campaign());
     }
@@ -138,7 +138,7 @@ class ActorMetersTest {
     meters.bindTo(late);
     for (MeterRegistry each : List.of(registry, late)) {
       assertThat(each.get("rollcall.elections.leading").gauge().value()).isEqualTo(many);
-      assertThat(each.get("rollcall.elections.leader").gauges()).hasSize(MemberGauges.MOST_ELECTIONS);
+      assertThat(each.get("rollcall.elections.leader").gauges()).hasSize(MemberGauges.MAX_ELECTIONS);
     }
     n1.close();
     assertThat(registry.find("rollcall.elections.leader").gauges()).isEmpty();

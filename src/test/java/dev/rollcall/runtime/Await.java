@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** Waits for conditions, with a timeout that is long enough for an overloaded machine. */
 public final class Await {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long POLL_NANOS = 2_000_000;
 
@@ -27,7 +27,7 @@ public final class Await {
 
   /** Waits until the condition holds. The description is computed only on a timeout. */
   public static void until(Supplier<String> what, BooleanSupplier holds) {
-    within(PATIENCE, what, holds);
+    within(TIMEOUT, what, holds);
   }
 
   /** Waits with a shorter timeout, for a condition that would eventually hold even if the code were wrong. */
@@ -55,13 +55,13 @@ public final class Await {
   }
 
   public static <T> T result(CompletableFuture<T> future) throws Exception {
-    return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Waits for the latch. An interrupt ends the wait without an exception, so callbacks can use this method. */
-  public static void opened(CountDownLatch latch) {
+  public static void latch(CountDownLatch latch) {
     try {
-      assertThat(latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as("opened in time").isTrue();
+      assertThat(latch.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as("opened in time").isTrue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

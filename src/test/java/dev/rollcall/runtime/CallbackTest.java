@@ -52,7 +52,7 @@ class CallbackTest {
   void actors_still_run_if_the_worker_executor_is_full() throws Exception {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
-    bounded.execute(() -> Await.opened(full));
+    bounded.execute(() -> Await.latch(full));
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.workers(bounded))).member();
     for (int i = 0; i < 20; i++) {
@@ -77,9 +77,9 @@ class CallbackTest {
     CountDownLatch occupied = new CountDownLatch(1);
     one.execute(() -> {
       occupied.countDown();
-      Await.opened(new CountDownLatch(1));
+      Await.latch(new CountDownLatch(1));
     });
-    Await.opened(occupied);
+    Await.latch(occupied);
     CompletableFuture<Void> left = n1.leave();
     Await.until("a task is queued", () -> !one.getQueue().isEmpty());
     assertThat(one.shutdownNow()).as("tasks dropped").isNotEmpty();
@@ -108,7 +108,7 @@ class CallbackTest {
     CountDownLatch blocked = new CountDownLatch(1);
     ClusterMember n1 =
         checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).executor(Runnable::run).workers(Runnable::run));
-    checks.listener(n1).onEvent(event -> Await.opened(blocked));
+    checks.listener(n1).onEvent(event -> Await.latch(blocked));
     CompletableFuture<?> joined = n1.join();
     awaitHeartbeats(cluster, "n1", 8);
     Await.until("the lease is valid", () -> !n1.leaseLeft().isZero());
@@ -205,7 +205,7 @@ class CallbackTest {
       }
     });
     n1.join();
-    Await.opened(returned);
+    Await.latch(returned);
     assertThat(failure.get()).isNull();
     for (CompletableFuture<?> future : requests.get()) {
       Await.result(future);
@@ -219,7 +219,7 @@ class CallbackTest {
     Thread exitsImmediately = new Thread(() -> {});
     MemberThread dead = new MemberThread(work -> exitsImmediately, manual.core().failures);
     manual.driver().join();
-    manual.pass(ManualMember.CONFIG.leaseDuration());
+    manual.advance(ManualMember.CONFIG.leaseDuration());
     ClusterMember member = new RunningMember(manual.context(), manual.driver(), dead, PeerProbes.NONE, Duration.ZERO,
         Thread::new);
     assertThat(member.state()).isEqualTo(NodeState.ACTIVE);

@@ -81,7 +81,7 @@ final class ClaimSampler implements AutoCloseable {
   public void close() {
     stopped = true;
     try {
-      thread.join(Await.PATIENCE.toMillis());
+      thread.join(Await.TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -58,7 +58,7 @@ class CloseTest {
       requests.add(future);
       Await.until("it is done or closed", () -> future.isDone() || closed.getCount() == 0);
     }
-    Await.opened(closed);
+    Await.latch(closed);
     requests.add(member.join());
     requests.add(member.leave());
     requests.add(member.resign());
@@ -104,12 +104,12 @@ class CloseTest {
         if (calls.incrementAndGet() == last) {
           inside.countDown();
           if (waits) {
-            Await.opened(closed);
+            Await.latch(closed);
           }
         }
       });
       Thread closer = new Thread(() -> {
-        Await.opened(inside);
+        Await.latch(inside);
         member.close();
         closed.countDown();
       });
@@ -150,7 +150,7 @@ class CloseTest {
       throw new AssertionError("injected failure");
     });
     requests.add(member.leave());
-    Await.opened(thrown);
+    Await.latch(thrown);
     requests.add(member.join());
     requests.add(member.actors().activate(ActorId.of("a")));
     member.close();
@@ -162,7 +162,7 @@ class CloseTest {
   void close_completes_all_futures_while_the_listener_is_blocked() throws Exception {
     ClusterMember member = join(cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE))).member());
     CountDownLatch closed = new CountDownLatch(1);
-    checks.listener(member).onEvent(event -> Await.opened(closed));
+    checks.listener(member).onEvent(event -> Await.latch(closed));
     cluster.node("n1").cutOff();
     requests.add(member.leave());
     member.close();
@@ -205,9 +205,9 @@ class CloseTest {
     CountDownLatch closed = new CountDownLatch(1);
     link.onCall(call -> {
       inside.countDown();
-      Await.opened(closed);
+      Await.latch(closed);
     });
-    Await.opened(inside);
+    Await.latch(inside);
     member.close();
     assertThat(listener.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
     closed.countDown();

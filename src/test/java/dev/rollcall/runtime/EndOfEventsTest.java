@@ -31,17 +31,17 @@ class EndOfEventsTest {
   void closing_reports_the_loss_of_actors_lease_and_primary() {
     n1.driver().close();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
-    assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
+    assertThat(n1.countedEvents()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
   @Test
   void the_closing_thread_delivers_the_final_events_if_the_member_thread_is_stuck() {
-    n1.claimsNothing();
+    n1.claimNothing();
     assertThat(n1.driver().deliverFinalEvents().getCount()).isZero();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     n1.driver().close();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
-    assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
+    assertThat(n1.countedEvents()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
   @Test
@@ -50,13 +50,13 @@ class EndOfEventsTest {
     link.onCall(call -> {
       if (late.isEmpty()) {
         late.add(() -> {});
-        n1.claimsNothing();
+        n1.claimNothing();
         n1.driver().deliverFinalEvents();
         n1.listener().clear();
       }
     });
     n1.driver().leave();
-    n1.pass(POLL);
+    n1.advance(POLL);
     n1.driver().close();
     assertThat(late).isNotEmpty();
     assertThat(n1.listener().events()).isEmpty();
@@ -65,7 +65,7 @@ class EndOfEventsTest {
   @Test
   void closing_after_a_leave_delivers_no_further_events() {
     n1.driver().leave();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.listener().events()).containsExactlyInAnyOrder("deactivated a 1", "left n1", "primaryLost n1");
     n1.listener().clear();
     n1.driver().close();
@@ -78,14 +78,14 @@ class EndOfEventsTest {
     ManualMember.join(n2);
     List<String> delivered = new ArrayList<>();
     n2.driver().leave().thenRun(() -> delivered.addAll(n2.listener().events()));
-    n2.pass(POLL);
+    n2.advance(POLL);
     assertThat(delivered).contains("primaryElected n1", "left n2", "primaryLost n1");
   }
 
   @Test
   void closing_does_not_report_an_expired_lease_again() {
     link.cut();
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     n1.driver().close();
     assertThat(n1.listener().events()).containsOnlyOnce(FINAL_EVENTS);
     link.heal();

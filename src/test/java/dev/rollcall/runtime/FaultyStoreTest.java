@@ -152,14 +152,14 @@ class FaultyStoreTest {
         written = true;
       } else if (written && call.name().equals("tryCommit")) {
         committing.countDown();
-        Await.opened(go);
+        Await.latch(go);
       } else if (written && call.name().equals(HookedLink.BEGIN)) {
         link.cut();
       }
     }
 
     void assertClaimsNothing() {
-      Await.opened(committing);
+      Await.latch(committing);
       assertThat(member.isPrimary()).as("claims before its resignation is committed").isFalse();
       go.countDown();
       Await.until("the step is unsettled", () -> !member.health().settled());

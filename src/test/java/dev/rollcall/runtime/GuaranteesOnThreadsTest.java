@@ -56,7 +56,7 @@ class GuaranteesOnThreadsTest {
         afterInterrupt.run();
       }
     });
-    Await.opened(begun);
+    Await.latch(begun);
     return interrupted;
   }
 
@@ -76,7 +76,7 @@ class GuaranteesOnThreadsTest {
   @Test
   void a_job_that_is_slow_to_stop_delays_neither_other_jobs_nor_listeners() throws Exception {
     Election reports = reports(cluster.start("n1", checks).member());
-    lead(reports, () -> Await.opened(testEnds));
+    lead(reports, () -> Await.latch(testEnds));
     CompletableFuture<Void> second = lead(reports, () -> {});
     CompletableFuture<Long> lost = new CompletableFuture<>();
     reports.listen(new ElectionListener() {
@@ -148,7 +148,7 @@ class GuaranteesOnThreadsTest {
       listener.await("activated child" + i + " 1");
     }
 
-    assertThat(listener.wasToldTwoThingsAtOnce()).isFalse();
+    assertThat(listener.hadOverlappingCallbacks()).isFalse();
   }
 
   @ParameterizedTest

@@ -63,7 +63,7 @@ class GuaranteesTest {
   }
 
   private void pass(Duration time) {
-    ManualMember.pass(time, n1, n2);
+    ManualMember.advance(time, n1, n2);
   }
 
   private void activate(int count) {
@@ -159,14 +159,14 @@ class GuaranteesTest {
   void queued_actor_starts_wait_until_an_expired_lease_is_regained() {
     activate(3);
     link.cut();
-    n1.pass(LEASE.plus(SOON));
+    n1.advance(LEASE.plus(SOON));
     runCallbacks();
     assertThat(n1.listener().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
 
     List<ActorId> resumed = new ArrayList<>();
     on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     runCallbacks();
 
     assertThat(resumed).as("they would be started twice").isEmpty();
@@ -182,9 +182,9 @@ class GuaranteesTest {
     n1.listener().clear();
     actors.running().keySet().forEach(actors::deactivate);
     link.cut();
-    n1.pass(LEASE.plus(SOON));
+    n1.advance(LEASE.plus(SOON));
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
 
     runCallbacks();
 
@@ -210,7 +210,7 @@ class GuaranteesTest {
     pass(SOON);
     link.tells(outcome -> {
       link.tells(later -> later);
-      n1.pauses(n1.driver().health().leaseLeft().plusMillis(1));
+      n1.pauseFor(n1.driver().health().leaseLeft().plusMillis(1));
       return outcome;
     });
 

@@ -91,7 +91,7 @@ public final class HookedLink extends ForwardingStore {
     onCall.accept(new Call(name, Arrays.asList(arguments)));
     CountDownLatch stopped = stop;
     if (stopped != null) {
-      Await.opened(stopped);
+      Await.latch(stopped);
     }
     if (cut) {
       throw StoreUnavailableException.withoutStackTrace("the link to the store is cut");

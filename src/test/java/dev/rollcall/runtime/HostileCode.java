@@ -193,7 +193,7 @@ final class HostileCode {
     log.count(Trouble.LISTENER_WAITS);
     caller.track("join", joined);
     try {
-      joined.get(Await.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      joined.get(Await.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (IllegalStateException | ExecutionException e) {
       // Expected: waiting in a callback is refused, or the join has failed or was cancelled.
     } catch (TimeoutException e) {

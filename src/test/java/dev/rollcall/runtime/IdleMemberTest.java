@@ -25,19 +25,19 @@ class IdleMemberTest {
       member.driver().actors().activate(ActorId.of("of-" + member.context().self())).join();
     }
     // A member that has just joined watches many nodes for a while.
-    ManualMember.pass(LEASE.multipliedBy(3), members);
-    List<Integer> before = Stream.of(members).map(member -> member.measured().size()).toList();
+    ManualMember.advance(LEASE.multipliedBy(3), members);
+    List<Integer> before = Stream.of(members).map(member -> member.recordedMetrics().size()).toList();
     AtomicInteger begun = new AtomicInteger();
     link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int leases = 20;
-    ManualMember.pass(LEASE.multipliedBy(leases), members);
+    ManualMember.advance(LEASE.multipliedBy(leases), members);
     int heartbeats = 0;
     for (int i = 0; i < members.length; i++) {
-      List<String> all = members[i].measured();
+      List<String> all = members[i].recordedMetrics();
       List<String> since = all.subList(before.get(i), all.size());
       assertThat(since).containsOnly("SendHeartbeat performed 0").hasSizeBetween(4 * leases - 1, 4 * leases + 1);
       heartbeats += since.size();
-      assertThat(members[i].triedInVain()).isEmpty();
+      assertThat(members[i].refusedSteps()).isEmpty();
       assertThat(members[i].driver().health().isHealthy()).isTrue();
     }
     assertThat(begun).hasValue(2 * heartbeats);

@@ -94,7 +94,7 @@ class LifecycleTableTest {
   }
 
   private void pass(Duration time) {
-    ManualMember.pass(time, peer, member);
+    ManualMember.advance(time, peer, member);
   }
 
   /** Brings the member into the state, and returns the event that ends it. */
@@ -108,7 +108,7 @@ class LifecycleTableTest {
       case NEW, ACTIVE -> {}
       case NO_LEASE -> {
         link.cut();
-        member.pass(LEASE);
+        member.advance(LEASE);
         end = link::heal;
       }
       case STOPPING -> {
@@ -117,7 +117,7 @@ class LifecycleTableTest {
         driver.leave();
       }
       case RELEASING -> {
-        end = member.awaits(driver.lock("held").acquireAsync())::close;
+        end = member.advanceUntilDone(driver.lock("held").acquireAsync())::close;
         driver.leave();
       }
       case DRAINING -> {

@@ -53,7 +53,7 @@ public final class MemberChecks implements TestCluster.Application, AutoCloseabl
       listeners.keySet().forEach(ClusterMember::close);
     }
     assertThat(violations).as("older terms claimed after newer ones").isEmpty();
-    listeners.forEach((member, listener) -> assertThat(listener.wasToldTwoThingsAtOnce())
+    listeners.forEach((member, listener) -> assertThat(listener.hadOverlappingCallbacks())
         .as("callbacks of %s overlapped", member.node()).isFalse());
   }
 }

@@ -46,7 +46,7 @@ class MemberDriverTest {
   private static ManualMember joined(String id, Store store) {
     ManualMember member = new ManualMember(id, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded());
     member.driver().join();
-    member.pass(Duration.ofSeconds(1));
+    member.advance(Duration.ofSeconds(1));
     return member;
   }
 
@@ -61,7 +61,7 @@ class MemberDriverTest {
     PrimaryRecord.Holder next = new PrimaryRecord.Holder(n2.context().self(), n2.driver().process().incarnation(), 2);
     n2.listener().clear();
     StoreFixture.commit(store, t -> Registry.writable(t, KEYS).putPrimary(before.elect(next)));
-    n2.pass(LEASE);
+    n2.advance(LEASE);
     assertThat(n2.listener().events()).filteredOn(event -> event.startsWith("primary"))
         .startsWith("primaryLost n1", "primaryElected n2");
   }
@@ -78,13 +78,13 @@ class MemberDriverTest {
       if (n2.driver().process().believesPrimary()) {
         primaryWhileActive.add(passed);
       }
-      n2.pauses(pause);
-      n2.pass(Duration.ofMillis(1));
+      n2.pauseFor(pause);
+      n2.advance(Duration.ofMillis(1));
       assertThat(n2.complainsOf(Complaint.Code.PAUSED)).isTrue();
     }
     assertThat(primaryWhileActive).first().matches(first -> first.compareTo(LEASE.plus(pause.multipliedBy(2))) < 0);
     assertThat(primaryWhileActive).last().matches(last -> last.compareTo(timeout.plus(pause)) > 0);
-    n2.pass(LEASE);
+    n2.advance(LEASE);
     assertThat(n2.driver().health().complaints()).isEmpty();
   }
 
@@ -95,13 +95,13 @@ class MemberDriverTest {
     takesTime(slow, n3);
     long before = beats();
     int intervals = 40;
-    ManualMember.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(intervals), n1, n2, n3);
+    ManualMember.advance(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(intervals), n1, n2, n3);
     assertThat(beats() - before).isGreaterThanOrEqualTo(intervals);
   }
 
   private void takesTime(HookedStore slow, ManualMember member) {
     slow.beforeNextBegin(() -> {
-      member.pauses(Duration.ofMillis(300));
+      member.pauseFor(Duration.ofMillis(300));
       takesTime(slow, member);
     });
   }
@@ -142,7 +142,7 @@ class MemberDriverTest {
       return outcome;
     });
     alone.driver().leave();
-    alone.pass(LEASE);
+    alone.advance(LEASE);
     assertThat(alone.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(claims).hasValue(0);
   }
@@ -151,16 +151,16 @@ class MemberDriverTest {
   void a_superseded_member_does_not_rejoin() {
     ManualMember twin = joined("n1", store);
     Duration enough = ManualMember.CONFIG.failureTimeout().multipliedBy(3);
-    ManualMember.pass(enough, n2, twin);
+    ManualMember.advance(enough, n2, twin);
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
-    n1.pauses(enough);
-    ManualMember.pass(enough, n1, n2, twin);
+    n1.pauseFor(enough);
+    ManualMember.advance(enough, n1, n2, twin);
     assertThat(n1.listener().events()).containsOnlyOnce("superseded").contains("leaseLost")
         .doesNotContain("failed n1", "leaseRegained");
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(twin.listener().events()).doesNotContain("superseded", "leaseLost");
     // The superseded process does not rejoin even after its twin has stopped.
-    ManualMember.pass(enough, n1, n2);
+    ManualMember.advance(enough, n1, n2);
     assertThat(n1.driver().process().isRunning()).isFalse();
     assertThat(registry().record(N1).state()).isEqualTo(NodeState.FAILED);
   }
@@ -169,8 +169,8 @@ class MemberDriverTest {
   void a_lease_that_expires_during_a_store_call_is_reported_immediately() {
     HookedStore slow = new HookedStore(store);
     ManualMember n3 = joined("n3", slow);
-    n3.pauses(ManualMember.SETTINGS.heartbeatInterval());
-    slow.beforeNextBegin(() -> n3.pauses(LEASE.multipliedBy(2)));
+    n3.pauseFor(ManualMember.SETTINGS.heartbeatInterval());
+    slow.beforeNextBegin(() -> n3.pauseFor(LEASE.multipliedBy(2)));
     n3.driver().run();
     assertThat(n3.listener().events()).contains("leaseLost");
   }
@@ -178,7 +178,7 @@ class MemberDriverTest {
   @Test
   void a_graceful_leave_does_not_report_a_lost_lease() {
     n2.driver().leave();
-    n2.pass(LEASE.multipliedBy(2));
+    n2.advance(LEASE.multipliedBy(2));
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(n2.listener().events()).contains("left n2").doesNotContain("leaseLost");
   }
@@ -190,12 +190,12 @@ class MemberDriverTest {
     slow.onCall(call -> {
       if (call.isWriteOf(KEYS.viewNumber())) {
         slow.onCall(any -> {});
-        n3.pauses(LEASE.multipliedBy(2));
+        n3.pauseFor(LEASE.multipliedBy(2));
       }
     });
     AtomicBoolean live = new AtomicBoolean();
     n3.driver().join().thenRun(() -> live.set(n3.driver().process().lease().isLive(n3.context().reading())));
-    n3.pass(LEASE.multipliedBy(3));
+    n3.advance(LEASE.multipliedBy(3));
     assertThat(n3.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(live).isTrue();
   }
@@ -204,43 +204,43 @@ class MemberDriverTest {
   void a_member_backs_off_during_a_store_outage_and_recovers_soon_after_it() {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     link.cut();
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     assertThat(n3.driver().health().complaints()).extracting(Complaint::code)
         .contains(Complaint.Code.STORE_UNREACHABLE, Complaint.Code.LEASE_OVER);
     long before = link.calls();
-    n3.pass(LEASE.multipliedBy(2));
+    n3.advance(LEASE.multipliedBy(2));
     assertThat(link.calls() - before).as("about one each second").isBetween(20L, 60L);
     link.heal();
-    n3.pass(ManualMember.CONFIG.longestBackoff());
+    n3.advance(ManualMember.CONFIG.longestBackoff());
     assertThat(n3.driver().health().leaseLeft()).isPositive();
     assertThat(n3.listener().events()).containsSubsequence("leaseLost", "leaseRegained").containsOnlyOnce("leaseLost");
     assertThat(n3.complainsOf(Complaint.Code.HEARTBEAT_LATE)).isTrue();
-    n3.pass(LEASE.multipliedBy(2));
+    n3.advance(LEASE.multipliedBy(2));
     assertThat(n3.driver().health().complaints()).isEmpty();
-    int steps = n3.measured().size();
-    for (int i = 0; i < 1_000 && n3.measured().size() == steps; i++) {
-      n3.pass(Duration.ofMillis(10));
+    int steps = n3.recordedMetrics().size();
+    for (int i = 0; i < 1_000 && n3.recordedMetrics().size() == steps; i++) {
+      n3.advance(Duration.ofMillis(10));
     }
     link.cut();
     for (int i = 0; i < 1_000 && n3.driver().health().storeReachable(); i++) {
-      n3.pass(Duration.ofMillis(10));
+      n3.advance(Duration.ofMillis(10));
     }
     assertThat(n3.driver().health().storeReachable()).as("a poll found that").isFalse();
     link.heal();
-    n3.pass(Duration.ofMillis(50));
+    n3.advance(Duration.ofMillis(50));
     assertThat(n3.driver().health().storeReachable()).isTrue();
   }
 
   @Test
   void a_member_renews_its_lease_and_keeps_its_role_after_a_machine_suspension() {
     for (ManualMember member : List.of(n1, n2)) {
-      member.pass(LEASE);
-      member.isSuspended(LEASE);
+      member.advance(LEASE);
+      member.suspendFor(LEASE);
       assertThat(member.driver().health().leaseLeft()).isZero();
       assertThat(member.driver().process().isPrimary(member.context().reading())).isFalse();
-      member.pass(Duration.ofMillis(1));
+      member.advance(Duration.ofMillis(1));
       assertThat(member.driver().health().leaseLeft()).isPositive();
       assertThat(member.listener().events()).containsSubsequence("leaseLost", "leaseRegained")
           .doesNotContain("failed n1");
@@ -252,21 +252,21 @@ class MemberDriverTest {
   void a_heartbeat_with_an_unknown_outcome_does_not_extend_the_lease_until_it_is_resolved() {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
-    ManualMember.pass(LEASE, n1, n2, n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
     link.tells(outcome -> {
       link.cut();
       return CommitOutcome.Unknown.INSTANCE;
     });
-    n3.pass(LEASE.dividedBy(2));
+    n3.advance(LEASE.dividedBy(2));
     assertThat(n3.driver().health().complaints()).containsExactly(
         new Complaint(Complaint.Code.STORE_UNREACHABLE, "the store did not answer"),
         new Complaint(Complaint.Code.STEP_UNSETTLED, "it is not known whether the latest step took effect"));
     assertThat(n3.driver().health().leaseLeft()).isLessThan(LEASE.dividedBy(2));
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     assertThat(n3.listener().events()).contains("leaseLost");
     link.tells(outcome -> outcome);
     link.heal();
-    n3.pass(LEASE.dividedBy(3).plus(ManualMember.CONFIG.longestBackoff()));
+    n3.advance(LEASE.dividedBy(3).plus(ManualMember.CONFIG.longestBackoff()));
     assertThat(n3.driver().health().settled()).isTrue();
     assertThat(n3.listener().events()).contains("leaseRegained");
   }
@@ -281,24 +281,24 @@ class MemberDriverTest {
   private static Duration firstBeatAfter(double random) {
     MemoryStore store = new MemoryStore();
     ManualMember alone = new ManualMember("n3", store);
-    alone.draws(random);
+    alone.setRandom(random);
     alone.driver().join();
-    alone.pass(LEASE);
+    alone.advance(LEASE);
     // Measure a second join, because the jitter must apply to it too.
     alone.driver().leave();
-    alone.pass(LEASE);
+    alone.advance(LEASE);
     alone.driver().join();
-    alone.pass(Duration.ofMillis(1));
-    int steps = alone.measured().size();
-    return ManualMember.timeUntil(() -> alone.measured().subList(steps, alone.measured().size()).stream()
+    alone.advance(Duration.ofMillis(1));
+    int steps = alone.recordedMetrics().size();
+    return ManualMember.timeUntil(() -> alone.recordedMetrics().subList(steps, alone.recordedMetrics().size()).stream()
         .anyMatch(line -> line.startsWith("SendHeartbeat")), Duration.ofMillis(50), alone);
   }
 
   @Test
   void health_reports_the_length_of_a_process_pause() {
-    n2.pass(Duration.ofSeconds(1));
-    n2.pauses(LEASE);
-    n2.pass(Duration.ofMillis(1));
+    n2.advance(Duration.ofSeconds(1));
+    n2.pauseFor(LEASE);
+    n2.advance(Duration.ofMillis(1));
     assertThat(n2.driver().health().complaints()).extracting(Complaint::text)
         .anyMatch(text -> text.matches("paused for \\d{4} ms"));
   }
@@ -307,39 +307,39 @@ class MemberDriverTest {
   void metrics_record_the_result_and_duration_of_each_step() {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
-    assertThat(n3.measured()).contains("NodeJoin performed 0", "NodeJoinComplete performed 0");
-    assertThat(n3.counted()).filteredOn(event -> !event.equals("changed"))
+    assertThat(n3.recordedMetrics()).contains("NodeJoin performed 0", "NodeJoinComplete performed 0");
+    assertThat(n3.countedEvents()).filteredOn(event -> !event.equals("changed"))
         .containsExactlyElementsOf(n3.listener().events().stream().map(event -> event.split(" ")[0]).toList());
-    link.onCall(call -> n3.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 7 : 0)));
-    n3.pass(LEASE.dividedBy(2));
-    assertThat(n3.measured()).contains("SendHeartbeat performed 7");
+    link.onCall(call -> n3.pauseFor(Duration.ofMillis(call.name().equals("tryCommit") ? 7 : 0)));
+    n3.advance(LEASE.dividedBy(2));
+    assertThat(n3.recordedMetrics()).contains("SendHeartbeat performed 7");
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
-    n3.pass(LEASE.dividedBy(2));
-    assertThat(n3.measured()).contains("SendHeartbeat unknown 7");
+    n3.advance(LEASE.dividedBy(2));
+    assertThat(n3.recordedMetrics()).contains("SendHeartbeat unknown 7");
     link.cut();
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     link.tells(outcome -> outcome);
     link.heal();
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     link.cut();
-    n3.pass(LEASE);
-    assertThat(n3.measured()).contains("SendHeartbeat store_unavailable 0")
+    n3.advance(LEASE);
+    assertThat(n3.recordedMetrics()).contains("SendHeartbeat store_unavailable 0")
         .noneMatch(line -> line.startsWith("paused"));
-    n3.pauses(LEASE);
+    n3.pauseFor(LEASE);
     n3.driver().run();
     n3.driver().close();
-    assertThat(n3.measured()).anyMatch(line -> line.matches("paused \\d{4}")).endsWith("closed");
+    assertThat(n3.recordedMetrics()).anyMatch(line -> line.matches("paused \\d{4}")).endsWith("closed");
     assertThat(n3.driver().run()).as("it is over").isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
   void a_long_idle_period_is_not_reported_as_a_pause() {
     n2.driver().leave();
-    n2.pass(LEASE);
-    n2.pauses(Duration.ofHours(1));
-    n2.pass(Duration.ofMillis(1));
+    n2.advance(LEASE);
+    n2.pauseFor(Duration.ofHours(1));
+    n2.advance(Duration.ofMillis(1));
     assertThat(n2.driver().health().complaints()).isEmpty();
-    assertThat(n2.measured()).noneMatch(line -> line.startsWith("paused"));
+    assertThat(n2.recordedMetrics()).noneMatch(line -> line.startsWith("paused"));
   }
 
   @Test
@@ -347,15 +347,15 @@ class MemberDriverTest {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n3 = joined("n3", new ScriptedStore(store, transaction -> fault.get()));
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
-    n3.pass(LEASE.dividedBy(2));
+    n3.advance(LEASE.dividedBy(2));
     assertThat(n3.driver().health().settled()).isFalse();
     fault.set(Fault.NONE);
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     assertThat(n3.driver().health().settled()).isTrue();
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
     ManualMember.timeUntil(() -> !n3.driver().health().settled(), Duration.ofMillis(1), n3);
     fault.set(Fault.NONE);
-    n3.pass(Duration.ofMillis(20));
+    n3.advance(Duration.ofMillis(20));
     assertThat(n3.driver().health().settled()).isTrue();
   }
 
@@ -365,10 +365,10 @@ class MemberDriverTest {
     ManualMember n3 = new ManualMember("n3", store,
         ManualMember.SETTINGS.withRefreshInterval(endless).withDrainTimeout(endless).withForgetAfter(endless));
     n3.driver().join();
-    n3.pass(LEASE.multipliedBy(3));
+    n3.advance(LEASE.multipliedBy(3));
     assertThat(n3.driver().health().isHealthy()).isTrue();
     assertThat(n3.driver().leave()).isNotDone();
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     assertThat(n3.driver().state()).isEqualTo(NodeState.LEFT);
   }
 
@@ -377,12 +377,12 @@ class MemberDriverTest {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
     link.cut();
-    n3.pass(LEASE.dividedBy(2));
+    n3.advance(LEASE.dividedBy(2));
     assertThat(n3.driver().health().storeReachable()).isFalse();
     Bytes heartbeat = KEYS.heartbeat(n3.context().self());
     StoreFixture.commit(store, t -> t.set(heartbeat, Bytes.of((byte) 9)));
     link.heal();
-    n3.pass(LEASE.dividedBy(4));
+    n3.advance(LEASE.dividedBy(4));
     assertThat(n3.driver().health().storeReachable()).isTrue();
     assertThat(n3.complainsOf(Complaint.Code.DAMAGED_KEY)).isTrue();
   }
@@ -394,22 +394,22 @@ class MemberDriverTest {
     ManualMember n3 = new ManualMember("n3", link, ManualMember.SETTINGS.withForgetAfter(poll), new SwitchedProbes());
     for (ManualMember member : List.of(n1, n2)) {
       member.driver().leave();
-      member.pass(LEASE);
+      member.advance(LEASE);
     }
     n3.driver().join();
-    n3.pass(LEASE);
+    n3.advance(LEASE);
     assertThat(n3.driver().process().believesPrimary()).isTrue();
     ActorId damaged = ActorId.of("a");
     StoreFixture.commit(store, t -> t.set(KEYS.actors().placement(damaged), Bytes.of((byte) 9)));
     assertThat(n3.driver().actors().activate(damaged)).isCompletedExceptionally();
     link.cut();
-    n3.pass(poll.plusMillis(100));
+    n3.advance(poll.plusMillis(100));
     AtomicInteger begun = new AtomicInteger();
     link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
-    int before = n3.measured().size();
-    n3.pass(LEASE.dividedBy(2));
-    assertThat(begun.get()).isPositive().isEqualTo(n3.measured().size() - before);
-    assertThat(n3.measured().subList(before, n3.measured().size())).containsOnly("SendHeartbeat store_unavailable 0");
+    int before = n3.recordedMetrics().size();
+    n3.advance(LEASE.dividedBy(2));
+    assertThat(begun.get()).isPositive().isEqualTo(n3.recordedMetrics().size() - before);
+    assertThat(n3.recordedMetrics().subList(before, n3.recordedMetrics().size())).containsOnly("SendHeartbeat store_unavailable 0");
   }
 
   @Test
@@ -424,11 +424,11 @@ class MemberDriverTest {
       }
     });
     signalArrivals(n3);
-    ManualMember.pass(LEASE.multipliedBy(10), n1, n2, n3);
+    ManualMember.advance(LEASE.multipliedBy(10), n1, n2, n3);
     assertThat(tries).as("once a poll in the end").hasSizeBetween(75, 90);
     assertThat(n3.listener().events()).doesNotContain("leaseLost");
     link.onCall(call -> {});
-    ManualMember.pass(LEASE.multipliedBy(4), n1, n2, n3);
+    ManualMember.advance(LEASE.multipliedBy(4), n1, n2, n3);
     tries.clear();
     link.onCall(call -> {
       if (call.name().equals("watch")) {
@@ -439,7 +439,7 @@ class MemberDriverTest {
       }
     });
     signalArrivals(n3);
-    ManualMember.pass(LEASE, n1, n2, n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
     assertThat(Duration.ofNanos(tries.get(1) - tries.get(0))).as("the first pause is short")
         .isLessThan(Duration.ofMillis(10));
   }
@@ -453,17 +453,17 @@ class MemberDriverTest {
   void an_outage_found_by_another_task_triggers_an_early_heartbeat() {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
-    ManualMember.pass(LEASE, n1, n2, n3);
-    int steps = n3.measured().size();
-    ManualMember.timeUntil(() -> n3.measured().size() > steps, Duration.ofMillis(1), n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
+    int steps = n3.recordedMetrics().size();
+    ManualMember.timeUntil(() -> n3.recordedMetrics().size() > steps, Duration.ofMillis(1), n3);
     link.cut();
     // A watch notifies n3 of the new view, which n3 then cannot read.
     n2.driver().leave();
-    n2.pass(Duration.ofMillis(1));
-    n3.pass(Duration.ofMillis(1));
+    n2.advance(Duration.ofMillis(1));
+    n3.advance(Duration.ofMillis(1));
     assertThat(n3.driver().health().storeReachable()).isFalse();
     link.heal();
-    n3.pass(Duration.ofMillis(20));
+    n3.advance(Duration.ofMillis(20));
     assertThat(n3.driver().health().storeReachable()).isTrue();
     assertThat(n3.driver().process().view().size()).isEqualTo(2);
   }

@@ -46,7 +46,7 @@ public final class RecordingListener implements MembershipListener, ActorListene
     return List.copyOf(threads);
   }
 
-  public boolean wasToldTwoThingsAtOnce() {
+  public boolean hadOverlappingCallbacks() {
     return concurrent;
   }
 

@@ -115,7 +115,7 @@ class StoredDataTest {
     ClusterStatus before = status(store);
     ManualMember n2 = new ManualMember(KEYS, "n2", store);
     n2.driver().join();
-    n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+    n2.advance(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
 
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(n2.driver().actors().running()).containsOnlyKeys(PLACED);
@@ -133,7 +133,7 @@ class StoredDataTest {
     n2.driver().join();
     CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
     CompletableFuture<Long> billing = n2.driver().election("billing").campaign();
-    n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+    n2.advance(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
 
     assertThat(reports).isCompletedWithValue(3L);
     assertThat(billing).isCompletedWithValue(2L);
@@ -153,7 +153,7 @@ class StoredDataTest {
     CompletableFuture<Long> invoices = n2.driver().lock("invoices").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> imports = n2.driver().lock("import").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
-    n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+    n2.advance(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
 
     assertThat(opened).hasSize(12).doesNotHaveDuplicates();
     assertThat(invoices).isCompletedWithValue(4L);

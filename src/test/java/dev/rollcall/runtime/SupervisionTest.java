@@ -151,7 +151,7 @@ class SupervisionTest {
     Set<Thread> blocked = ConcurrentHashMap.newKeySet();
     Runnable block = () -> {
       blocked.add(Thread.currentThread());
-      Await.opened(testEnds);
+      Await.latch(testEnds);
     };
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
       ClusterMember member = cluster.start("n1", (builder, store) -> builder.requiredActors(shards(200))

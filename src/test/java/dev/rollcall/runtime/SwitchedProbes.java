@@ -28,7 +28,7 @@ public final class SwitchedProbes implements PeerProbes {
   }
 
   /** Restricts probe results to the peers that the member probes. */
-  public void knowOnlyTheProbed() {
+  public void reportOnlyProbedPeers() {
     onlyTheProbed = true;
   }
 

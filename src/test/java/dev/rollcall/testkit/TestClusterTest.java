@@ -44,7 +44,7 @@ class TestClusterTest {
 
   private void stuckInApplication() {
     entered.countDown();
-    Await.opened(released);
+    Await.latch(released);
   }
 
   private static ActorListener onActivated(Consumer<ActorId> callback) {
@@ -133,7 +133,7 @@ class TestClusterTest {
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
     List<TestNode> others = cluster.start(2);
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
-    Await.opened(entered);
+    Await.latch(entered);
     others.get(0).cutOff();
     others.get(1).crash();
     assertUnsettledBecause("timed out after 50 ms waiting until the cluster has settled: ",
@@ -184,7 +184,7 @@ class TestClusterTest {
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
     host.member().election("job").whileLeading(() -> TimeUnit.DAYS.sleep(1));
-    Await.opened(entered);
+    Await.latch(entered);
     List<TestNode> others = cluster.start(2);
     others.get(0).hang();
     others.get(1).pause();
@@ -204,7 +204,7 @@ class TestClusterTest {
       entered.countDown();
       end.join();
     });
-    Await.opened(entered);
+    Await.latch(entered);
     cluster.setTimeout(SHORT);
     try {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class).hasMessageContaining("-n1-job is ")

@@ -87,7 +87,7 @@ public final class MigrationTask extends MemberTask {
         : Optional.of(new SharedPoll(reads -> Stream.of(keys.actors().hosts(), keys.nodes()).forEach(reads::range),
             snapshot -> {
               if (queue.isIdle(snapshot)) {
-                restartDelay.passed();
+                restartDelay.scanCompleted();
                 deadline.in(settings.pollInterval());
               } else {
                 isIdle = false;
@@ -190,7 +190,7 @@ public final class MigrationTask extends MemberTask {
     }
     waiting.polled(isLast, batch.left().orElse(0));
     if (isLast) {
-      restartDelay.passed();
+      restartDelay.scanCompleted();
     }
     String result = batch.refusal().map(refusal -> refusal.name().toLowerCase(Locale.ROOT)).orElse("performed");
     logBatch(batch, result);

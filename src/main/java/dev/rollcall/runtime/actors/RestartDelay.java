@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestartDelay {
   /** The maximum restart backoff, before jitter. */
-  static final Duration LONGEST = Duration.ofMinutes(5);
+  static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
   private static final int MAX_DOUBLINGS = 20;
 
@@ -124,7 +124,7 @@ final class RestartDelay {
       return Duration.ZERO;
     }
     Duration delay = member.settings.pollInterval().multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
-    return member.clock.about(delay.compareTo(LONGEST) < 0 ? delay : LONGEST);
+    return member.clock.about(delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF);
   }
 
   boolean waits(MigrationCandidate candidate) {
@@ -138,8 +138,8 @@ final class RestartDelay {
   }
 
   /** Expires old entries and updates the health issue, after a full scan of the actors that need a host. */
-  void passed() {
-    restarts.values().removeIf(restart -> !isWithin(LONGEST.multipliedBy(2), restart));
+  void scanCompleted() {
+    restarts.values().removeIf(restart -> !isWithin(MAX_BACKOFF.multipliedBy(2), restart));
     Map.Entry<ActorId, Restart> worst = null;
     int count = 0;
     for (Map.Entry<ActorId, Restart> entry : restarts.entrySet()) {

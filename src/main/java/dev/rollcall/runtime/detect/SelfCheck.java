@@ -29,7 +29,7 @@ public final class SelfCheck {
     this.pause = settings.pollInterval();
   }
 
-  boolean isFit() {
+  boolean isHealthy() {
     return complaints.isEmpty();
   }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RejoinDelay {
   /** The number of consecutive failures after which a node may still rejoin without a delay. */
-  static final int FREE = 3;
+  static final int FAILURES_WITHOUT_DELAY = 3;
 
   private static final int MAX_DOUBLINGS = 20;
 
@@ -78,7 +78,7 @@ public final class RejoinDelay {
     }
     Optional<Failures> damping =
         member
-            .readLenient(registry -> read(registry).filter(failures -> failures.count() > FREE && isDamped(registry)));
+            .readLenient(registry -> read(registry).filter(failures -> failures.count() > FAILURES_WITHOUT_DELAY && isDamped(registry)));
     if (damping.isPresent() && !delayEnd.isSet()) {
       Duration left = left(damping.get());
       delayEnd.in(left);
@@ -112,7 +112,7 @@ public final class RejoinDelay {
   private boolean isOneOfMany(Registry registry) {
     long now = nowMillis();
     long failing = registry.failures().values().stream()
-        .filter(failures -> failures.count() > FREE && isRecent(failures, now)).count();
+        .filter(failures -> failures.count() > FAILURES_WITHOUT_DELAY && isRecent(failures, now)).count();
     return failing > registry.active().size();
   }
 
@@ -122,7 +122,7 @@ public final class RejoinDelay {
   }
 
   private Duration left(Failures failures) {
-    long doublings = Math.min(failures.count() - FREE - 1, MAX_DOUBLINGS);
+    long doublings = Math.min(failures.count() - FAILURES_WITHOUT_DELAY - 1, MAX_DOUBLINGS);
     Duration delay = shorter(maxDelay, member.config.failureTimeout().multipliedBy(1L << doublings));
     Duration since = Duration.ofMillis(Math.max(0, nowMillis() - failures.atMillis()));
     return since.compareTo(delay) > 0 ? Duration.ZERO : delay.minus(since);

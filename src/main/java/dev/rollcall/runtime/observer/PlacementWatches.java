@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The watches that report when a cached location has changed. A watch of the placement itself reports every change, by
- * members of any release. But a client of the store has few watches, so at most {@link #MOST} names get one. Further
+ * members of any release. But a client of the store has few watches, so at most {@link #MAX_WATCHES} names get one. Further
  * elections share a watch of their group's vacancy counter, which reports resignations; further actors have none. Both
  * kinds of watches come from a {@link Budget}. Thread-safe.
  */
 final class PlacementWatches {
-  static final int MOST = 256;
+  static final int MAX_WATCHES = 256;
 
   private final ActorKeys keys;
   private final LongSupplier clock;
@@ -60,7 +60,7 @@ final class PlacementWatches {
     synchronized boolean tryTake(Object user) {
       int own = held.getOrDefault(user, 0);
       int total = held.values().stream().mapToInt(Integer::intValue).sum();
-      if (own > 0 && (own >= Math.min(MOST, size / held.size()) || total >= size)) {
+      if (own > 0 && (own >= Math.min(MAX_WATCHES, size / held.size()) || total >= size)) {
         return false;
       }
       held.put(user, own + 1);

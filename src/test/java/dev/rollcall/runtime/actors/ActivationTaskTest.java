@@ -57,9 +57,9 @@ class ActivationTaskTest {
       return watch;
     });
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     n2.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
@@ -90,7 +90,7 @@ class ActivationTaskTest {
     assertThat(n2.driver().actors().count()).isEqualTo(1);
     assertThat(n2.driver().actors().running()).containsOnlyKeys(A);
     link.cut();
-    n2.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
+    n2.advance(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
     assertThat(runs(A)).isFalse();
     assertThat(n2.driver().actors().count()).isZero();
     assertThat(n2.driver().actors().running()).isEmpty();
@@ -100,7 +100,7 @@ class ActivationTaskTest {
   void several_batches_of_actors_from_a_leaving_member_are_activated_within_two_polls() {
     ActorId[] actors = manyActors();
     activateOnN1AndLeave(actors);
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().actors().count()).isEqualTo(actors.length);
     assertThat(n2.driver().actors().running()).hasSize(actors.length).containsEntry(actors[0], 2L);
     assertThat(n1.driver().actors().count()).isZero();
@@ -114,16 +114,16 @@ class ActivationTaskTest {
     Stream.concat(Stream.of(A), batch.stream()).forEach(actor -> n1.driver().actors().activate(actor).join());
     batch.forEach(actor -> n1.driver().actors().move(actor, n2.context().self()).join());
     beforeArrival(batch.get(0), () -> n1.driver().actors().move(A, n2.context().self()).join());
-    n2.pass(POLL.dividedBy(8));
+    n2.advance(POLL.dividedBy(8));
     assertThat(n2.driver().actors().running()).hasSize(batch.size() + 1).containsKey(A);
   }
 
   @Test
   void moved_actors_are_found_by_the_periodic_refresh_if_watches_are_lost() {
     link.watches(watch -> new CompletableFuture<>());
-    ManualMember.pass(REFRESH, n1, n2);
+    ManualMember.advance(REFRESH, n1, n2);
     activateOnN1AndLeave(manyActors());
-    ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
+    ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
     assertThat(n2.driver().actors().count()).isEqualTo(manyActors().length);
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
@@ -142,11 +142,11 @@ class ActivationTaskTest {
       link.watches(watch -> failing.equals(watched.get())
           ? CompletableFuture.failedFuture(new IllegalStateException("too many watches")) : watch);
       changeWhatMembersWatch();
-      ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
+      ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
       assertThat(n2.driver().health().complaints()).containsExactly(new Complaint(Code.WATCH_FAILED,
           "a watch of the store failed, so changes are seen later: too many watches"));
       link.watches(watch -> watch);
-      ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+      ManualMember.advance(POLL.multipliedBy(2), n1, n2);
       assertThat(n2.driver().health().isHealthy()).isTrue();
     }
   }
@@ -155,13 +155,13 @@ class ActivationTaskTest {
   void a_member_limits_its_polling_rate_if_all_watches_fail() {
     link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     changeWhatMembersWatch();
-    ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
+    ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
     AtomicInteger watchCalls = new AtomicInteger();
     link.onCall(call -> watchCalls.addAndGet(call.name().equals("watch") ? 1 : 0));
-    ManualMember.pass(POLL.multipliedBy(10), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(10), n1, n2);
     assertThat(watchCalls.get()).as("three watches per poll").isBetween(3 * 8, 3 * 30);
     link.watches(watch -> watch);
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
@@ -198,17 +198,17 @@ class ActivationTaskTest {
       }
     });
     activateOnN1AndLeave(A, B);
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(runs(B)).isTrue();
     assertThat(runs(A)).isTrue();
     assertThat(tries).hasSize(4);
     assertThat(Duration.ofNanos(tries.get(3) - tries.get(0))).isBetween(Duration.ofMillis(5), Duration.ofMillis(500));
     n2.driver().actors().deactivate(A).join();
     n1.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     tries.clear();
     activateOnN1AndLeave(A);
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(runs(A)).isTrue();
     assertThat(Duration.ofNanos(tries.get(1) - tries.get(0))).as("the first pause is short again")
         .isLessThan(Duration.ofMillis(5));
@@ -225,23 +225,23 @@ class ActivationTaskTest {
       }
     });
     activateOnN1AndLeave(A, B, c);
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(runs(B)).isTrue();
     AtomicInteger reads = new AtomicInteger();
     link.onCall(
         call -> reads.addAndGet(call.name().equals("get") && call.arguments().get(0).equals(placement(A)) ? 1 : 0));
-    n2.pass(STUCK_AFTER.minus(POLL));
+    n2.advance(STUCK_AFTER.minus(POLL));
     assertThat(reads.get()).as("early retries are useless").isLessThan(3 * 40);
     assertThat(n2.driver().health().complaints()).extracting(Complaint::code).containsOnly(Code.DAMAGED_KEY);
-    n2.pass(POLL.multipliedBy(3));
+    n2.advance(POLL.multipliedBy(3));
     assertThat(stuckMigration()).matches("actors wait to be activated at n2 \\(2\\), the longest a for 8\\d s: .*a.*");
     put(A, original.get(A));
-    n2.pass(POLL.multipliedBy(4));
+    n2.advance(POLL.multipliedBy(4));
     assertThat(runs(A)).isTrue();
-    n2.pass(STUCK_AFTER);
+    n2.advance(STUCK_AFTER);
     assertThat(stuckMigration()).contains("(1), the longest c for");
     put(c, original.get(c));
-    n2.pass(POLL.multipliedBy(4));
+    n2.advance(POLL.multipliedBy(4));
     assertThat(runs(c)).isTrue();
     assertThat(n2.driver().health().complaints()).isEmpty();
   }
@@ -250,12 +250,12 @@ class ActivationTaskTest {
   void a_leaving_member_stops_reporting_stuck_activations() {
     beforeArrival(A, () -> put(A, GARBAGE));
     activateOnN1AndLeave(A);
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     n1.driver().join();
-    ManualMember.pass(STUCK_AFTER.plus(POLL), n1, n2);
+    ManualMember.advance(STUCK_AFTER.plus(POLL), n1, n2);
     assertThat(stuckMigration()).contains("(1), the longest a for");
     n2.driver().leave();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
     assertThat(stuckMigration()).isEqualTo("nothing");
   }
@@ -278,11 +278,11 @@ class ActivationTaskTest {
     n1.driver().actors().activate(A).join();
     Bytes arrival = KEYS.actors().arrival(host(), A);
     StoreFixture.commit(store, transaction -> transaction.set(arrival, Bytes.EMPTY));
-    ManualMember.pass(REFRESH.plus(POLL), n1, n2);
+    ManualMember.advance(REFRESH.plus(POLL), n1, n2);
     assertThat(n2.driver().health().complaints()).singleElement().asString()
         .contains("DAMAGED_KEY", Keys.describe(arrival), "a is not placed there");
     StoreFixture.commit(store, transaction -> transaction.clear(arrival));
-    ManualMember.pass(REFRESH.plus(POLL), n1, n2);
+    ManualMember.advance(REFRESH.plus(POLL), n1, n2);
     assertThat(n2.driver().health().isHealthy()).isTrue();
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
@@ -291,11 +291,11 @@ class ActivationTaskTest {
   void a_member_that_rejoins_after_a_failure_does_not_resume_its_former_actors() {
     n2.driver().actors().activate(A).join();
     link.cut();
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
     assertThat(runs(A)).isFalse();
     assertThat(n1.driver().actors().runs(A)).isTrue();
     link.heal();
-    ManualMember.pass(REFRESH, n1, n2);
+    ManualMember.advance(REFRESH, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(n2.listener().events()).containsSubsequence("activated a 1", "deactivated a 1", "joined n2");
     assertThat(n2.driver().actors().count()).isZero();
@@ -306,11 +306,11 @@ class ActivationTaskTest {
   @Test
   void a_member_that_has_just_rejoined_activates_moved_actors_within_a_poll() {
     n2.driver().leave();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     n2.driver().join();
-    ManualMember.pass(Duration.ofMillis(100), n1, n2);
+    ManualMember.advance(Duration.ofMillis(100), n1, n2);
     activateOnN1AndLeave(A);
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(runs(A)).isTrue();
   }
 
@@ -322,24 +322,24 @@ class ActivationTaskTest {
         call -> reads.addAndGet(call.name().equals("get") && call.arguments().get(0).equals(placement(A)) ? 1 : 0));
     ManualMember n3 = new ManualMember("n3", link, Runnable::run, queued::add, Runnable::run, new LeastLoaded());
     n3.driver().join();
-    ManualMember.pass(POLL, n1, n2, n3);
+    ManualMember.advance(POLL, n1, n2, n3);
     n2.driver().leave();
-    ManualMember.pass(POLL, n1, n2, n3);
+    ManualMember.advance(POLL, n1, n2, n3);
     n1.driver().actors().activate(A).join();
     n1.driver().leave();
-    ManualMember.pass(Duration.ofMillis(100), n1);
+    ManualMember.advance(Duration.ofMillis(100), n1);
     queued.clear();
-    ManualMember.pass(REFRESH.multipliedBy(4), n1, n3);
+    ManualMember.advance(REFRESH.multipliedBy(4), n1, n3);
     reads.set(0);
     List.copyOf(queued).forEach(Runnable::run);
-    n3.pass(POLL);
+    n3.advance(POLL);
     assertThat(n3.driver().actors().runs(A)).isTrue();
     assertThat(reads).hasValue(1);
   }
 
   @Test
   void closing_a_member_stops_its_actors_and_cancels_its_watches() {
-    ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
+    ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
     assertThat(watches).as("the view, the primary, and arrivals").filteredOn(watch -> !watch.isDone()).hasSize(3);
     n2.driver().actors().activate(A).join();
     n2.driver().close();
@@ -349,9 +349,9 @@ class ActivationTaskTest {
 
   @Test
   void a_member_that_has_left_has_no_open_watches() {
-    ManualMember.pass(REFRESH.multipliedBy(2), n1, n2);
+    ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
     n2.driver().leave();
-    n2.pass(POLL);
+    n2.advance(POLL);
     assertThat(watches).isNotEmpty().allMatch(CompletableFuture::isDone);
   }
 }

@@ -101,14 +101,14 @@ class ActorFactoryOnThreadsTest {
     }));
     checks.listener(n1).onEvent(event -> {
       if (event.equals("leaseLost")) {
-        Await.opened(end);
+        Await.latch(end);
       }
     });
     join(n1);
     activate(n1, "shard-", 32);
     Await.until("all are open", () -> open.size() == 32);
     activate(n1, "slow-", 100);
-    Await.opened(blocked);
+    Await.latch(blocked);
 
     link.pause();
     try {
@@ -147,7 +147,7 @@ class ActorFactoryOnThreadsTest {
     assertThat(excessOpens).hasValue(0);
 
     cluster.node("n1").cutOff();
-    Await.opened(closing);
+    Await.latch(closing);
     assertThat(threads).hasSize(CLOSING_THREADS);
     end.countDown();
 

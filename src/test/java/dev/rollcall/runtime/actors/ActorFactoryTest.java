@@ -69,7 +69,7 @@ class ActorFactoryTest {
 
   /** Expires the lease and runs only the timers, as if the member's thread were blocked on the store. */
   private void expireLease() {
-    n1.pauses(CONFIG.leaseDuration());
+    n1.pauseFor(CONFIG.leaseDuration());
     n1.driver().runTimers();
   }
 
@@ -83,11 +83,11 @@ class ActorFactoryTest {
 
   @Test
   void a_worker_is_open_and_has_a_valid_fence_from_activation_to_deactivation() {
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
     assertThat(calls).containsExactly("open 1");
     store.run(fences.get(0)::check);
 
-    n1.awaits(actors.deactivate(CART));
+    n1.advanceUntilDone(actors.deactivate(CART));
 
     assertThat(calls).containsExactly("open 1", "close 1");
     assertThatThrownBy(() -> store.run(fences.get(0)::check)).isInstanceOf(StaleFenceException.class);
@@ -95,7 +95,7 @@ class ActorFactoryTest {
 
   @Test
   void a_worker_closes_when_the_lease_expires_and_reopens_in_the_same_epoch_when_it_is_regained() {
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
 
     expireLease();
     assertThat(calls).containsExactly("open 1", "close 1");
@@ -107,7 +107,7 @@ class ActorFactoryTest {
 
   @Test
   void a_worker_is_not_reopened_until_its_pending_close_has_run() {
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
     areClosesHeld = true;
     expireLease();
     regainLease();
@@ -133,21 +133,21 @@ class ActorFactoryTest {
 
   @Test
   void a_worker_deactivated_under_an_expired_lease_is_neither_closed_twice_nor_reopened() {
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
     expireLease();
 
     actors.deactivate(CART);
-    n1.pass(CONFIG.leaseDuration());
+    n1.advance(CONFIG.leaseDuration());
 
     assertThat(calls).containsExactly("open 1", "close 1");
-    assertThat(n1.awaits(actors.locate(CART))).isEmpty();
+    assertThat(n1.advanceUntilDone(actors.locate(CART))).isEmpty();
   }
 
   @Test
   void a_worker_is_not_reopened_if_its_actor_moved_during_an_outage() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
 
     link.cut();
     ManualMember.timeUntil(() -> n2.driver().actors().runs(CART), STEP, n1, n2);
@@ -163,7 +163,7 @@ class ActorFactoryTest {
     factory = (actor, fence) -> {
       throw new IOException("no disk");
     };
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
     assertThat(actors.runs(CART)).isFalse();
     assertThat(complaints()).contains("ACTOR_START_FAILED", "the actor factory threw for cart", "no disk");
 
@@ -177,7 +177,7 @@ class ActorFactoryTest {
   void a_null_from_the_actor_factory_fails_the_start_with_a_helpful_message() {
     factory = (actor, fence) -> null;
 
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
 
     assertThat(actors.runs(CART)).isFalse();
     assertThat(complaints()).contains("the actor factory returned null for cart; return () -> {}");
@@ -191,7 +191,7 @@ class ActorFactoryTest {
         throw new IOException("cannot flush");
       };
     };
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
 
     expireLease();
     regainLease();
@@ -202,15 +202,15 @@ class ActorFactoryTest {
 
   @Test
   void a_leaving_member_waits_for_its_workers_to_close() {
-    n1.awaits(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(CART));
     areClosesHeld = true;
 
     CompletableFuture<Void> left = n1.driver().leave();
-    n1.pass(SETTINGS.drainTimeout().dividedBy(2));
+    n1.advance(SETTINGS.drainTimeout().dividedBy(2));
     assertThat(left).isNotDone();
 
     dueCloses.remove().run();
-    n1.awaits(left);
+    n1.advanceUntilDone(left);
     assertThat(calls).containsExactly("open 1", "close 1");
   }
 }

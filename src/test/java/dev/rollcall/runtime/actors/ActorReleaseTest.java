@@ -75,7 +75,7 @@ class ActorReleaseTest {
     assertThat(there.locate(A).join()).contains(new Placement(host(n2), 2));
     assertThat(there.runs(A)).isFalse();
     CompletableFuture<Void> deactivated = there.deactivate(A);
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(deactivated).isCompleted();
     assertThat(there.runs(A)).isFalse();
     assertThat(there.locate(A).join()).isEmpty();
@@ -87,7 +87,7 @@ class ActorReleaseTest {
     actors.move(A, n2.context().self());
     runCallbacks();
     CompletableFuture<Placement> moved = n2.driver().actors().move(A, n1.context().self());
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(moved).isCompletedWithValue(new Placement(host(n1), 3));
     assertThat(actors.runs(A)).isTrue();
   }
@@ -96,9 +96,9 @@ class ActorReleaseTest {
   void an_actor_that_does_not_stop_is_released_after_the_drain_timeout() {
     Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
-    ManualMember.pass(ManualMember.SETTINGS.drainTimeout().minus(LEASE), n1, n2);
+    ManualMember.advance(ManualMember.SETTINGS.drainTimeout().minus(LEASE), n1, n2);
     assertThat(deactivated).isNotDone();
-    ManualMember.pass(LEASE.multipliedBy(2), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(2), n1, n2);
     assertThat(deactivated).isCompleted();
   }
 
@@ -118,9 +118,9 @@ class ActorReleaseTest {
     Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     n1.driver().leave();
-    ManualMember.pass(Duration.ofSeconds(1), n1, n2);
+    ManualMember.advance(Duration.ofSeconds(1), n1, n2);
     runCallbacks();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(deactivated).isCompleted();
     assertThat(n2.driver().actors().locate(A).join()).isEmpty();
   }
@@ -129,11 +129,11 @@ class ActorReleaseTest {
   void a_moved_actor_starts_on_the_target_only_after_it_has_stopped_on_the_source() {
     Actors actors = activateOnN1();
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(n2.driver().actors().runs(A)).isFalse();
     runCallbacks();
     assertThat(moved).isCompletedWithValue(new Placement(host(n2), 2));
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(n2.driver().actors().runs(A)).isTrue();
     assertThat(n1.listener().events()).containsOnlyOnce("deactivated a 1");
   }
@@ -153,11 +153,11 @@ class ActorReleaseTest {
     Actors actors = activateOnN1();
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
     n2.driver().leave();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     runCallbacks();
     assertThat(moved).isCompletedExceptionally();
     for (int i = 0; i < 20; i++) {
-      n1.pass(LEASE.dividedBy(4));
+      n1.advance(LEASE.dividedBy(4));
       runCallbacks();
     }
     assertThat(actors.running()).containsOnlyKeys(A);
@@ -173,7 +173,7 @@ class ActorReleaseTest {
     assertThat(deactivated).isCompletedExceptionally();
     assertThatThrownBy(() -> actors.activate(A).join()).hasMessageContaining("STORE_UNAVAILABLE");
     link.heal();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(actors.locate(A).join()).isEmpty();
     assertThat(actors.activate(A).join()).isEqualTo(2);
   }
@@ -201,18 +201,18 @@ class ActorReleaseTest {
     ManualMember n3 = new ManualMember("n3", store);
     Actors actors = activateOnN1();
     ManualMember.join(n3);
-    ManualMember.pass(LEASE, n1, n2, n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
     CompletableFuture<Placement> moved = actors.move(A, n2.context().self());
     link.cut();
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(LEASE), n1, n2, n3);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(LEASE), n1, n2, n3);
     link.heal();
-    ManualMember.pass(LEASE.multipliedBy(3), n1, n2, n3);
+    ManualMember.advance(LEASE.multipliedBy(3), n1, n2, n3);
     ManualMember host = n2.driver().actors().runs(A) ? n2 : n3;
     host.driver().actors().move(A, n1.context().self()).join();
-    ManualMember.pass(LEASE, n1, n2, n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
     assertThat(actors.running()).as("its earlier work has not ended").isEmpty();
     runCallbacks();
-    ManualMember.pass(LEASE, n1, n2, n3);
+    ManualMember.advance(LEASE, n1, n2, n3);
     runCallbacks();
     assertThat(moved).isCompletedExceptionally();
     assertThat(actors.running()).containsEntry(A, 3L);
@@ -224,21 +224,21 @@ class ActorReleaseTest {
     ManualMember.join(n1, n2);
     IntStream.range(0, 40).forEach(i -> n2.driver().actors().activate(ActorId.of("a" + i)).join());
     n2.driver().leave();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     runCallbacks();
     n2.driver().join();
     n1.driver().actors().activate(ActorId.of("blocking"));
     List<Integer> counts = new ArrayList<>();
     n1.listener().onEvent(event -> {
       if (event.equals("activated blocking 1")) {
-        ManualMember.pass(ManualMember.SETTINGS.drainTimeout().multipliedBy(3), n1, n2);
+        ManualMember.advance(ManualMember.SETTINGS.drainTimeout().multipliedBy(3), n1, n2);
         counts.add(n1.driver().actors().count());
       }
     });
     runCallbacks();
     assertThat(counts).containsExactly(41);
     for (int i = 0; i < 100; i++) {
-      ManualMember.pass(LEASE.dividedBy(4), n1, n2);
+      ManualMember.advance(LEASE.dividedBy(4), n1, n2);
       runCallbacks();
     }
     assertThat(n1.driver().actors().count()).isBetween(19, 23);
@@ -250,7 +250,7 @@ class ActorReleaseTest {
     ManualMember n3 = new ManualMember("n3", store, Runnable::run, work::add, Runnable::run, new LeastLoaded());
     Consumer<Duration> pass = time -> {
       for (long i = time.dividedBy(LEASE) * 8; i > 0; i--) {
-        ManualMember.pass(LEASE.dividedBy(8), n2, n3);
+        ManualMember.advance(LEASE.dividedBy(8), n2, n3);
         while (!work.isEmpty()) {
           work.remove().run();
         }

@@ -46,7 +46,7 @@ class ActorStartTest {
   private void joined(ManualMember... members) {
     for (ManualMember member : members) {
       member.driver().join();
-      ManualMember.pass(POLL.multipliedBy(2), members);
+      ManualMember.advance(POLL.multipliedBy(2), members);
     }
     assertThat(members[0].driver().primary().orElseThrow().node()).isEqualTo(members[0].context().self());
   }
@@ -110,14 +110,14 @@ class ActorStartTest {
     assertThat(n2.driver().actors().fence(A)).isEmpty();
     assertThat(n2.driver().actors().running()).isEmpty();
     assertThat(n2.driver().actors().count()).isZero();
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
     assertThat(n2.listener().events()).contains("activated a 1").noneMatch(event -> event.startsWith("deactivated"));
     assertThat(n2.driver().health().complaints()).singleElement().satisfies(complaint -> {
       assertThat(complaint.code()).isEqualTo(Code.ACTOR_START_FAILED);
       assertThat(complaint.text()).contains("activated threw for a", thrown.toString());
     });
-    ManualMember.pass(TIMEOUT, n1, n2, n3);
+    ManualMember.advance(TIMEOUT, n1, n2, n3);
     assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
   }
 
@@ -126,15 +126,15 @@ class ActorStartTest {
     joined(n1);
     cannotStart(n1, new IllegalStateException("not yet"));
     n1.driver().actors().activate(A).join();
-    n1.pass(POLL.dividedBy(2));
+    n1.advance(POLL.dividedBy(2));
     n1.listener().onEvent(event -> {});
     assertThat(n1.listener().events()).doesNotContain("activated a 2");
     assertThat(status().actorsReleased()).isEqualTo(1);
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.listener().events()).contains("activated a 2");
     assertThat(runs(n1)).isTrue();
     assertThat(status().actorsReleased()).isZero();
-    n1.pass(TIMEOUT);
+    n1.advance(TIMEOUT);
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
 
@@ -143,9 +143,9 @@ class ActorStartTest {
     joined(n1, n2, n3);
     List<Duration> tries = tries(n1, n2, n3);
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL.multipliedBy(3).dividedBy(2), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(3).dividedBy(2), n1, n2, n3);
     assertThat(tries).as("a second node tries at the primary's next poll").hasSize(2);
-    ManualMember.pass(Duration.ofMinutes(30), n1, n2, n3);
+    ManualMember.advance(Duration.ofMinutes(30), n1, n2, n3);
     List<Duration> pauses = new ArrayList<>();
     for (int i = 2; i < tries.size(); i++) {
       pauses.add(tries.get(i).minus(tries.get(i - 1)));
@@ -154,18 +154,18 @@ class ActorStartTest {
       assertThat(pauses.get(i)).as("pauses %s", pauses).isGreaterThan(pauses.get(i - 1).minus(POLL));
     }
     assertThat(pauses.get(0)).isLessThan(POLL.multipliedBy(3));
-    assertThat(pauses.get(pauses.size() - 1)).isBetween(RestartDelay.LONGEST,
-        RestartDelay.LONGEST.plus(POLL.multipliedBy(2)));
+    assertThat(pauses.get(pauses.size() - 1)).isBetween(RestartDelay.MAX_BACKOFF,
+        RestartDelay.MAX_BACKOFF.plus(POLL.multipliedBy(2)));
     assertThat(status().actorsReleased()).isEqualTo(1);
     assertThat(n1.driver().health().complaints()).singleElement()
         .satisfies(complaint -> assertThat(complaint.toString()).matches(
             "ACTOR_START_FAILED: actors cannot be started \\(1\\); a has failed \\d+ times"));
     n3.driver().actors().activate(B).join();
     n3.driver().close();
-    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(4)), n1, n2);
+    ManualMember.advance(TIMEOUT.plus(POLL.multipliedBy(4)), n1, n2);
     assertThat(n1.driver().actors().runs(B) || n2.driver().actors().runs(B)).isTrue();
     n1.driver().leave();
-    ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2);
+    ManualMember.advance(TIMEOUT.multipliedBy(2), n1, n2);
     assertThat(n1.driver().health().complaints()).as("another node is primary").isEmpty();
   }
 
@@ -177,7 +177,7 @@ class ActorStartTest {
     cannotStart(n1, new IllegalStateException("injected failure"));
     cannotStart(n2, new IllegalStateException("injected failure"));
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2, n3);
     assertThat(runs(n3)).isTrue();
   }
 
@@ -190,12 +190,12 @@ class ActorStartTest {
   /** Returns the delay between the fifth and the sixth start attempt, for the given random value. */
   private static Duration sixthTry(double random) {
     ManualMember alone = new ManualMember("n1", new MemoryStore());
-    alone.draws(random);
+    alone.setRandom(random);
     alone.driver().join();
-    alone.pass(POLL.multipliedBy(2));
+    alone.advance(POLL.multipliedBy(2));
     List<Duration> tries = tries(alone);
     alone.driver().actors().activate(A).join();
-    alone.pass(Duration.ofMinutes(5));
+    alone.advance(Duration.ofMinutes(5));
     return tries.get(5).minus(tries.get(4));
   }
 
@@ -204,12 +204,12 @@ class ActorStartTest {
     joined(n1, n2, n3);
     cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2, n3);
     assertThat(status().actorsReleased()).isZero();
     assertThat(runs(n2)).isFalse();
     assertThat(n2.complainsOf(Code.ACTOR_START_FAILED)).isTrue();
     link.heal();
-    ManualMember.pass(POLL.multipliedBy(3), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(3), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
     assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
@@ -219,11 +219,11 @@ class ActorStartTest {
     joined(n1, n2, n3);
     cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL, n1, n2, n3);
+    ManualMember.advance(POLL, n1, n2, n3);
     assertThatThrownBy(() -> n2.driver().actors().activate(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
         .hasMessageContaining("STORE_UNAVAILABLE");
     link.heal();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
   }
 
@@ -232,11 +232,11 @@ class ActorStartTest {
     joined(n1, n2, n3);
     cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
+    ManualMember.advance(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
     assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(runs(n1) || runs(n3)).isTrue();
     link.heal();
-    ManualMember.pass(TIMEOUT.multipliedBy(3), n1, n2, n3);
+    ManualMember.advance(TIMEOUT.multipliedBy(3), n1, n2, n3);
     assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
     assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
@@ -256,7 +256,7 @@ class ActorStartTest {
     } catch (CompletionException | CancellationException e) {
       // The member was closed.
     }
-    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
+    ManualMember.advance(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
     assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
@@ -268,12 +268,12 @@ class ActorStartTest {
     n2.driver().actors().activate(A).join();
     link.heal();
     n2.driver().actors().deactivate(A).join();
-    ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2, n3);
+    ManualMember.advance(TIMEOUT.multipliedBy(2), n1, n2, n3);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n2.driver().health().isHealthy()).isTrue();
     n2.listener().onEvent(event -> {});
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL, n1, n2, n3);
+    ManualMember.advance(POLL, n1, n2, n3);
     assertThat(runs(n2)).isTrue();
   }
 
@@ -300,7 +300,7 @@ class ActorStartTest {
       }
     });
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(TIMEOUT, n1, n2, n3);
+    ManualMember.advance(TIMEOUT, n1, n2, n3);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n2.listener().events()).contains("deactivated a 1");
   }
@@ -317,7 +317,7 @@ class ActorStartTest {
     for (int i = 0; i < many; i++) {
       n1.driver().actors().activate(ActorId.of("a" + i)).join();
     }
-    n1.pass(POLL.multipliedBy(8));
+    n1.advance(POLL.multipliedBy(8));
     assertThat(n1.driver().health().complaints()).anyMatch(complaint -> complaint.code() == Code.ACTOR_START_FAILED
         && complaint.text().contains("(" + many + ")"));
     assertThat(n1.migration().orElseThrow().results())
@@ -331,10 +331,10 @@ class ActorStartTest {
     List<Bytes> original = new ArrayList<>();
     cannotStart(n2, () -> original.add(put(key, Bytes.of((byte) 9))));
     n2.driver().actors().activate(A).join();
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().health().complainsOf(Code.DAMAGED_KEY)).isTrue();
     put(key, original.get(0));
-    ManualMember.pass(TIMEOUT, n1, n2);
+    ManualMember.advance(TIMEOUT, n1, n2);
     assertThat(runs(n1)).isTrue();
   }
 

@@ -64,7 +64,7 @@ class ActorsInDoubtTest {
 
   private void assertRunsWherePlaced() {
     link.heal();
-    ManualMember.pass(LEASE.multipliedBy(10), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(10), n1, n2);
     actors.locate(A).join().ifPresent(placement -> {
       ManualMember host = placement.host().node().equals(n1.context().self()) ? n1 : n2;
       assertThat(host.driver().actors().runs(A)).as("runs at %s", placement).isTrue();
@@ -78,7 +78,7 @@ class ActorsInDoubtTest {
     withUnknownOutcome(() -> actors.deactivate(A));
     withUnknownOutcome(() -> actors.activate(A));
     assertThat(actors.locate(A).join()).as("the activation waited for the deactivation, and was refused").isEmpty();
-    n1.pass(Duration.ofSeconds(1));
+    n1.advance(Duration.ofSeconds(1));
     withUnknownOutcome(() -> actors.activate(A));
     assertThat(actors.locate(A).join().orElseThrow().epoch()).isEqualTo(2);
     CompletableFuture<Void> deactivated = actors.deactivate(A);
@@ -92,7 +92,7 @@ class ActorsInDoubtTest {
   void an_activation_requested_between_two_attempts_of_a_deactivation_takes_effect_last(boolean isInDoubt) {
     betweenTwoTriesOfADeactivation(() -> actors.activate(A));
     if (isInDoubt) {
-      withUnknownOutcome(() -> n1.pass(Duration.ofMillis(100)));
+      withUnknownOutcome(() -> n1.advance(Duration.ofMillis(100)));
     }
 
     assertRunsWherePlaced();
@@ -118,7 +118,7 @@ class ActorsInDoubtTest {
       actors.activate(A);
       actors.move(A, n2.context().self());
     });
-    n1.pass(Duration.ofMillis(100));
+    n1.advance(Duration.ofMillis(100));
 
     assertThat(n1.listener().events()).filteredOn(event -> event.contains("activated"))
         .containsExactly("activated a 1", "deactivated a 1", "activated a 2", "deactivated a 2");

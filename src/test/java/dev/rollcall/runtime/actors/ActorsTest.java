@@ -44,7 +44,7 @@ class ActorsTest {
 
   private static ManualMember joined(ManualMember member) {
     member.driver().join();
-    member.pass(LEASE);
+    member.advance(LEASE);
     return member;
   }
 
@@ -59,7 +59,7 @@ class ActorsTest {
         reading.countDown();
       }
     });
-    Await.opened(reading);
+    Await.latch(reading);
     for (int i = 0; i < 5_000 && !reader.isDone(); i++) {
       actors.activate(A).join();
       actors.deactivate(A).join();
@@ -75,7 +75,7 @@ class ActorsTest {
     ManualMember n1 = joined(new ManualMember("n1", link));
     link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        n1.claimsNothing();
+        n1.claimNothing();
       }
     });
     List<CompletableFuture<Long>> activations =
@@ -96,7 +96,7 @@ class ActorsTest {
     assertThatThrownBy(() -> actors.activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     link.tells(outcome -> outcome);
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(actors.runs(A)).isTrue();
   }
 
@@ -112,12 +112,12 @@ class ActorsTest {
         .hasCauseInstanceOf(ActorRefusedException.class).hasMessageContaining("CONFLICT");
     n1.triesAgain();
     conflicts.set(3);
-    assertThat(n1.awaits(actors.activate(A))).isEqualTo(1);
+    assertThat(n1.advanceUntilDone(actors.activate(A))).isEqualTo(1);
     assertThat(actors.locate(A).join().orElseThrow().host().node()).isEqualTo(n1.context().self());
     conflicts.set(1000);
     long before = scripted.struck();
     long began = n1.context().clock().getAsLong();
-    assertThatThrownBy(() -> n1.awaits(actors.activate(ActorId.of("b")))).hasMessageContaining("CONFLICT");
+    assertThatThrownBy(() -> n1.advanceUntilDone(actors.activate(ActorId.of("b")))).hasMessageContaining("CONFLICT");
     assertThat(scripted.struck() - before).isBetween(5L, 20L);
     assertThat(Duration.ofNanos(n1.context().clock().getAsLong() - began))
         .isBetween(Duration.ofMillis(100), LEASE.dividedBy(2));
@@ -133,10 +133,10 @@ class ActorsTest {
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
     conflicts.set(1000);
-    assertThatThrownBy(() -> n1.awaits(actors.deactivate(A))).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(() -> n1.advanceUntilDone(actors.deactivate(A))).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).isFalse();
     conflicts.set(0);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(actors.locate(A).join()).isEmpty();
     assertThat(n1.listener().events()).containsOnlyOnce("activated a 1").containsOnlyOnce("deactivated a 1");
   }
@@ -149,14 +149,14 @@ class ActorsTest {
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     link.tells(outcome -> outcome);
-    n1.pass(Duration.ofSeconds(1));
+    n1.advance(Duration.ofSeconds(1));
     assertThat(actors.runs(A)).isTrue();
     assertThat(n1.listener().events()).containsOnlyOnce("activated a 1");
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.deactivate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).as("it may be placed elsewhere").isFalse();
     link.tells(outcome -> outcome);
-    n1.pass(Duration.ofSeconds(1));
+    n1.advance(Duration.ofSeconds(1));
     assertThat(n1.listener().events()).endsWith("deactivated a 1");
     assertThat(actors.locate(A).join()).isEmpty();
   }
@@ -168,10 +168,10 @@ class ActorsTest {
         transaction -> fault.getAndUpdate(now -> now == Fault.NONE ? now : Fault.CONFLICT))));
     n1.triesAgain();
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
-    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().activate(A)))
+    assertThatThrownBy(() -> n1.advanceUntilDone(n1.driver().actors().activate(A)))
         .hasCauseInstanceOf(OutcomeUnknownException.class);
     fault.set(Fault.NONE);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().actors().runs(A)).as("the outcome was resolved").isTrue();
   }
 
@@ -184,9 +184,9 @@ class ActorsTest {
     fault.set(Fault.UNAVAILABLE);
     ManualMember n2 = new ManualMember("n2", store);
     n2.driver().join();
-    ManualMember.pass(LEASE.multipliedBy(2), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(2), n1, n2);
     fault.set(Fault.NONE);
-    ManualMember.pass(LEASE.multipliedBy(2), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(2), n1, n2);
     assertThat(n1.driver().process().incarnation()).isGreaterThan(n2.driver().process().incarnation());
     assertThat(n1.driver().actors().runs(A)).isFalse();
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
@@ -201,7 +201,7 @@ class ActorsTest {
     actors.deactivate(A).join();
     actors.activate(A).join();
     n1.driver().leave();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.listener().events()).filteredOn(event -> event.contains("activated"))
         .containsExactly("activated a 1", "deactivated a 1", "activated a 2", "deactivated a 2");
   }
@@ -239,9 +239,9 @@ class ActorsTest {
     Runnable repair = damagePlacement();
     assertThatThrownBy(() -> n1.driver().actors().deactivate(A).join())
         .hasCauseInstanceOf(DamagedValueException.class);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     repair.run();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
@@ -265,11 +265,11 @@ class ActorsTest {
       repair.set(damagePlacement());
       return CommitOutcome.Unknown.INSTANCE;
     });
-    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().activate(A)))
+    assertThatThrownBy(() -> n1.advanceUntilDone(n1.driver().actors().activate(A)))
         .hasCauseInstanceOf(DamagedValueException.class);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     repair.get().run();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
@@ -283,7 +283,7 @@ class ActorsTest {
     assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).hasCauseInstanceOf(AssertionError.class);
     assertThat(n1.wantsToRun()).isTrue();
     link.tells(outcome -> outcome);
-    n1.pass(Duration.ofSeconds(1));
+    n1.advance(Duration.ofSeconds(1));
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
@@ -298,7 +298,7 @@ class ActorsTest {
     assertThat(n1.driver().health().complaints()).singleElement().extracting(Complaint::code)
         .isEqualTo(Complaint.Code.DAMAGED_KEY);
     StoreFixture.commit(store, transaction -> transaction.clear(placement));
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().health().isHealthy()).isTrue();
     assertThat(n1.driver().actors().runs(A)).isFalse();
   }
@@ -311,7 +311,7 @@ class ActorsTest {
     CompletableFuture<Long> activated = n1.driver().actors().activate(A);
     n1.driver().leave();
     n1.driver().join();
-    n1.pass(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
+    n1.advance(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
     workers.blocked = false;
     workers.queued.forEach(Runnable::run);
 
@@ -342,16 +342,16 @@ class ActorsTest {
     ManualMember n2 = new ManualMember("n2", store);
     n1.driver().join();
     n2.driver().join();
-    ManualMember.pass(LEASE.multipliedBy(2), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(2), n1, n2);
     n1.driver().actors().activate(A).join();
     Fence old = n1.driver().actors().fence(A).orElseThrow();
     callbackExecutor.blocked = true;
     CompletableFuture<Void> left = n1.driver().leave();
     Duration drain = ManualMember.SETTINGS.drainTimeout();
-    ManualMember.pass(drain.minus(LEASE), n1, n2);
+    ManualMember.advance(drain.minus(LEASE), n1, n2);
     assertThat(n2.listener().events()).doesNotContain("activated a 2");
     assertThat(n1.driver().actors().runs(A)).as("it stopped before the listener was notified").isFalse();
-    ManualMember.pass(LEASE.multipliedBy(3), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(3), n1, n2);
     assertThat(n1.listener().events()).doesNotContain("deactivated a 1");
     assertThat(n2.listener().events()).contains("activated a 2");
     assertThat(n2.driver().actors().runs(A)).isTrue();
@@ -360,7 +360,7 @@ class ActorsTest {
     }
     callbackExecutor.blocked = false;
     callbackExecutor.queued.forEach(Runnable::run);
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     assertThat(left).isCompleted();
   }
@@ -370,17 +370,17 @@ class ActorsTest {
     HookedLink link = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", link));
     link.cut();
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     n1.driver().leave();
     n1.driver().join();
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.listener().events()).containsSubsequence("leaseLost", "left n1", "joined n1")
         .containsSubsequence("leaseLost", "leaseRegained");
     link.cut();
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.listener().events()).filteredOn(event -> event.startsWith("lease"))
         .containsExactly("leaseLost", "leaseRegained", "leaseLost", "leaseRegained");
   }

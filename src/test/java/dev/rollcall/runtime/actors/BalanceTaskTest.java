@@ -41,10 +41,10 @@ class BalanceTaskTest {
   /** Makes the first member leave and rejoin, so that all its actors move to the others. */
   private void restartFirst() {
     members[0].driver().leave();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     assertThat(members[0].driver().actors().count()).isZero();
     members[0].driver().join();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
   }
 
   private void activate(ManualMember at, int from, int to) {
@@ -60,16 +60,16 @@ class BalanceTaskTest {
   void rebalancing_gives_a_rejoined_node_its_share_of_actors_within_a_minute(int actors, int difference) {
     ManualMember.join(members);
     for (int i = 0; i < members.length; i++) {
-      members[i].draws(i / 4.0);
+      members[i].setRandom(i / 4.0);
       activate(members[i], actors * i / 4, actors * (i + 1) / 4);
     }
     restartFirst();
-    ManualMember.pass(Duration.ofMinutes(1), members);
+    ManualMember.advance(Duration.ofMinutes(1), members);
     IntSummaryStatistics even = loads();
     assertThat(even.getSum()).isEqualTo(actors);
     assertThat(even.getMax() - even.getMin()).isLessThanOrEqualTo(difference);
     int eventCount = Stream.of(members).mapToInt(member -> member.listener().events().size()).sum();
-    ManualMember.pass(LEASE.multipliedBy(20), members);
+    ManualMember.advance(LEASE.multipliedBy(20), members);
     assertThat(Stream.of(members).mapToInt(member -> member.listener().events().size()).sum()).as("no further moves")
         .isEqualTo(eventCount);
   }
@@ -80,7 +80,7 @@ class BalanceTaskTest {
     activate(members[0], 0, 40);
     restartFirst();
     int before = loads().getMax();
-    ManualMember.pass(LEASE.dividedBy(2), members);
+    ManualMember.advance(LEASE.dividedBy(2), members);
     assertThat(loads().getMax()).isEqualTo(before);
     assertThat(members[0].driver().actors().count()).isZero();
   }
@@ -89,7 +89,7 @@ class BalanceTaskTest {
   void explicitly_activated_actors_are_not_rebalanced() {
     ManualMember.join(members);
     activate(members[1], 0, 40);
-    ManualMember.pass(LEASE.multipliedBy(20), members);
+    ManualMember.advance(LEASE.multipliedBy(20), members);
     assertThat(members[1].driver().actors().count()).isEqualTo(40);
     Actors others = members[2].driver().actors();
     assertThat(others.count()).isZero();
@@ -108,7 +108,7 @@ class BalanceTaskTest {
       assertThat(members[1].driver().actors().activate(ActorId.of("a" + i))).isCompletedExceptionally();
     }
     link.heal();
-    ManualMember.pass(LEASE.multipliedBy(20), members);
+    ManualMember.advance(LEASE.multipliedBy(20), members);
     assertThat(members[1].driver().actors().count()).isEqualTo(40);
   }
 
@@ -124,10 +124,10 @@ class BalanceTaskTest {
     members[0].driver().actors();
     members[2].driver().leave();
     members[3].driver().leave();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     restartFirst();
     assertThat(members[1].driver().actors().count()).isEqualTo(40);
-    ManualMember.pass(Duration.ofMinutes(1), members);
+    ManualMember.advance(Duration.ofMinutes(1), members);
     assertThat(members[0].driver().actors().count()).isBetween(15, 25);
   }
 
@@ -144,10 +144,10 @@ class BalanceTaskTest {
     ManualMember.join(two);
     activate(two[0], 0, 40);
     two[0].driver().leave();
-    ManualMember.pass(LEASE, two);
+    ManualMember.advance(LEASE, two);
     activates.set(true);
     two[0].driver().join();
-    ManualMember.pass(LEASE.multipliedBy(20), two);
+    ManualMember.advance(LEASE.multipliedBy(20), two);
     assertThat(two[1].driver().actors().count()).isEqualTo(40);
   }
 
@@ -157,12 +157,12 @@ class BalanceTaskTest {
     ManualMember.join(two);
     activate(two[0], 0, 40);
     two[0].driver().leave();
-    ManualMember.pass(LEASE, two);
+    ManualMember.advance(LEASE, two);
     two[0].driver().join();
     ActorHost host = new ActorHost(two[1].context().self(), two[1].driver().process().incarnation());
     StoreFixture.commit(store,
         transaction -> transaction.set(two[1].context().keys().actors().host(host), Bytes.of((byte) 9)));
-    ManualMember.pass(LEASE.multipliedBy(20), two);
+    ManualMember.advance(LEASE.multipliedBy(20), two);
     assertThat(two[1].driver().actors().count()).isEqualTo(40);
   }
 
@@ -185,19 +185,19 @@ class BalanceTaskTest {
                 zones))
         .toArray(ManualMember[]::new);
     for (ManualMember member : many) {
-      member.draws(random.nextDouble());
+      member.setRandom(random.nextDouble());
       member.driver().join();
     }
-    ManualMember.pass(LEASE.multipliedBy(2), many);
+    ManualMember.advance(LEASE.multipliedBy(2), many);
     IntStream.range(0, 900).forEach(i -> many[0].driver().actors().place(ActorId.of("a" + i)).join());
-    ManualMember.pass(LEASE.multipliedBy(20), many);
+    ManualMember.advance(LEASE.multipliedBy(20), many);
     assertThat(Stream.of(many).mapToInt(member -> member.driver().actors().count())).containsOnly(10);
     assertThat(Stream.of(many).flatMap(member -> member.listener().events().stream()))
         .noneMatch(event -> event.startsWith("deactivated"));
     many[0].driver().leave();
-    ManualMember.pass(LEASE, many);
+    ManualMember.advance(LEASE, many);
     many[0].driver().join();
-    ManualMember.pass(LEASE.multipliedBy(40), many);
+    ManualMember.advance(LEASE.multipliedBy(40), many);
     assertThat(Stream.of(many).mapToInt(member -> member.driver().actors().count()))
         .allMatch(count -> count >= 8 && count <= 12);
   }

@@ -41,7 +41,7 @@ class FailingHostTest {
     healthy.add(cluster.join("n1"));
     healthy.add(cluster.join("n2"));
     // Offset the two hosts, so that they do not rebalance at the same instant.
-    healthy.get(1).draws(0.77);
+    healthy.get(1).setRandom(0.77);
     place(healthy.get(0), "shard", 60);
     cluster.until(() -> cluster.running() == 60);
     ManualMember broken = cluster.joinBroken("n3");
@@ -67,7 +67,7 @@ class FailingHostTest {
   private ManualMember startWithSlowHost(Queue<Runnable> held) {
     healthy.add(cluster.join("n1"));
     healthy.add(cluster.join("n2"));
-    healthy.get(1).draws(0.77);
+    healthy.get(1).setRandom(0.77);
     place(healthy.get(0), "shard", 200);
     cluster.until(() -> cluster.running() == 200);
     return cluster
@@ -80,7 +80,7 @@ class FailingHostTest {
     for (; !condition.getAsBoolean(); passed = passed.plus(period)) {
       assertThat(passed).isLessThan(LEASE.multipliedBy(25));
       // Vary the random value, so that rebalancing picks different actors each time.
-      healthy.get(0).draws(passed.toSeconds() % 97 / 97.0);
+      healthy.get(0).setRandom(passed.toSeconds() % 97 / 97.0);
       cluster.pass(period);
       Stream.generate(held::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
     }

@@ -47,7 +47,7 @@ class HealthRecoveryTest {
   }
 
   private void assertHealthIssuesClear() {
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(LEASE.multipliedBy(10)), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(LEASE.multipliedBy(10)), n1, n2);
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
 
@@ -121,14 +121,14 @@ class HealthRecoveryTest {
     ManualMember leader = new ManualMember("n2", store);
     ManualMember.join(n1, leader);
     leader.driver().election("reports").campaign();
-    ManualMember.pass(LEASE, n1, leader);
+    ManualMember.advance(LEASE, n1, leader);
     link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     Election reports = n1.driver().election("reports");
     reports.campaign();
     awaitHealthIssue(Code.WATCH_FAILED);
     reports.resign();
     link.watches(watch -> watch);
-    leader.awaits(leader.driver().leave());
+    leader.advanceUntilDone(leader.driver().leave());
     assertHealthIssuesClear();
   }
 

@@ -32,7 +32,7 @@ class HostChurnTest {
   }
 
   private void pass(Duration time) {
-    ManualMember.pass(time, members.toArray(ManualMember[]::new));
+    ManualMember.advance(time, members.toArray(ManualMember[]::new));
   }
 
   private void placeAll() {

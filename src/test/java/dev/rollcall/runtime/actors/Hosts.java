@@ -105,7 +105,7 @@ final class Hosts {
   }
 
   void pass(Duration time) {
-    ManualMember.pass(time, members.toArray(ManualMember[]::new));
+    ManualMember.advance(time, members.toArray(ManualMember[]::new));
   }
 
   Duration until(BooleanSupplier condition) {

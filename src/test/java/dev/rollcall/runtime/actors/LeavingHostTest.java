@@ -44,7 +44,7 @@ class LeavingHostTest {
     cluster.until(() -> cluster.running() == 20);
     holdsCallbacks = true;
     leaver.driver().leave();
-    leaver.pass(Duration.ofNanos(1));
+    leaver.advance(Duration.ofNanos(1));
     assertThat(leaver.driver().state()).isEqualTo(NodeState.ACTIVE);
     return leaver;
   }
@@ -52,12 +52,12 @@ class LeavingHostTest {
   @Test
   void a_member_is_not_ready_from_the_call_of_leave_until_it_has_rejoined() {
     ManualMember n1 = cluster.join("n1");
-    Supplier<CompletableFuture<Void>> onItsThread = n1.expectsLeave();
+    Supplier<CompletableFuture<Void>> onItsThread = n1.expectLeave();
     assertThat(n1.driver().health().isReady()).isFalse();
     CompletableFuture<Void> left = onItsThread.get();
     assertThat(n1.driver().health().isReady()).isFalse();
 
-    n1.awaits(left);
+    n1.advanceUntilDone(left);
     cluster.until(n1.driver().join()::isDone);
     assertThat(n1.driver().health().isReady()).isTrue();
   }
@@ -144,7 +144,7 @@ class LeavingHostTest {
     place(voter, "shard", 3);
     cluster.until(() -> count(worker) == 3);
     cluster.leave(worker);
-    voter.pass(forgetAfter.multipliedBy(5).dividedBy(4));
+    voter.advance(forgetAfter.multipliedBy(5).dividedBy(4));
 
     assertThat(count(voter)).isEqualTo(3);
   }

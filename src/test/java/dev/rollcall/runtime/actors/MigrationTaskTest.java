@@ -58,17 +58,17 @@ class MigrationTaskTest {
   /** Activates the actors on n2, and then runs only the primary until it has marked n2 as failed. */
   private void failHostOf(ActorId... actors) {
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     ManualMember n2 = new ManualMember("n2", store);
     n2.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     for (ActorId actor : actors) {
       n2.driver().actors().activate(actor).join();
     }
     calls.set(0);
     n1.listener().clear();
     while (!n1.listener().events().contains("failed n2")) {
-      n1.pass(Duration.ofMillis(50));
+      n1.advance(Duration.ofMillis(50));
     }
   }
 
@@ -82,17 +82,17 @@ class MigrationTaskTest {
       throw new IllegalStateException("no map");
     };
     failHostOf(A);
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Code.PLACEMENT_FAILED,
         "the placement strategy failed to place an actor: java.lang.IllegalStateException: no map"));
     calls.set(0);
-    n1.pass(POLL.multipliedBy(10));
+    n1.advance(POLL.multipliedBy(10));
     assertThat(calls.get()).isBetween(8, 12);
-    n1.pass(STUCK_AFTER);
+    n1.advance(STUCK_AFTER);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).anyMatch(text -> text.matches(
         "actors wait to be moved \\(1\\), the longest a for \\d+ s: the placement strategy has not chosen a node"));
     strategy = new LeastLoaded();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
@@ -103,30 +103,30 @@ class MigrationTaskTest {
       throw new NoClassDefFoundError("no map");
     };
     failHostOf(A);
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).singleElement().asString()
         .endsWith("java.lang.NoClassDefFoundError: no map");
     strategy = (candidates, loads) -> null;
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).singleElement().asString()
         .startsWith("the placement strategy failed to place an actor").doesNotContain("NoClassDefFoundError");
     strategy = (candidates, loads) -> Map.of();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.complainsOf(Code.PLACEMENT_FAILED)).isFalse();
     strategy = new LeastLoaded();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();
   }
 
   @Test
   void a_blocked_placement_strategy_does_not_block_the_primary_and_its_late_result_is_used() {
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     workersBlocked = true;
     failHostOf(A, ActorId.of("b"));
-    n1.pass(LEASE.minus(POLL));
+    n1.advance(LEASE.minus(POLL));
     assertThat(n1.complainsOf(Code.PLACEMENT_BLOCKED)).isFalse();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).anyMatch(text -> text.matches(
         "the placement strategy has run for 1\\d{4} ms to place 2 actors"));
     assertThat(n1.driver().process().believesPrimary()).isTrue();
@@ -135,7 +135,7 @@ class MigrationTaskTest {
     List.copyOf(queued).forEach(Runnable::run);
     assertThat(calls).hasValue(1);
     assertThat(n1.wantsToRun()).isTrue();
-    n1.pass(Duration.ofMillis(10));
+    n1.advance(Duration.ofMillis(10));
     assertThat(runs(A)).isTrue();
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
@@ -144,15 +144,15 @@ class MigrationTaskTest {
   void an_actor_that_no_node_can_accept_is_eventually_reported_as_a_stuck_migration() {
     strategy = (candidates, loads) -> Map.of();
     failHostOf(A);
-    n1.pass(STUCK_AFTER.minus(POLL));
+    n1.advance(STUCK_AFTER.minus(POLL));
     assertThat(n1.driver().health().isHealthy()).isTrue();
     assertThat(n1.migration().orElseThrow().results()).singleElement()
         .isInstanceOf(MigrationResult.NoCapacity.class);
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).singleElement().asString().matches(
         "MIGRATION_STUCK: actors wait to be moved \\(1\\), the longest a for \\d+ s: no node can accept it");
     strategy = new LeastLoaded();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
@@ -161,10 +161,10 @@ class MigrationTaskTest {
   void the_placement_strategy_is_called_again_if_it_chooses_an_inactive_node() {
     strategy = (candidates, loads) -> Map.of(A, NodeId.of("n9"));
     failHostOf(A);
-    n1.pass(STUCK_AFTER.plus(POLL));
+    n1.advance(STUCK_AFTER.plus(POLL));
     assertThat(n1.driver().health().complaints()).singleElement().asString().contains("MIGRATION_STUCK", "n9");
     strategy = new LeastLoaded();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();
   }
 
@@ -176,7 +176,7 @@ class MigrationTaskTest {
       return new LeastLoaded().choose(candidates, loads);
     };
     failHostOf(A, ActorId.of("b"));
-    n1.pass(POLL.multipliedBy(3));
+    n1.advance(POLL.multipliedBy(3));
     assertThat(runs(ActorId.of("b"))).isTrue();
     assertThat(n1.complainsOf(Code.DAMAGED_KEY)).isTrue();
   }
@@ -192,13 +192,13 @@ class MigrationTaskTest {
       return new LeastLoaded().choose(candidates, loads);
     };
     failHostOf(A);
-    n1.pass(STUCK_AFTER.plus(POLL));
+    n1.advance(STUCK_AFTER.plus(POLL));
     assertThat(runs(A)).isFalse();
     assertThat(n1.driver().health().complaints()).extracting(Complaint::toString)
         .anyMatch(
             text -> text.matches("MIGRATION_STUCK: .* the longest a for .*" + Keys.describe(KEYS.primary()) + ".*"));
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.primary(), original.get()));
-    n1.pass(POLL.multipliedBy(4));
+    n1.advance(POLL.multipliedBy(4));
     assertThat(runs(A)).isTrue();
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
@@ -218,12 +218,12 @@ class MigrationTaskTest {
         }
       });
       failHostOf(actor);
-      n1.pass(POLL);
+      n1.advance(POLL);
       assertThat(runs(actor)).isTrue();
       assertThat(tries).hasSize(7);
       assertThat(tries.get(1).minus(tries.get(0))).isBetween(Duration.ofMillis(1), Duration.ofMillis(5));
     }
-    assertThat(n1.measured()).contains("MigrateActors conflict 0", "MigrateActors performed 0");
+    assertThat(n1.recordedMetrics()).contains("MigrateActors conflict 0", "MigrateActors performed 0");
   }
 
   @Test
@@ -233,11 +233,11 @@ class MigrationTaskTest {
       actors[i] = ActorId.of("a" + i);
     }
     failHostOf(actors);
-    link.onCall(call -> n1.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 1 : 0)));
-    n1.pass(POLL.plusMillis(100));
-    assertThat(n1.measured()).filteredOn(line -> line.startsWith("MigrateActors")).hasSizeGreaterThan(1)
+    link.onCall(call -> n1.pauseFor(Duration.ofMillis(call.name().equals("tryCommit") ? 1 : 0)));
+    n1.advance(POLL.plusMillis(100));
+    assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("MigrateActors")).hasSizeGreaterThan(1)
         .allMatch(line -> line.matches("MigrateActors performed \\d"));
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().actors().count()).isEqualTo(actors.length);
     assertThat(n1.migration().orElseThrow().left()).hasValue(0);
   }
@@ -248,13 +248,13 @@ class MigrationTaskTest {
       throw new IllegalStateException("no map");
     };
     failHostOf(A, ActorId.of("b"));
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.complainsOf(Code.PLACEMENT_FAILED)).isTrue();
-    n1.pass(STUCK_AFTER);
+    n1.advance(STUCK_AFTER);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::toString)
         .anyMatch(text -> text.startsWith("MIGRATION_STUCK: actors wait to be moved (2)"));
     n1.driver().leave();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.migration()).isEmpty();
     assertThat(n1.driver().health().complaints()).isEmpty();
   }

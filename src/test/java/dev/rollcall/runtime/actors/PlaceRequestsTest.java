@@ -106,7 +106,7 @@ class PlaceRequestsTest {
     ManualMember.join(n1, n2);
     n1.driver().actors().activate(B).join();
     assertThat(place(A).join()).isEqualTo(new Placement(host(n2), 1));
-    ManualMember.pass(ManualMember.SETTINGS.pollInterval(), n1, n2);
+    ManualMember.advance(ManualMember.SETTINGS.pollInterval(), n1, n2);
     assertThat(n2.driver().actors().running()).containsExactly(Map.entry(A, 1L));
     assertThat(n2.listener().events()).contains("activated a 1");
   }
@@ -155,7 +155,7 @@ class PlaceRequestsTest {
       ActorId actor = ActorId.of("meets-" + fault.kind());
       // The first transaction only reads, so inject the fault into the second.
       inject(Fault.NONE, fault);
-      assertThat(n1.awaits(place(actor))).as("%s", fault).isEqualTo(new Placement(host(n1), 1));
+      assertThat(n1.advanceUntilDone(place(actor))).as("%s", fault).isEqualTo(new Placement(host(n1), 1));
       assertThat(faults).isEmpty();
     }
   }
@@ -168,10 +168,10 @@ class PlaceRequestsTest {
     inject(Fault.NONE, Fault.UNKNOWN_COMMITTED);
     meanwhile = () -> {
       meanwhile = () -> {};
-      n2.pass(ManualMember.SETTINGS.pollInterval());
+      n2.advance(ManualMember.SETTINGS.pollInterval());
       n2.driver().actors().deactivate(A).join();
     };
-    assertThat(n1.awaits(place(A))).isEqualTo(new Placement(host(n2), 1));
+    assertThat(n1.advanceUntilDone(place(A))).isEqualTo(new Placement(host(n2), 1));
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n2.listener().events()).contains("deactivated a 1");
   }
@@ -236,7 +236,7 @@ class PlaceRequestsTest {
   void closing_the_member_cancels_a_place_request_in_progress() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
-      n1.claimsNothing();
+      n1.claimNothing();
       return new LeastLoaded().choose(candidates, loads);
     };
     assertThatThrownBy(() -> place(A).join()).isInstanceOf(CancellationException.class);
@@ -247,7 +247,7 @@ class PlaceRequestsTest {
     ManualMember.join(n1, n2);
     List<Boolean> reported = new ArrayList<>();
     strategy = (candidates, loads) -> {
-      n1.pauses(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
+      n1.pauseFor(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
       reported.add(n1.complainsOf(Complaint.Code.PLACEMENT_BLOCKED));
       return new LeastLoaded().choose(candidates, loads);
     };

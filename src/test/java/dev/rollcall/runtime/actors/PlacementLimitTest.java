@@ -81,9 +81,9 @@ class PlacementLimitTest {
     n1.triesAgain();
     meanwhile.add(() -> placeOthers(LIMIT));
 
-    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().place(ActorId.of("a"))))
+    assertThatThrownBy(() -> n1.advanceUntilDone(n1.driver().actors().place(ActorId.of("a"))))
         .hasCauseInstanceOf(ActorRefusedException.class).hasMessageContaining("TARGET_NOT_ACTIVE");
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(count(n2)).isEqualTo(LIMIT);
   }
 
@@ -95,14 +95,14 @@ class PlacementLimitTest {
     ManualMember.join(requester, n2);
     activate(requester, LIMIT);
     requester.triesAgain();
-    requester.draws(0.01);
+    requester.setRandom(0.01);
     link.onCall(call -> {
       if (call.name().equals("addWriteConflict") && others < LIMIT - 1) {
         placeOthers(1);
       }
     });
 
-    assertThat(requester.awaits(requester.driver().actors().place(ActorId.of("late"))).host().node().value())
+    assertThat(requester.advanceUntilDone(requester.driver().actors().place(ActorId.of("late"))).host().node().value())
         .isEqualTo("n2");
     assertThat(others).isEqualTo(LIMIT - 1);
   }
@@ -113,13 +113,13 @@ class PlacementLimitTest {
     activate(n3, 10);
     meanwhile.add(() -> placeOthers(LIMIT - 4));
 
-    ManualMember.pass(LEASE.multipliedBy(10), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(10), n1, n2);
     assertThat(count(n2)).isEqualTo(LIMIT);
     assertThat(n1.migration().orElseThrow().left()).hasValue(6);
     assertThat(n1.complainsOf(Complaint.Code.MIGRATION_STUCK)).isTrue();
 
     IntStream.range(0, 6).forEach(i -> n2.driver().actors().deactivate(ActorId.of("other-" + i)).join());
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(n2.driver().actors().running().keySet()).filteredOn(actor -> actor.value().startsWith("a")).hasSize(10);
   }
 
@@ -144,7 +144,7 @@ class PlacementLimitTest {
     IntStream.range(0, 10).forEach(i -> primary.driver().actors().place(ActorId.of("a" + i)).join());
     meanwhile.add(() -> placeOthers(LIMIT));
 
-    ManualMember.pass(LEASE.multipliedBy(10), primary, n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(10), primary, n1, n2);
 
     assertThat(n1.listener().events()).anyMatch(event -> event.startsWith("deactivated"));
     assertThat(count(n2)).isEqualTo(LIMIT);
@@ -159,9 +159,9 @@ class PlacementLimitTest {
     ManualMember.timeUntil(() -> count(n2) == LIMIT, LEASE.dividedBy(10), primary, n1, n2);
     activate(n1, 1);
 
-    n1.awaits(n1.driver().actors().move(ActorId.of("a0"), NodeId.of("n2")));
+    n1.advanceUntilDone(n1.driver().actors().move(ActorId.of("a0"), NodeId.of("n2")));
     n2.driver().actors().activate(ActorId.of("c")).join();
-    ManualMember.pass(LEASE, primary, n1, n2);
+    ManualMember.advance(LEASE, primary, n1, n2);
 
     assertThat(count(n2)).isEqualTo(LIMIT + 2);
   }

@@ -45,7 +45,7 @@ class RestartDelayTest {
     List<MigrationCandidate> due =
         Arrays.stream(actors).map(actor -> new MigrationCandidate(actor, new ActorHost(node, 2).released())).toList();
     List<MigrationCandidate> ready = delay.ready(new DueActors(due, List.of(), true, due.size(), loads, List.of()));
-    delay.passed();
+    delay.scanCompleted();
     return ready;
   }
 
@@ -55,8 +55,8 @@ class RestartDelayTest {
     Duration waited = Duration.ZERO;
     List<MigrationCandidate> ready = ready(node, actor);
     while (ready.isEmpty()) {
-      assertThat(waited).isLessThan(RestartDelay.LONGEST.multipliedBy(2));
-      primary.pauses(POLL.dividedBy(2));
+      assertThat(waited).isLessThan(RestartDelay.MAX_BACKOFF.multipliedBy(2));
+      primary.pauseFor(POLL.dividedBy(2));
       waited = waited.plus(POLL.dividedBy(2));
       ready = ready(node, actor);
     }
@@ -71,19 +71,19 @@ class RestartDelayTest {
     for (int i = 0; i < 7; i++) {
       assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(1L << i));
     }
-    assertThat(failsAgain(A)).isEqualTo(RestartDelay.LONGEST);
-    assertThat(failsAgain(A)).isEqualTo(RestartDelay.LONGEST);
+    assertThat(failsAgain(A)).isEqualTo(RestartDelay.MAX_BACKOFF);
+    assertThat(failsAgain(A)).isEqualTo(RestartDelay.MAX_BACKOFF);
   }
 
   @Test
   void the_restart_delay_resets_after_a_long_time_without_failures() {
     failsAgain(A);
     failsAgain(A);
-    primary.pauses(RestartDelay.LONGEST);
-    delay.passed();
+    primary.pauseFor(RestartDelay.MAX_BACKOFF);
+    delay.scanCompleted();
     assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(2));
-    primary.pauses(RestartDelay.LONGEST.multipliedBy(2).plusMillis(1));
-    delay.passed();
+    primary.pauseFor(RestartDelay.MAX_BACKOFF.multipliedBy(2).plusMillis(1));
+    delay.scanCompleted();
     assertThat(failsAgain(A)).isZero();
   }
 
@@ -120,12 +120,12 @@ class RestartDelayTest {
     failsAgain(A);
     assertThat(delay.complaint()).map(Complaint::text)
         .contains("actors cannot be started (2); a has failed 4 times");
-    primary.pauses(TIMEOUT);
-    delay.passed();
+    primary.pauseFor(TIMEOUT);
+    delay.scanCompleted();
     assertThat(delay.complaint()).map(Complaint::text)
         .contains("actors cannot be started (1); a has failed 4 times");
-    primary.pauses(Duration.ofMillis(1));
-    delay.passed();
+    primary.pauseFor(Duration.ofMillis(1));
+    delay.scanCompleted();
     assertThat(delay.complaint()).isEmpty();
   }
 

@@ -110,7 +110,7 @@ class ShardedWorkerTest {
     n1.driver().actors().activate(SHARD);
     cluster.leave(n1);
     cluster.until(() -> cluster.running() == 1);
-    n2.pauses(LEASE);
+    n2.pauseFor(LEASE);
     cluster.until(() -> cluster.running() == 1);
     cluster.crash(n2);
 
@@ -138,7 +138,7 @@ class ShardedWorkerTest {
     n1.driver().actors().activate(SHARD);
     CompletableFuture<Void> earlier = loop;
     loop = new CompletableFuture<>();
-    n1.pauses(LEASE);
+    n1.pauseFor(LEASE);
     cluster.until(() -> cluster.running() == 1);
 
     earlier.completeExceptionally(new InterruptedException());
@@ -168,7 +168,7 @@ class ShardedWorkerTest {
     holdsOpens = true;
     n1.driver().actors().activate(SHARD);
     CompletableFuture<?> first = n1.driver().actors().worker(SHARD, ActorWorker.class);
-    n1.pauses(LEASE);
+    n1.pauseFor(LEASE);
     cluster.until(() -> cluster.running() == 1);
     CompletableFuture<?> second = n1.driver().actors().worker(SHARD, ActorWorker.class);
 

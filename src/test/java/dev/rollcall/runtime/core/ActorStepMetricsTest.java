@@ -26,7 +26,7 @@ class ActorStepMetricsTest {
   }
 
   private static List<String> actorSteps(ManualMember member) {
-    return member.measured().stream().filter(line -> line.contains("Actor")).toList();
+    return member.recordedMetrics().stream().filter(line -> line.contains("Actor")).toList();
   }
 
   @Test
@@ -40,13 +40,13 @@ class ActorStepMetricsTest {
 
   @Test
   void each_actor_and_election_step_is_reported_to_the_metrics_once() {
-    n1.awaits(n1.driver().actors().place(CART));
-    ManualMember.pass(POLL, n1, n2);
+    n1.advanceUntilDone(n1.driver().actors().place(CART));
+    ManualMember.advance(POLL, n1, n2);
     assertThat(n2.driver().actors().activate(CART)).isCompletedExceptionally();
-    n1.awaits(n1.driver().actors().move(CART, NodeId.of("n2")));
-    n1.awaits(n1.driver().election("reports").campaign());
-    n1.awaits(n1.driver().election("reports").resign());
-    ManualMember.pass(POLL, n1, n2);
+    n1.advanceUntilDone(n1.driver().actors().move(CART, NodeId.of("n2")));
+    n1.advanceUntilDone(n1.driver().election("reports").campaign());
+    n1.advanceUntilDone(n1.driver().election("reports").resign());
+    ManualMember.advance(POLL, n1, n2);
     assertThat(actorSteps(n1)).containsExactly("PlaceActor performed 0", "ActivateActor performed 0",
         "HandOverActors performed 0", "ActivateActor performed 0", "DeactivateActor performed 0");
     assertThat(actorSteps(n2)).containsExactly("ActivateActor placed_elsewhere 0", "ActivateActor performed 0");

@@ -93,14 +93,14 @@ class DamagedKeysTest {
   void each_damaged_key_causes_one_callback_and_one_log_line_per_lease_up_to_a_limit() {
     int leases = 3;
     for (int i = 0; i <= 100 * leases; i++) {
-      findDamagedKeys(2 * DamagedKeys.MOST);
+      findDamagedKeys(2 * DamagedKeys.MAX_KEYS);
       pass(CONFIG.leaseDuration().dividedBy(100));
     }
-    assertThat(reported).hasSize(DamagedKeys.MOST).doesNotHaveDuplicates().contains(Keys.describe(placement(0)));
-    assertThat(logged).hasSize((leases + 1) * DamagedKeys.MOST).containsOnly("error");
-    assertThat(damaged.complaints()).hasSize(DamagedKeys.MOST + 1);
+    assertThat(reported).hasSize(DamagedKeys.MAX_KEYS).doesNotHaveDuplicates().contains(Keys.describe(placement(0)));
+    assertThat(logged).hasSize((leases + 1) * DamagedKeys.MAX_KEYS).containsOnly("error");
+    assertThat(damaged.complaints()).hasSize(DamagedKeys.MAX_KEYS + 1);
     polls(1);
-    assertThat(damaged.complaints()).as("a step may refuse what can be decoded").hasSize(DamagedKeys.MOST + 1);
+    assertThat(damaged.complaints()).as("a step may refuse what can be decoded").hasSize(DamagedKeys.MAX_KEYS + 1);
     polls(3);
     assertThat(damaged.complaints()).as("all of them can be read").isEmpty();
   }
@@ -122,13 +122,13 @@ class DamagedKeysTest {
   @Test
   void no_overflow_is_reported_if_the_number_of_damaged_keys_equals_the_limit() {
     StoreFixture.commit(store, transaction -> {
-      for (int i = 0; i < DamagedKeys.MOST; i++) {
+      for (int i = 0; i < DamagedKeys.MAX_KEYS; i++) {
         transaction.set(placement(i), GARBAGE);
       }
     });
-    findDamagedKeys(DamagedKeys.MOST);
+    findDamagedKeys(DamagedKeys.MAX_KEYS);
     polls(1);
-    assertThat(damaged.complaints()).hasSize(DamagedKeys.MOST);
+    assertThat(damaged.complaints()).hasSize(DamagedKeys.MAX_KEYS);
     assertThat(damaged.run()).as("until it reads them again")
         .isEqualTo(context.settings.pollInterval().toNanos());
   }

@@ -54,7 +54,7 @@ class MemberTaskTest {
   private Duration fails() {
     failure = anyFailure;
     Duration pause = Duration.ofNanos(task.runGuarded());
-    n1.pauses(pause);
+    n1.pauseFor(pause);
     return pause;
   }
 
@@ -77,7 +77,7 @@ class MemberTaskTest {
     assertThat(reasons).hasSize(tries).containsOnly(anyFailure);
     task.runGuarded();
     int before = tries;
-    n1.pauses(SHORT);
+    n1.pauseFor(SHORT);
     assertThat(task.runGuarded()).isPositive();
     assertThat(tries).as("it is not time yet").isEqualTo(before);
   }
@@ -87,7 +87,7 @@ class MemberTaskTest {
     failsUntilPausesAreLong();
     succeeds();
     assertThat(fails()).as("perhaps there was nothing to do").isGreaterThan(SHORT);
-    n1.pauses(POLL.multipliedBy(3));
+    n1.pauseFor(POLL.multipliedBy(3));
     succeeds();
     assertThat(fails()).isPositive().isLessThan(SHORT);
   }
@@ -129,13 +129,13 @@ class MemberTaskTest {
     List<Boolean> reachable = new ArrayList<>();
     link.onCall(call -> {
       link.onCall(next -> {});
-      n2.pauses(ManualMember.CONFIG.stepTimeout());
+      n2.pauseFor(ManualMember.CONFIG.stepTimeout());
       reachable.add(n2.driver().health().storeReachable());
-      n2.pauses(Duration.ofMillis(1));
+      n2.pauseFor(Duration.ofMillis(1));
       reachable.add(n2.driver().health().storeReachable());
       reachable.add(!n2.complainsOf(Code.STORE_UNREACHABLE));
     });
-    n2.pass(ManualMember.CONFIG.leaseDuration());
+    n2.advance(ManualMember.CONFIG.leaseDuration());
     assertThat(reachable).containsExactly(true, false, false);
     assertThat(n2.driver().health().storeReachable()).isTrue();
   }

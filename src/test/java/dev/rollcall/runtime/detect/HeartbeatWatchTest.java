@@ -81,7 +81,7 @@ class HeartbeatWatchTest {
       beat++;
       StoreFixture.commit(store, transaction -> living.forEach((node, incarnation) -> Registry
           .writable(transaction, KEYS).putHeartbeat(node, new Heartbeat(incarnation, 1 + beat))));
-      member.pass(SECOND);
+      member.advance(SECOND);
       peak = Math.max(peak, watched());
     }
     return peak;
@@ -209,7 +209,7 @@ class HeartbeatWatchTest {
   @Test
   void a_candidate_for_primary_widens_its_heartbeat_watch_before_its_probes_are_answered() {
     SwitchedProbes probes = new SwitchedProbes();
-    probes.knowOnlyTheProbed();
+    probes.reportOnlyProbedPeers();
     member = new ManualMember("m", store, ManualMember.SETTINGS, probes);
     othersStart();
     primary(record -> record.elect(new PrimaryRecord.Holder(others.get(0), incarnations.get(others.get(0)), 0)));

@@ -35,7 +35,7 @@ class ProbeTaskTest {
       members[i] = new ManualMember("n" + (i + 1), i == 2 ? link : store, ManualMember.SETTINGS, probes[i]);
     }
     ManualMember.join(members);
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
   }
 
   private static Map<NodeId, String> peers(int... numbers) {
@@ -56,7 +56,7 @@ class ProbeTaskTest {
   @Test
   void a_member_that_has_left_neither_probes_nor_is_probed() {
     members[2].driver().leave();
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(probes[2].probed()).isEmpty();
     assertThat(probes[2].incarnation()).isZero();
     assertThat(probes[0].probed()).isEqualTo(peers(2, 4, 5, 6, 7, 8));
@@ -66,7 +66,7 @@ class ProbeTaskTest {
   @Test
   void a_member_keeps_probing_the_same_peers_during_a_store_outage() {
     link.cutOff();
-    members[2].pass(POLL.multipliedBy(10));
+    members[2].advance(POLL.multipliedBy(10));
     assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
   }
 
@@ -76,25 +76,25 @@ class ProbeTaskTest {
     Bytes record = StoreFixture.read(store, key);
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
     members[7].driver().leave();
-    ManualMember.pass(POLL.multipliedBy(2), members[0], members[7]);
+    ManualMember.advance(POLL.multipliedBy(2), members[0], members[7]);
     assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 6, 7));
     StoreFixture.commit(store, transaction -> transaction.set(key, record));
-    ManualMember.pass(POLL.multipliedBy(4), members[0]);
+    ManualMember.advance(POLL.multipliedBy(4), members[0]);
     assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 5, 6, 7));
   }
 
   @Test
   void a_new_primary_probes_all_peers_from_its_election_until_it_resigns() {
-    ManualMember.pass(POLL.dividedBy(3), members);
+    ManualMember.advance(POLL.dividedBy(3), members);
     members[0].driver().leave();
-    members[0].pass(Duration.ofMillis(1));
+    members[0].advance(Duration.ofMillis(1));
     ManualMember.timeUntil(() -> primary().isPresent(), ManualMember.SETTINGS.electionSlot(), members);
     int elected = primary().getAsInt();
     assertThat(probes[elected].probed()).hasSize(COUNT - 2);
     probes[elected].cutFrom("n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8");
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     probes[elected].heal();
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(members[elected].driver().process().believesPrimary()).isFalse();
     assertThat(members[elected].driver().primary()).isPresent();
     assertThat(probes[elected].probed()).hasSizeLessThan(COUNT - 2);

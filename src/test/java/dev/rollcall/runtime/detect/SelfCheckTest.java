@@ -27,7 +27,7 @@ class SelfCheckTest {
   void the_self_check_passes_while_wakeups_and_heartbeats_are_on_time() {
     assertThat(check.woke(SETTINGS.pollInterval())).isFalse();
     beatsInTime(10);
-    assertThat(check.isFit()).isTrue();
+    assertThat(check.isHealthy()).isTrue();
   }
 
   @Test
@@ -39,9 +39,9 @@ class SelfCheckTest {
         new Complaint(Code.HEARTBEAT_LATE, "a heartbeat was sent 5001 ms after the previous one"),
         new Complaint(Code.STORE_SLOW, "the store took 2501 ms for a heartbeat"));
     beatsInTime(SelfCheck.ON_TIME - 1);
-    assertThat(check.isFit()).isFalse();
+    assertThat(check.isHealthy()).isFalse();
     beatsInTime(1);
-    assertThat(check.isFit()).isTrue();
+    assertThat(check.isHealthy()).isTrue();
   }
 
   @Test
@@ -62,9 +62,9 @@ class SelfCheckTest {
   void the_self_check_passes_again_after_a_reset() {
     check.woke(Duration.ofSeconds(5));
     check.reset();
-    assertThat(check.isFit()).isTrue();
+    assertThat(check.isHealthy()).isTrue();
     check.woke(Duration.ofSeconds(5));
     beatsInTime(SelfCheck.ON_TIME);
-    assertThat(check.isFit()).isTrue();
+    assertThat(check.isHealthy()).isTrue();
   }
 }

@@ -82,12 +82,12 @@ class ListenerTest {
             called.countDown();
           });
           other.start();
-          Await.opened(called);
+          Await.latch(called);
           end(n1, last);
         }
       });
       n1.join();
-      Await.opened(called);
+      Await.latch(called);
       Await.until("it is over", () -> last.equals("leave") ? n1.state() == NodeState.LEFT
           : threadNames(n1).isEmpty());
       n1.close();
@@ -107,7 +107,7 @@ class ListenerTest {
   void a_slow_listener_delays_no_heartbeat_and_misses_no_event() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     CountDownLatch slow = new CountDownLatch(1);
-    checks.listener(n1).onEvent(event -> Await.opened(slow));
+    checks.listener(n1).onEvent(event -> Await.latch(slow));
     CompletableFuture<MembershipView> joined = n1.join();
     awaitHeartbeats(cluster, "n1", 20);
     Await.until("n1 is primary under a valid lease", () -> n1.isPrimary() && !n1.leaseLeft().isZero());
@@ -117,7 +117,7 @@ class ListenerTest {
     slow.countDown();
     Await.result(joined);
     checks.listener(n1).await("joined n1");
-    assertThat(checks.listener(n1).wasToldTwoThingsAtOnce()).isFalse();
+    assertThat(checks.listener(n1).hadOverlappingCallbacks()).isFalse();
   }
 
   @Test
@@ -175,7 +175,7 @@ class ListenerTest {
     CountDownLatch dependent = new CountDownLatch(1);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     // Block the listener, so that the future cannot complete before the dependent stage is added.
-    checks.listener(n1).onEvent(event -> Await.opened(dependent));
+    checks.listener(n1).onEvent(event -> Await.latch(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
     CompletableFuture<MembershipView> joined = n1.join();
     CompletableFuture<Void> then = joined.thenRun(() -> joinedOn.set(Thread.currentThread().getName()));

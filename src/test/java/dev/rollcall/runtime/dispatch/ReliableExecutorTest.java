@@ -62,7 +62,7 @@ class ReliableExecutorTest {
     ManualMember n1 = member(faulty, faulty, faulty);
     faulty.refusal = new OutOfMemoryError("unable to create native thread: injected failure");
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(LEASE.multipliedBy(3));
+    n1.advance(LEASE.multipliedBy(3));
     assertThat(joined).isNotDone();
     assertThat(n1.driver().health().leaseLeft()).as("the member has still joined").isPositive();
     assertThat(n1.driver().health().complaints()).extracting(Complaint::code).contains(Code.EXECUTOR_REFUSING);
@@ -72,7 +72,7 @@ class ReliableExecutorTest {
     n1.driver().actors().locate(ActorId.of("a"));
     assertThat(n1.wantsToRun()).as("to resubmit the task").isTrue();
     faulty.refusal = null;
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(joined).isCompleted();
     assertThat(n1.listener().events()).containsOnlyOnce("joined n1");
     assertThat(n1.driver().health().isHealthy()).isTrue();
@@ -86,7 +86,7 @@ class ReliableExecutorTest {
     refusing.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(refusing, refusing, Runnable::run);
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(joined).isCompleted();
     assertThat(n1.driver().actors().activate(ActorId.of("a"))).isCompleted();
     assertThat(n1.driver().actors().runs(ActorId.of("a"))).isTrue();
@@ -94,10 +94,10 @@ class ReliableExecutorTest {
         .allMatch(complaint -> complaint.code() == Code.EXECUTOR_REFUSING
             && complaint.text().endsWith("injected failure; the member's own threads run them"));
     int submissions = refusing.submissions;
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     assertThat(refusing.submissions - submissions).as("asked once a poll, for both").isBetween(14, 16);
     refusing.refusal = null;
-    n1.pass(ManualMember.SETTINGS.pollInterval());
+    n1.advance(ManualMember.SETTINGS.pollInterval());
     assertThat(n1.driver().health().complaints()).as("nothing had to be done meanwhile").isEmpty();
   }
 
@@ -107,9 +107,9 @@ class ReliableExecutorTest {
     refusing.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(refusing, refusing, Runnable::run);
     n1.driver().join();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     StoreFixture.commit(store, transaction -> transaction.set(new Keys("test").primary(), Bytes.of((byte) 99)));
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::code)
         .contains(Code.EXECUTOR_REFUSING, Code.DAMAGED_KEY).isSorted();
   }
@@ -120,21 +120,21 @@ class ReliableExecutorTest {
     losing.loses = true;
     ManualMember n1 = member(losing, losing, Runnable::run);
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     CompletableFuture<?> activated = n1.driver().actors().activate(ActorId.of("a"));
-    n1.pass(LEASE.multipliedBy(4));
+    n1.advance(LEASE.multipliedBy(4));
     assertThat(joined).isNotDone();
     assertThat(activated).isNotDone();
     assertThat(n1.driver().health().complaints()).filteredOn(complaint -> complaint.code() == Code.EXECUTOR_STALLED)
         .isNotEmpty().allMatch(complaint -> complaint.text().endsWith("has started none for more than 2500 ms"));
     assertThat(losing.submissions).as("retried with backoff").isLessThan(20);
     losing.loses = false;
-    n1.pass(LEASE.multipliedBy(8));
+    n1.advance(LEASE.multipliedBy(8));
     assertThat(joined).isCompleted();
     assertThat(activated).isCompleted();
     List.copyOf(losing.lost).forEach(Runnable::run);
     assertThat(n1.listener().events()).containsOnlyOnce("joined n1");
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
 
@@ -149,12 +149,12 @@ class ReliableExecutorTest {
       Duration pause = Duration.ofNanos(executor.run());
       assertThat(pause).isPositive().isLessThan(Duration.ofMillis(5));
       for (int tries = 0; tries < 10; tries++) {
-        n1.pauses(pause);
+        n1.pauseFor(pause);
         pause = Duration.ofNanos(executor.run());
       }
       assertThat(pause).isGreaterThan(Duration.ofMillis(100));
       faulty.refusal = null;
-      n1.pauses(pause);
+      n1.pauseFor(pause);
       executor.run();
       executor.run();
       assertThat(executor.complaints()).isEmpty();
@@ -168,12 +168,12 @@ class ReliableExecutorTest {
     ManualMember n1 = member(losing, losing, losing);
     ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", losing, n1.environment().spare());
     executor.add(() -> {});
-    n1.pauses(Duration.ofNanos(executor.run()));
+    n1.pauseFor(Duration.ofNanos(executor.run()));
     executor.run();
     assertThat(executor.complaints()).extracting(Complaint::code).containsExactly(Code.EXECUTOR_STALLED);
     losing.lost.forEach(Runnable::run);
     executor.run();
-    n1.pauses(LEASE.multipliedBy(2));
+    n1.pauseFor(LEASE.multipliedBy(2));
     executor.add(() -> {});
     executor.run();
     assertThat(executor.complaints()).isEmpty();
@@ -185,7 +185,7 @@ class ReliableExecutorTest {
     faulty.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(faulty, faulty, faulty);
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     CompletableFuture<?> activated = n1.driver().actors().activate(ActorId.of("a"));
     n1.driver().close();
     assertThat(joined).isDone();
@@ -224,18 +224,18 @@ class ReliableExecutorTest {
     List<Complaint> complaints = new ArrayList<>();
     n1.listener().onEvent(event -> {
       if (event.equals("joined n1")) {
-        n1.pauses(LEASE);
+        n1.pauseFor(LEASE);
         complaints.addAll(n1.driver().health().complaints());
-        n1.pauses(Duration.ofMillis(1));
+        n1.pauseFor(Duration.ofMillis(1));
         complaints.addAll(n1.driver().health().complaints());
       }
     });
     n1.driver().join();
-    n1.pass(Duration.ofMillis(1));
+    n1.advance(Duration.ofMillis(1));
     assertThat(complaints).filteredOn(complaint -> complaint.code() == Code.LISTENER_BLOCKED)
         .containsExactly(new Complaint(Code.LISTENER_BLOCKED,
             "the listener has been in joined for 10001 ms; 0 more callbacks are queued"));
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
 
@@ -251,7 +251,7 @@ class ReliableExecutorTest {
       }
     });
     n1.driver().join();
-    n1.pass(Duration.ofMillis(1));
+    n1.advance(Duration.ofMillis(1));
     assertThat(thrown).isNotEmpty().hasOnlyElementsOfType(IllegalStateException.class);
     CompletableFuture<?> elsewhere = n1.openFuture();
     assertThatThrownBy(() -> elsewhere.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);

@@ -53,12 +53,12 @@ class ElectionFaultsTest {
   void a_resignation_during_an_outage_completes_when_the_lease_expires() {
     ManualMember.join(n1);
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     link.cut();
     CompletableFuture<Void> resigned = reports(n1).resign();
-    n1.pass(LEASE.dividedBy(2));
+    n1.advance(LEASE.dividedBy(2));
     assertThat(resigned).isNotDone();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(resigned).isCompleted();
   }
 
@@ -67,12 +67,12 @@ class ElectionFaultsTest {
     ManualMember.join(n1);
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     link.cut();
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
@@ -82,19 +82,19 @@ class ElectionFaultsTest {
     ManualMember.join(n1, n2);
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     reports(n2).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     long incarnation = n1.driver().process().incarnation();
     AtomicBoolean isPaused = new AtomicBoolean();
     link.onCall(call -> {
       if (call.name().equals(HookedLink.BEGIN) && !isPaused.getAndSet(true)) {
-        n1.pauses(timeUntilLeads(n2, n2));
+        n1.pauseFor(timeUntilLeads(n2, n2));
       }
     });
     ManualMember.timeUntil(isPaused::get, STEP, n1);
     assertThat(reports(n1).isLeader()).isFalse();
-    ManualMember.passInSteps(STEP, SOON, n1, n2);
+    ManualMember.advanceInSteps(STEP, SOON, n1, n2);
     assertThat(n1.driver().process().incarnation()).as("it was not failed").isEqualTo(incarnation);
     assertThat(n1.driver().process().lapses()).isPositive();
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
@@ -106,15 +106,15 @@ class ElectionFaultsTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n1).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     reports(n2).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     link.cut();
     CompletableFuture<Void> resigned = reports(n1).resign();
-    ManualMember.pass(LEASE.dividedBy(2), n1, n2);
+    ManualMember.advance(LEASE.dividedBy(2), n1, n2);
     assertThat(reports(n1).isLeader()).isFalse();
     link.heal();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(reports(n2).isLeader()).isTrue();
   }
@@ -123,20 +123,20 @@ class ElectionFaultsTest {
   void resigning_between_a_lease_expiry_and_reelection_clears_the_stored_leader() {
     ManualMember.join(n1);
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     AtomicBoolean fails = new AtomicBoolean(true);
     link.onCall(call -> {
       if (fails.get() && call.name().equals("get") && call.arguments().contains(RECORD)) {
         throw new StoreUnavailableException("injected failure");
       }
     });
-    n1.pauses(LEASE.multipliedBy(2));
-    n1.pass(LEASE);
+    n1.pauseFor(LEASE.multipliedBy(2));
+    n1.advance(LEASE);
     assertThat(n1.driver().health().leaseLeft()).isPositive();
     assertThat(reports(n1).isLeader()).isFalse();
     reports(n1).resign();
     fails.set(false);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(reports(n1).leader().join()).isEmpty();
   }
 
@@ -148,7 +148,7 @@ class ElectionFaultsTest {
     AtomicBoolean isPaused = new AtomicBoolean();
     link.tells(outcome -> {
       if (store.snapshot().get(RECORD) != null && !isPaused.getAndSet(true)) {
-        slow.pauses(LEASE.multipliedBy(2));
+        slow.pauseFor(LEASE.multipliedBy(2));
         passWithWork(LEASE, slow);
       }
       return outcome;
@@ -161,7 +161,7 @@ class ElectionFaultsTest {
   /** Advances time, and runs the queued worker tasks after each clock step. */
   private void passWithWork(Duration time, ManualMember... members) {
     for (long steps = time.dividedBy(STEP); steps > 0; steps--) {
-      ManualMember.passInSteps(STEP, STEP, members);
+      ManualMember.advanceInSteps(STEP, STEP, members);
       for (Runnable next = work.poll(); next != null; next = work.poll()) {
         next.run();
       }
@@ -172,13 +172,13 @@ class ElectionFaultsTest {
   void a_member_that_resigns_and_campaigns_during_an_outage_leads_again_afterwards() {
     ManualMember.join(n1);
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     link.cut();
     reports(n1).resign();
     CompletableFuture<Long> campaign = reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     link.heal();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(campaign).isCompletedWithValue(2L);
   }
 
@@ -187,10 +187,10 @@ class ElectionFaultsTest {
     ManualMember.join(n1);
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     CompletableFuture<Long> campaign = reports(n1).campaign();
-    n1.pass(STEP);
+    n1.advance(STEP);
     assertThat(campaign).isNotDone();
     link.tells(outcome -> outcome);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(campaign).isCompletedWithValue(1L);
   }
 
@@ -204,12 +204,12 @@ class ElectionFaultsTest {
     ManualMember.timeUntil(() -> reports(n2).leader().join().isPresent(), STEP, n1);
     CompletableFuture<Void> resigned = reports(n1).resign();
     link.tells(outcome -> outcome);
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(reports(n2).leader().join()).isEmpty();
     assertThat(events).isEmpty();
     reports(n2).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(reports(n2).isLeader()).isTrue();
   }
 
@@ -217,14 +217,14 @@ class ElectionFaultsTest {
   void a_member_can_leave_once_the_unknown_outcome_of_its_resignation_is_resolved() {
     ManualMember.join(n1);
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     CompletableFuture<Void> resigned = reports(n1).resign();
     CompletableFuture<Void> left = n1.driver().leave();
-    n1.pass(STEP);
+    n1.advance(STEP);
     assertThat(resigned).isNotDone();
     link.tells(outcome -> outcome);
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(resigned).isCompleted();
     assertThat(left).isCompleted();
   }
@@ -235,14 +235,14 @@ class ElectionFaultsTest {
     ManualMember candidate = withQueuedWorkers("n2", link);
     ManualMember.join(leader, candidate);
     reports(leader).campaign();
-    ManualMember.pass(LEASE, leader, candidate);
+    ManualMember.advance(LEASE, leader, candidate);
     CompletableFuture<Long> campaign = reports(candidate).campaign();
-    ManualMember.passInSteps(STEP, STEP, leader, candidate);
+    ManualMember.advanceInSteps(STEP, STEP, leader, candidate);
     AtomicInteger reads = new AtomicInteger();
     link.onCall(call -> {
       if (call.name().equals("close") && reads.getAndIncrement() == 0) {
         reports(leader).resign();
-        ManualMember.passInSteps(STEP, SOON, leader, candidate);
+        ManualMember.advanceInSteps(STEP, SOON, leader, candidate);
         assertThat(reports(leader).leader().join()).isEmpty();
       }
     });
@@ -250,7 +250,7 @@ class ElectionFaultsTest {
       for (Runnable next = work.poll(); next != null; next = work.poll()) {
         next.run();
       }
-      ManualMember.passInSteps(STEP, STEP, leader, candidate);
+      ManualMember.advanceInSteps(STEP, STEP, leader, candidate);
     }
     assertThat(reads).hasPositiveValue();
     assertThat(campaign).isCompletedWithValue(2L);
@@ -269,7 +269,7 @@ class ElectionFaultsTest {
     }, Runnable::run, new LeastLoaded());
     ManualMember.join(leader);
     reports(leader).campaign();
-    leader.pass(LEASE);
+    leader.advance(LEASE);
     Bytes led = store.snapshot().get(RECORD);
     assertThat(led).isNotNull();
     holds.set(true);
@@ -279,7 +279,7 @@ class ElectionFaultsTest {
       }
     });
     CompletableFuture<Void> left = leader.driver().leave();
-    leader.pass(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
+    leader.advance(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
     assertThat(left).isCompleted();
     assertThat(holds).isFalse();
     assertThat(store.snapshot().get(RECORD)).as("the specification has no such step").isEqualTo(led);
@@ -290,9 +290,9 @@ class ElectionFaultsTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n2).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     CompletableFuture<Long> campaign = reports(n1).campaign();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     AtomicBoolean hasFailed = new AtomicBoolean();
     link.onCall(call -> {
       if (call.name().equals("watch") && call.arguments().contains(WOKEN) && !hasFailed.getAndSet(true)) {
@@ -300,7 +300,7 @@ class ElectionFaultsTest {
       }
     });
     reports(n2).resign();
-    ManualMember.pass(LEASE.multipliedBy(10), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(10), n1, n2);
     assertThat(hasFailed).isTrue();
     assertThat(campaign).isCompletedWithValue(2L);
   }
@@ -309,16 +309,16 @@ class ElectionFaultsTest {
   void resigning_campaigning_and_resigning_with_unknown_outcomes_leaves_no_stored_leader() {
     ManualMember.join(n1);
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     hideWritesOfRecord();
     reports(n1).resign();
     link.cut();
-    n1.pass(Duration.ofNanos(1));
+    n1.advance(Duration.ofNanos(1));
     link.heal();
     reports(n1).campaign();
     ManualMember.timeUntil(() -> reports(n1).leader().join().isPresent(), STEP, n1);
     CompletableFuture<Void> resigned = reports(n1).resign();
-    n1.pass(LEASE.multipliedBy(10));
+    n1.advance(LEASE.multipliedBy(10));
     assertThat(resigned).isCompleted();
     assertThat(reports(n1).leader().join()).isEmpty();
   }
@@ -371,7 +371,7 @@ class ElectionFaultsTest {
     passWithWork(LEASE, stuck, n2);
     reports(n2).campaign();
     passWithWork(LEASE, stuck, n2);
-    stuck.isSuspended(LEASE);
+    stuck.suspendFor(LEASE);
     passWithWork(LEASE, stuck, n2);
     assertThat(events).containsExactly("n1 false, n2 false", "n1 false, n2 true");
   }
@@ -383,7 +383,7 @@ class ElectionFaultsTest {
     ManualMember.join(stuck, n2);
     reports(stuck).openWhileLeading(() -> {
       reports(n2).campaign();
-      stuck.isSuspended(LEASE);
+      stuck.suspendFor(LEASE);
       passWithWork(ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(3)), stuck, n2);
       events.add("n1 " + reports(stuck).isLeader() + ", n2 " + reports(n2).isLeader());
       reports(stuck).resign();
@@ -418,8 +418,8 @@ class ElectionFaultsTest {
     CompletableFuture<Long> campaign = reports(slow).campaign();
     passWithWork(LEASE, n1, n2, slow);
     long incarnation = n1.driver().process().incarnation();
-    n1.pauses(timeUntilLeads(n2, n2, slow));
-    ManualMember.passInSteps(STEP, SOON, n1, n2, slow);
+    n1.pauseFor(timeUntilLeads(n2, n2, slow));
+    ManualMember.advanceInSteps(STEP, SOON, n1, n2, slow);
     assertThat(n1.driver().process().incarnation()).as("it was not failed").isEqualTo(incarnation);
     reports(n1).resign();
     passWithWork(LEASE, n1, n2, slow);
@@ -432,12 +432,12 @@ class ElectionFaultsTest {
     ManualMember.join(n1);
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
-    n1.pass(SOON);
-    n1.isSuspended(LEASE);
+    n1.advance(SOON);
+    n1.suspendFor(LEASE);
     assertThat(reports(n1).isLeader()).as("a job returns now").isFalse();
     // Undo the jump of the wall clock.
-    n1.isSuspended(LEASE.negated());
-    n1.pass(LEASE);
+    n1.suspendFor(LEASE.negated());
+    n1.advance(LEASE);
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
@@ -447,12 +447,12 @@ class ElectionFaultsTest {
     StoreFixture.commit(store, transaction -> transaction.set(RECORD, Bytes.of((byte) 9)));
     CompletableFuture<Long> damaged = reports(n1).campaign();
     CompletableFuture<Long> intact = n1.driver().election("bills").campaign();
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(intact).isCompletedWithValue(1L);
     assertThat(damaged).isNotDone();
     assertThat(n1.complainsOf(Complaint.Code.DAMAGED_KEY)).isTrue();
     StoreFixture.commit(store, transaction -> transaction.clear(RECORD));
-    n1.pass(LEASE);
+    n1.advance(LEASE);
     assertThat(damaged).isCompletedWithValue(1L);
   }
 
@@ -461,13 +461,13 @@ class ElectionFaultsTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n1).campaign();
-    ManualMember.pass(SOON, n1, n2);
+    ManualMember.advance(SOON, n1, n2);
     reports(n2).campaign();
     link.cut();
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().multipliedBy(2), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().multipliedBy(2), n1, n2);
     assertThat(reports(n2).isLeader()).isTrue();
     link.heal();
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     assertThat(reports(n1).isLeader()).isFalse();
     reports(n2).resign();
     assertThat(timeUntilLeads(n1, n1, n2)).isLessThan(SOON);

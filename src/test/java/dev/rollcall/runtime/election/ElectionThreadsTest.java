@@ -65,7 +65,7 @@ class ElectionThreadsTest {
         runs.set(false);
       }
     });
-    Await.opened(begun);
+    Await.latch(begun);
     AtomicBoolean ranThen = new AtomicBoolean();
     CompletableFuture<Void> other = reports(1).campaign().thenAccept(term -> ranThen.set(runs.get()));
     member(0).close();
@@ -118,7 +118,7 @@ class ElectionThreadsTest {
       begun.countDown();
       mayEnd.join(); // Ignores interrupts.
     });
-    Await.opened(begun);
+    Await.latch(begun);
     Await.result(reports(0).resign());
     CompletableFuture<Long> again = reports(0).campaign();
     assertThatThrownBy(() -> again.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
@@ -134,7 +134,7 @@ class ElectionThreadsTest {
     reports(0).listen(new ElectionListener() {
       @Override
       public void gained(long term) {
-        Await.opened(released);
+        Await.latch(released);
       }
     });
     Await.result(reports(0).campaign());
@@ -155,7 +155,7 @@ class ElectionThreadsTest {
     reports(0).listen(new ElectionListener() {
       @Override
       public void lost(long term) {
-        Await.opened(released);
+        Await.latch(released);
       }
     });
     Await.result(reports(0).campaign());

@@ -65,7 +65,7 @@ class ElectionsTest {
     for (ManualMember member : members) {
       reports(member).listen(listener(member.context().self().value(), events));
       reports(member).campaign();
-      ManualMember.passInSteps(STEP, SOON, members);
+      ManualMember.advanceInSteps(STEP, SOON, members);
     }
     assertThat(reports(members[0]).isLeader()).isTrue();
     return members;
@@ -81,7 +81,7 @@ class ElectionsTest {
     reports(n1).listen(listener("n1", events));
     CompletableFuture<Long> campaign = reports(n1).campaign();
     assertThat(campaign).isNotDone();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(campaign).isCompletedWithValue(1L);
     assertThat(reports(n1).campaign()).as("it leads already").isCompletedWithValue(1L);
     assertThat(reports(n1).fence().orElseThrow().token()).isEqualTo(1);
@@ -94,10 +94,10 @@ class ElectionsTest {
   void a_campaign_started_before_the_join_succeeds_after_it() {
     ManualMember n1 = new ManualMember("n1", store);
     CompletableFuture<Long> campaign = reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(campaign).isNotDone();
     n1.driver().join();
-    n1.pass(ManualMember.SETTINGS.pollInterval());
+    n1.advance(ManualMember.SETTINGS.pollInterval());
     assertThat(campaign).isCompletedWithValue(1L);
   }
 
@@ -106,7 +106,7 @@ class ElectionsTest {
     ManualMember[] members = campaigning(3);
     Fence old = reports(members[0]).fence().orElseThrow();
     CompletableFuture<Void> resigned = reports(members[0]).resign();
-    ManualMember.passInSteps(STEP, SOON, members);
+    ManualMember.advanceInSteps(STEP, SOON, members);
     assertThat(resigned).isCompleted();
     assertThat(events.subList(0, 2)).containsExactly("n1 gained 1", "n1 lost 1");
     assertThat(events).hasSize(3);
@@ -123,12 +123,12 @@ class ElectionsTest {
     ManualMember[] members = campaigning(2);
     members[0].listener().onEvent(event -> events.add("n1 received " + event));
     members[0].driver().leave();
-    ManualMember.passInSteps(STEP, LEASE, members);
+    ManualMember.advanceInSteps(STEP, LEASE, members);
     assertThat(events).containsSubsequence("n1 lost 1", "n1 received left n1");
     assertThat(reports(members[1]).isLeader()).isTrue();
     members[0].driver().join();
     members[1].driver().leave();
-    ManualMember.passInSteps(STEP, LEASE, members);
+    ManualMember.advanceInSteps(STEP, LEASE, members);
     assertThat(reports(members[0]).isLeader()).as("it is still a candidate").isTrue();
   }
 
@@ -138,11 +138,11 @@ class ElectionsTest {
     List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();
     for (ManualMember member : members) {
       names.forEach(name -> member.driver().election(name).campaign());
-      ManualMember.passInSteps(STEP, SOON, members);
+      ManualMember.advanceInSteps(STEP, SOON, members);
     }
     assertThat(names).allMatch(name -> members[0].driver().election(name).isLeader());
     ManualMember[] others = {members[1], members[2], members[3]};
-    ManualMember.passInSteps(STEP, LEASE.multipliedBy(3), members);
+    ManualMember.advanceInSteps(STEP, LEASE.multipliedBy(3), members);
     Duration took = ManualMember.timeUntil(() -> names.stream().allMatch(
         name -> List.of(others).stream().anyMatch(member -> member.driver().election(name).isLeader())), STEP, others);
     assertThat(took).isLessThan(FAILOVER);
@@ -164,8 +164,8 @@ class ElectionsTest {
     for (ManualMember member : members) {
       names.forEach(name -> member.driver().election(name).campaign());
     }
-    ManualMember.passInSteps(Duration.ofMillis(1), SOON, members);
-    assertThat(members).allMatch(member -> member.triedInVain().stream().noneMatch(step -> step.contains("Actor")));
+    ManualMember.advanceInSteps(Duration.ofMillis(1), SOON, members);
+    assertThat(members).allMatch(member -> member.refusedSteps().stream().noneMatch(step -> step.contains("Actor")));
     assertThat(names).allMatch(
         name -> List.of(members).stream().anyMatch(member -> member.driver().election(name).isLeader()));
     assertThat(commits).hasValueLessThan(names.size() / 10);
@@ -178,17 +178,17 @@ class ElectionsTest {
     n2.driver().join();
     CompletableFuture<Long> campaign = reports(n2).campaign();
     CompletableFuture<Long> other = reports(n2).campaign();
-    ManualMember.pass(LEASE, members[0], n2);
+    ManualMember.advance(LEASE, members[0], n2);
     campaign.cancel(false);
     reports(members[0]).resign();
-    ManualMember.pass(LEASE, members[0], n2);
+    ManualMember.advance(LEASE, members[0], n2);
     assertThat(other).as("the second campaign is still open").isCompletedWithValue(2L);
     reports(members[0]).campaign();
     CompletableFuture<Long> third = reports(members[0]).campaign();
-    ManualMember.pass(LEASE, members[0], n2);
+    ManualMember.advance(LEASE, members[0], n2);
     third.cancel(false);
     reports(n2).resign();
-    ManualMember.pass(LEASE, members[0], n2);
+    ManualMember.advance(LEASE, members[0], n2);
     assertThat(reports(members[0]).isLeader()).isTrue();
   }
 
@@ -196,12 +196,12 @@ class ElectionsTest {
   void a_member_stops_being_a_candidate_when_its_only_campaign_is_cancelled_or_times_out() {
     ManualMember[] members = joined(2);
     reports(members[0]).campaign();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     reports(members[1]).campaign().cancel(false);
     reports(members[1]).campaign().completeExceptionally(new TimeoutException());
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     reports(members[0]).resign();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     assertThat(reports(members[1]).leader().join()).isEmpty();
   }
 
@@ -209,9 +209,9 @@ class ElectionsTest {
   void resigning_cancels_a_pending_campaign() {
     ManualMember[] members = joined(2);
     reports(members[0]).campaign();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     CompletableFuture<Long> campaign = reports(members[1]).campaign();
-    ManualMember.pass(LEASE, members);
+    ManualMember.advance(LEASE, members);
     assertThat(reports(members[1]).resign()).isCompleted();
     assertThat(campaign).isCancelled();
   }
@@ -221,7 +221,7 @@ class ElectionsTest {
     ManualMember n1 = campaigning(1)[0];
     CompletableFuture<Void> resigned = reports(n1).resign();
     CompletableFuture<Long> again = reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(resigned).isCompleted();
     assertThat(again).isCompletedWithValue(2L);
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
@@ -243,7 +243,7 @@ class ElectionsTest {
     });
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(reports(n1).isLeader()).isTrue();
     reports(n1).resign();
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
@@ -259,13 +259,13 @@ class ElectionsTest {
       }
       return () -> events.add("closed");
     });
-    ManualMember.pass(SOON, members);
+    ManualMember.advance(SOON, members);
     assertThat(reports(members[0]).isLeader()).isFalse();
     reports(members[1]).campaign();
-    ManualMember.pass(SOON, members);
+    ManualMember.advance(SOON, members);
     assertThat(reports(members[1]).isLeader()).isTrue();
     isBroken.set(false);
-    ManualMember.pass(LEASE.multipliedBy(2), members);
+    ManualMember.advance(LEASE.multipliedBy(2), members);
     reports(members[1]).resign();
     assertThat(timeUntilLeads(members[0], members)).isLessThan(SOON);
     reports(members[0]).resign();
@@ -283,13 +283,13 @@ class ElectionsTest {
       return () -> {};
     });
     for (long steps = LEASE.multipliedBy(4).dividedBy(SOON); steps > 0; steps--) {
-      n1.pass(SOON);
+      n1.advance(SOON);
       assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Complaint.Code.JOB_FAILED,
           "the job of election reports threw, so this member gave up leadership: "
               + "java.lang.IllegalStateException: no printer"));
     }
     isBroken.set(false);
-    n1.pass(LEASE.multipliedBy(2));
+    n1.advance(LEASE.multipliedBy(2));
     assertThat(reports(n1).isLeader()).isTrue();
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
@@ -303,9 +303,9 @@ class ElectionsTest {
         events.add(service);
         return () -> events.add(service + " closed");
       });
-      n1.pass(SOON);
+      n1.advance(SOON);
       reports(n1).resign();
-      n1.pass(SOON);
+      n1.advance(SOON);
     }
     assertThat(events).containsExactly("service 1", "service 1 closed", "service 2", "service 2 closed", "service 3",
         "service 3 closed");

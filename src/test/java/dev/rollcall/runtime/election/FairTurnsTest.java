@@ -95,7 +95,7 @@ class FairTurnsTest {
       while (!delayed.isEmpty() && delayed.element().getKey() <= now) {
         delayed.remove().getValue().run();
       }
-      Arrays.stream(members).forEach(member -> member.pass(TICK));
+      Arrays.stream(members).forEach(member -> member.advance(TICK));
       contenders.forEach(contender -> contender.tick(holdTicks));
       done = contenders.stream().mapToInt(contender -> contender.turns).sum();
     }

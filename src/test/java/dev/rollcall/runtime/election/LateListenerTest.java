@@ -31,7 +31,7 @@ class LateListenerTest {
     reports.listen(recorder());
     ManualMember.join(n1);
     reports.campaign();
-    ManualMember.pass(SOON, n1);
+    ManualMember.advance(SOON, n1);
   }
 
   private ElectionListener recorder() {
@@ -50,8 +50,8 @@ class LateListenerTest {
 
   @Test
   void a_delayed_election_listener_is_not_notified_of_a_term_whose_lease_has_expired() {
-    leadWhileTheFirstListener(() -> n1.pauses(ManualMember.CONFIG.leaseDuration()));
-    ManualMember.pass(SOON, n1);
+    leadWhileTheFirstListener(() -> n1.pauseFor(ManualMember.CONFIG.leaseDuration()));
+    ManualMember.advance(SOON, n1);
 
     assertThat(events).containsExactly("gained 2");
   }
@@ -59,10 +59,10 @@ class LateListenerTest {
   @Test
   void an_election_listener_added_after_the_lease_has_expired_is_not_notified_of_that_term() {
     leadWhileTheFirstListener(() -> {
-      n1.pauses(ManualMember.CONFIG.leaseDuration());
+      n1.pauseFor(ManualMember.CONFIG.leaseDuration());
       reports.listen(recorder());
     });
-    ManualMember.pass(SOON, n1);
+    ManualMember.advance(SOON, n1);
 
     assertThat(events).containsExactly("gained 2", "gained 2");
   }

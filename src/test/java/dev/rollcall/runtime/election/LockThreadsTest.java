@@ -165,7 +165,7 @@ class LockThreadsTest {
       public void lockRequested(String lock, String result, Duration waited) {
         if (result.equals("acquired") && askedAgain.getCount() > 0) {
           caller.interrupt();
-          Await.opened(askedAgain);
+          Await.latch(askedAgain);
         }
       }
     };

@@ -56,7 +56,7 @@ class LocksTest {
   }
 
   private void settle() {
-    ManualMember.passInSteps(STEP, SOON, n1, n2);
+    ManualMember.advanceInSteps(STEP, SOON, n1, n2);
   }
 
   private void check(Fence fence) {
@@ -142,11 +142,11 @@ class LocksTest {
     CompletableFuture<Held> other = request(n2);
     Duration took = ManualMember.timeUntil(other::isDone, STEP, n2);
     assertThat(took).isLessThan(ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG));
-    n1.pauses(took);
+    n1.pauseFor(took);
     assertThat(held.isHeld()).isFalse();
     assertThatThrownBy(() -> check(held.fence())).isInstanceOf(StaleFenceException.class);
     granted(other).close();
-    ManualMember.pass(DRAIN.plus(LEASE), n1, n2);
+    ManualMember.advance(DRAIN.plus(LEASE), n1, n2);
     assertThat(held.lost().toCompletableFuture()).isCompleted();
     assertThat(neighbour).isNotDone();
     assertThatThrownBy(n1.driver().lock("stock")::tryAcquire).isInstanceOf(StoreUnavailableException.class)
@@ -162,7 +162,7 @@ class LocksTest {
     Held held = granted(request(n1));
     CompletableFuture<Held> other = request(n2);
     CompletableFuture<Void> left = n1.driver().leave();
-    ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
+    ManualMember.advance(DRAIN.dividedBy(2), n1, n2);
     assertThat(held.lost().toCompletableFuture()).isCompleted();
     assertThat(List.of(left, other)).noneMatch(CompletableFuture::isDone);
     assertThat(n1.driver().health().complaints()).singleElement().asString()
@@ -192,7 +192,7 @@ class LocksTest {
     Held held = granted(request(n1));
     CompletableFuture<Held> other = request(n2);
     CompletableFuture<Void> left = n1.driver().leave();
-    ManualMember.pass(DRAIN.plus(LEASE), n1, n2);
+    ManualMember.advance(DRAIN.plus(LEASE), n1, n2);
     assertThat(left).isCompleted();
     assertThat(granted(other).term()).isGreaterThan(held.term());
   }
@@ -213,7 +213,7 @@ class LocksTest {
     CompletableFuture<Held> waiter = request(n1);
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, n1.context().keys())
         .putEviction(n1.context().self(), n1.driver().process().incarnation()));
-    ManualMember.pass(LEASE.multipliedBy(4), n1, n2);
+    ManualMember.advance(LEASE.multipliedBy(4), n1, n2);
     assertThat(waiter).isCompletedExceptionally();
     assertThatThrownBy(waiter::join).hasMessageContaining("n1 must join again");
   }
@@ -248,7 +248,7 @@ class LocksTest {
     for (int i = 0; i < 20; i++) {
       names.add(useOnce("order-" + i, i % 2 == 0));
     }
-    ManualMember.pass(LEASE, n1, n2);
+    ManualMember.advance(LEASE, n1, n2);
     Await.until("the names are collected", () -> {
       System.gc();
       return names.stream().allMatch(name -> name.get() == null);
@@ -257,7 +257,7 @@ class LocksTest {
 
   /** Contends for a lock once, and returns a weak reference to the member's internal name for it. */
   private WeakReference<String> useOnce(String name, boolean givesUp) {
-    Held other = n2.awaits(n2.driver().lock(name).acquireAsync());
+    Held other = n2.advanceUntilDone(n2.driver().lock(name).acquireAsync());
     CompletableFuture<Held> request = n1.driver().lock(name).acquireAsync();
     settle();
     if (givesUp) {
@@ -282,8 +282,8 @@ class LocksTest {
   void long_names_and_names_with_special_characters_identify_distinct_locks() {
     for (String name : List.of("a@example.org", "/var/a b", "YQ+/==", "\0", "?", "\ud800", "\udc00", "x".repeat(123),
         "x".repeat(124), "x".repeat(1024))) {
-      assertThat(n1.awaits(n1.driver().lock(name).tryAcquireAsync())).isPresent();
-      assertThat(n2.awaits(n2.driver().lock(name).tryAcquireAsync())).isEmpty();
+      assertThat(n1.advanceUntilDone(n1.driver().lock(name).tryAcquireAsync())).isPresent();
+      assertThat(n2.advanceUntilDone(n2.driver().lock(name).tryAcquireAsync())).isEmpty();
     }
     assertThat(
         List.of("lock-" + "x".repeat(123), "lock:89d0c8d17b7bd13e58b56f683b2a15a1f9421a7384dd0587c23595345747aa02"))
@@ -317,10 +317,10 @@ class LocksTest {
     Held held = granted(request(n2));
     CompletableFuture<Held> waiter = request(n1);
     MemberLock lock = n1.driver().lock("stock");
-    assertThat(n1.awaits(lock.tryAcquireAsync())).isEmpty();
+    assertThat(n1.advanceUntilDone(lock.tryAcquireAsync())).isEmpty();
 
     link.cut();
-    assertThatThrownBy(() -> n1.awaits(lock.tryAcquireAsync())).hasCauseInstanceOf(StoreUnavailableException.class)
+    assertThatThrownBy(() -> n1.advanceUntilDone(lock.tryAcquireAsync())).hasCauseInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("the store did not answer");
     link.heal();
     held.close();

@@ -84,9 +84,9 @@ class FailureLogTest {
     driver.join();
     fails.set(true);
     for (int i = 0; i < 10; i++) {
-      n1.pauses(ManualMember.SETTINGS.pollInterval().multipliedBy(2));
+      n1.pauseFor(ManualMember.SETTINGS.pollInterval().multipliedBy(2));
       assertThatThrownBy(driver::run).isInstanceOf(IllegalStateException.class);
     }
-    assertThat(n1.measured()).filteredOn(line -> line.startsWith("paused")).hasSize(1);
+    assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("paused")).hasSize(1);
   }
 }

@@ -61,9 +61,9 @@ class MemberThreadTest {
     CountDownLatch slow = new CountDownLatch(1);
     assertThat(member.request(() -> {
       begun.countDown();
-      Await.opened(slow);
+      Await.latch(slow);
     })).isTrue();
-    Await.opened(begun);
+    Await.latch(begun);
     assertThat(member.request(() -> done.add("first"))).isTrue();
     member.end();
     assertThat(member.request(() -> done.add("second"))).isTrue();

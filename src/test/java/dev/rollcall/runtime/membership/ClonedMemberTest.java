@@ -35,7 +35,7 @@ class ClonedMemberTest {
     clone.changeGoal(Goal::askedToJoin);
     RecoverTask recoverTask = new RecoverTask(clone, new ViewSync(clone), new RejoinDelay(clone));
     recoverTask.run();
-    original.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(2));
+    original.advance(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(2));
     MemorySnapshot contents = store.snapshot();
 
     clone.take(SendHeartbeat.class, outcome -> {});
@@ -45,7 +45,7 @@ class ClonedMemberTest {
     assertThat(clone.goal()).isInstanceOf(Goal.Terminal.class);
     assertThat(machine.listener().events()).containsExactly("superseded");
     assertThat(store.snapshot()).isEqualTo(contents);
-    original.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
+    original.advance(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
     assertThat(original.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(original.listener().events()).doesNotContain("superseded");
   }
@@ -63,7 +63,7 @@ class ClonedMemberTest {
       default -> Fault.NONE;
     }));
     member.driver().join();
-    member.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(200));
+    member.advance(ManualMember.CONFIG.leaseDuration().multipliedBy(200));
     assertThat(member.driver().state()).as(repeat).isEqualTo(NodeState.ACTIVE);
     assertThat(member.listener().events()).as(repeat).doesNotContain("superseded", "failed n1");
     assertThat(new Registry(store.snapshot(), new Keys("test")).record(member.context().self()).incarnation())

@@ -25,7 +25,7 @@ class EvictionTest {
 
   private void joins() {
     n1.driver().join();
-    n1.pass(Duration.ofSeconds(1));
+    n1.advance(Duration.ofSeconds(1));
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
@@ -33,13 +33,13 @@ class EvictionTest {
   void an_evicted_member_leaves_within_a_refresh_interval_and_rejoins_only_on_request() {
     joins();
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 2)).isTrue();
-    n1.pass(REFRESH);
+    n1.advance(REFRESH);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(n1.listener().events()).containsSubsequence("evicted", "left n1").containsOnlyOnce("evicted");
-    n1.pass(REFRESH.multipliedBy(10));
+    n1.advance(REFRESH.multipliedBy(10));
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     joins();
-    n1.pass(REFRESH.multipliedBy(10));
+    n1.advance(REFRESH.multipliedBy(10));
     assertThat(n1.driver().state()).as("the eviction was for an earlier incarnation").isEqualTo(NodeState.ACTIVE);
   }
 
@@ -55,11 +55,11 @@ class EvictionTest {
     joins();
     ManualMember n2 = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded());
     n2.driver().join();
-    n2.pass(Duration.ofSeconds(1));
+    n2.advance(Duration.ofSeconds(1));
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 2)).isTrue();
-    n1.pauses(Duration.ofMinutes(1));
-    n2.pass(Duration.ofMinutes(1));
-    n1.pass(REFRESH.multipliedBy(3));
+    n1.pauseFor(Duration.ofMinutes(1));
+    n2.advance(Duration.ofMinutes(1));
+    n1.advance(REFRESH.multipliedBy(3));
     assertThat(n1.listener().events()).containsSubsequence("failed n1", "evicted");
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
   }

@@ -34,7 +34,7 @@ class JoinStatusTest {
   @Test
   void the_reason_for_a_waiting_join_is_logged_once_per_wait() {
     status.waitsForStore();
-    n1.pauses(LEASE);
+    n1.pauseFor(LEASE);
     status.waitsForStore();
     assertThat(logged).containsExactly("the store, which cannot be reached");
     status.waitsForNothing();
@@ -47,7 +47,7 @@ class JoinStatusTest {
     for (int i = 0; i < 40; i++) {
       status.waitsForStore();
       waitsForIncarnation(i);
-      n1.pauses(LEASE.dividedBy(10));
+      n1.pauseFor(LEASE.dividedBy(10));
     }
     assertThat(logged).hasSizeBetween(4, 5);
   }
@@ -55,7 +55,7 @@ class JoinStatusTest {
   @Test
   void a_waiting_join_is_logged_again_when_a_different_incarnation_blocks_it() {
     waitsForIncarnation(1);
-    n1.pauses(LEASE);
+    n1.pauseFor(LEASE);
     waitsForIncarnation(2);
     assertThat(logged).hasSize(2).last().asString().contains("incarnation 2");
   }

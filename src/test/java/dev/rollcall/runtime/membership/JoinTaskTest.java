@@ -49,7 +49,7 @@ class JoinTaskTest {
   private ManualMember joined(String id) {
     ManualMember member = new ManualMember(id, store);
     timeToJoin(member);
-    member.pass(POLL);
+    member.advance(POLL);
     return member;
   }
 
@@ -60,8 +60,8 @@ class JoinTaskTest {
     joined.thenRun(() -> ended.set(member.context().clock().getAsLong()));
     while (!joined.isDone()) {
       assertThat(Duration.ofNanos(member.context().clock().getAsLong() - began)).isLessThan(TIMEOUT.multipliedBy(4));
-      member.pass(TICK);
-      ManualMember.passInSteps(TICK, TICK, others);
+      member.advance(TICK);
+      ManualMember.advanceInSteps(TICK, TICK, others);
     }
     assertThat(joined.join().contains(member.context().self())).isTrue();
     assertThat(member.driver().state()).isEqualTo(NodeState.ACTIVE);
@@ -82,15 +82,15 @@ class JoinTaskTest {
   void a_restarted_single_node_takes_over_its_record_once_the_old_lease_has_expired() {
     joined("n1");
     ManualMember next = new ManualMember("n1", store);
-    next.pass(POLL);
+    next.advance(POLL);
     next.driver().join();
-    next.pass(POLL.multipliedBy(2));
+    next.advance(POLL.multipliedBy(2));
     assertThat(next.driver().health().waitingFor()).contains("another process of n1: incarnation 2, Active, "
         + "address n1:1; no heartbeat seen since 1970-01-01T00:00:02.500Z; without one, its record is taken over at "
         + "1970-01-01T00:00:12.603Z at the earliest");
     assertThat(timeToJoin(next)).isBetween(SILENT.minus(POLL.multipliedBy(2)), SILENT.minus(POLL).plus(BACKOFF));
     assertThat(registry().existingRecord(NodeId.of("n1")).incarnation()).isGreaterThan(2);
-    next.pass(POLL);
+    next.advance(POLL);
     assertThat(next.driver().process().believesPrimary()).isTrue();
   }
 
@@ -98,7 +98,7 @@ class JoinTaskTest {
   void a_new_process_of_a_failed_node_joins_immediately() {
     joined("n1");
     ManualMember n2 = joined("n2");
-    n2.pass(TIMEOUT.plus(POLL));
+    n2.advance(TIMEOUT.plus(POLL));
     assertThat(registry().state(NodeId.of("n1"))).isEqualTo(NodeState.FAILED);
     assertThat(timeToJoin(new ManualMember("n1", store))).isLessThan(AT_ONCE);
     assertThat(registry().failures(NodeId.of("n1")).orElseThrow().count()).isEqualTo(1);
@@ -109,7 +109,7 @@ class JoinTaskTest {
     ManualMember other = joined("n1");
     ManualMember second = new ManualMember("n1", store);
     second.driver().join();
-    ManualMember.pass(TIMEOUT.multipliedBy(2), other, second);
+    ManualMember.advance(TIMEOUT.multipliedBy(2), other, second);
     assertThat(second.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(second.driver().health().waitingFor().orElseThrow())
         .startsWith("another process of n1 lives: incarnation 2, Active, address n1:1; ")
@@ -127,10 +127,10 @@ class JoinTaskTest {
     probes.cutFrom("n1", "n2");
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     n3.driver().join();
-    n3.pass(POLL.multipliedBy(3));
+    n3.advance(POLL.multipliedBy(3));
     assertThat(n3.driver().state()).isEqualTo(NodeState.JOINING);
     assertThat(n3.driver().health().waitingFor().orElseThrow()).contains("needs 2; no answer from n1 n2");
-    assertThat(n3.triedInVain()).as("once a poll").hasSizeBetween(3, 4);
+    assertThat(n3.refusedSteps()).as("once a poll").hasSizeBetween(3, 4);
     probes.heal();
     assertThat(timeToJoin(n3)).isLessThanOrEqualTo(POLL.multipliedBy(3).dividedBy(2));
     assertThat(n3.driver().health().waitingFor()).isEmpty();
@@ -145,7 +145,7 @@ class JoinTaskTest {
     ManualMember n2 = new ManualMember("n2", scripted);
     assertThat(timeToJoin(n2)).isBetween(Duration.ofMillis(20), POLL);
     n2.driver().leave();
-    n2.pass(TICK);
+    n2.advance(TICK);
     conflicts.set(3);
     assertThat(timeToJoin(n2)).as("the first pause is short again").isLessThan(Duration.ofMillis(10));
   }
@@ -157,7 +157,7 @@ class JoinTaskTest {
     link.cut();
     ManualMember n2 = new ManualMember("n2", link);
     n2.driver().join();
-    n2.pass(TIMEOUT);
+    n2.advance(TIMEOUT);
     assertThat(n2.driver().health().waitingFor()).contains("the store, which cannot be reached");
     assertThat(n2.driver().health().storeReachable()).isFalse();
     link.heal();
@@ -180,7 +180,7 @@ class JoinTaskTest {
       transaction.tryCommit();
     }
     second.driver().join();
-    second.pass(ManualMember.CONFIG.leaseDuration().dividedBy(2));
+    second.advance(ManualMember.CONFIG.leaseDuration().dividedBy(2));
     assertThat(second.driver().health().waitingFor().orElse("nothing"))
         .startsWith("another process of n1: incarnation 2, " + state.specName() + ", address first:1; ")
         .contains(beats ? "taken over at " : "it has no heartbeat, so it is never taken over");
@@ -196,10 +196,10 @@ class JoinTaskTest {
     probes.cutFrom("n1", "n2");
     ManualMember n4 = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     n4.driver().join();
-    n4.pass(POLL.dividedBy(2));
+    n4.advance(POLL.dividedBy(2));
     assertThat(n4.driver().health().waitingFor().orElseThrow()).contains("reaches 2 of 4");
     n1.driver().leave();
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(timeToJoin(n4)).isLessThan(TICK);
   }
 
@@ -227,20 +227,20 @@ class JoinTaskTest {
     HookedLink link = new HookedLink(store);
     ManualMember second = new ManualMember("n1", link);
     second.driver().join();
-    second.pass(POLL.dividedBy(2));
+    second.advance(POLL.dividedBy(2));
     Optional<String> status = second.driver().health().waitingFor();
     AtomicInteger begun = new AtomicInteger();
     link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
-    second.isSuspended(Duration.ofMillis(5));
-    second.pass(POLL.multipliedBy(2));
+    second.suspendFor(Duration.ofMillis(5));
+    second.advance(POLL.multipliedBy(2));
     assertThat(second.driver().health().waitingFor()).isEqualTo(status);
     assertThat(begun.get()).as("twice a poll").isLessThanOrEqualTo(5);
     link.cut();
-    second.pass(POLL);
+    second.advance(POLL);
     assertThat(second.driver().health().waitingFor()).contains("the store, which cannot be reached");
     assertThat(second.driver().health().storeReachable()).isFalse();
     link.heal();
-    second.pass(BACKOFF);
+    second.advance(BACKOFF);
     assertThat(second.driver().health().waitingFor().orElseThrow()).startsWith("another process of n1");
     assertThat(second.driver().health().storeReachable()).isTrue();
   }
@@ -254,7 +254,7 @@ class JoinTaskTest {
     probes.cutFrom("n1", "n2");
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     n3.driver().join();
-    n3.pass(TICK);
+    n3.advance(TICK);
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, KEYS);
       registry.putRecord(NodeId.of("n3"), registry.existingRecord(NodeId.of("n3")).to(NodeState.ACTIVE));
@@ -268,15 +268,15 @@ class JoinTaskTest {
   void a_member_marked_failed_during_a_pause_rejoins_without_health_issues() {
     ManualMember n1 = joined("n1");
     ManualMember n2 = joined("n2");
-    n1.pass(TIMEOUT.plus(POLL));
+    n1.advance(TIMEOUT.plus(POLL));
     assertThat(registry().state(NodeId.of("n2"))).isEqualTo(NodeState.FAILED);
-    n2.pauses(TIMEOUT.plus(POLL));
-    n2.pass(TICK);
+    n2.pauseFor(TIMEOUT.plus(POLL));
+    n2.advance(TICK);
     assertThat(n2.listener().events()).contains("failed n2");
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     for (int i = 0; i < 10; i++) {
       assertThat(n2.driver().health().complaints()).isEmpty();
-      ManualMember.pass(POLL.dividedBy(2), n1, n2);
+      ManualMember.advance(POLL.dividedBy(2), n1, n2);
     }
   }
 
@@ -286,23 +286,23 @@ class JoinTaskTest {
     HookedLink link = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", link);
     timeToJoin(n1);
-    n1.pass(POLL);
+    n1.advance(POLL);
     ManualMember n2 = joined("n2");
     long incarnation = n1.driver().process().incarnation();
     Duration enough = TIMEOUT.plus(POLL.multipliedBy(2));
-    n2.pass(enough);
+    n2.advance(enough);
     assertThat(n2.driver().process().primaryTerm()).isGreaterThan(n1.driver().process().primaryTerm());
     n1.listener().clear();
     if (paused) {
-      n1.pauses(enough);
+      n1.pauseFor(enough);
     } else {
       link.cut();
-      n1.pass(enough);
+      n1.advance(enough);
       link.heal();
     }
     assertThat(n1.driver().process().isPrimary(n1.context().reading())).isFalse();
     assertThat(n1.driver().state()).as("it cannot know").isEqualTo(NodeState.ACTIVE);
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2);
     assertThat(n1.listener().events()).containsSubsequence("leaseLost", "failed n1", "leaseRegained")
         .contains("joined n1")
         .doesNotContain("viewChanged []").noneMatch(event -> event.startsWith("left"));
@@ -320,10 +320,10 @@ class JoinTaskTest {
     probes.cutFrom("n1", "n2");
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS, probes);
     CompletableFuture<MembershipView> joined = n3.driver().join();
-    n3.pass(TICK);
+    n3.advance(TICK);
     assertThat(n3.driver().state()).isEqualTo(NodeState.JOINING);
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.node(NodeId.of("n2")), Bytes.of((byte) 99)));
-    n3.pass(POLL.multipliedBy(2));
+    n3.advance(POLL.multipliedBy(2));
     assertThat(joined).isCompletedExceptionally();
     assertThat(n3.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(registry().record(NodeId.of("n3"))).isNull();
@@ -338,7 +338,7 @@ class JoinTaskTest {
     probes.cutFrom(others);
     ManualMember last = new ManualMember("n9", store, ManualMember.SETTINGS, probes);
     last.driver().join();
-    last.pass(TICK);
+    last.advance(TICK);
     assertThat(last.driver().health().waitingFor().orElseThrow()).endsWith("; no answer from " + names);
   }
 
@@ -360,11 +360,11 @@ class JoinTaskTest {
       }
     });
     int before = n3.runs();
-    n3.pass(POLL.multipliedBy(4));
-    assertThat(n3.measured()).filteredOn(line -> line.startsWith("NodeRecover conflict")).hasSizeBetween(8, 30);
+    n3.advance(POLL.multipliedBy(4));
+    assertThat(n3.recordedMetrics()).filteredOn(line -> line.startsWith("NodeRecover conflict")).hasSizeBetween(8, 30);
     assertThat(n3.runs() - before).isLessThan(100);
     link.onCall(call -> {});
-    n3.pass(BACKOFF);
+    n3.advance(BACKOFF);
     assertThat(n3.listener().events()).contains("failed n3");
     assertThat(n3.driver().state()).isEqualTo(NodeState.ACTIVE);
   }

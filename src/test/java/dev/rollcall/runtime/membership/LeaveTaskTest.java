@@ -45,7 +45,7 @@ class LeaveTaskTest {
   @BeforeEach
   void startPrimary() {
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
   }
 
   private ManualMember joined(Supplier<CompletionStage<?>> drain) {
@@ -54,7 +54,7 @@ class LeaveTaskTest {
 
   private ManualMember joined(ManualMember member) {
     member.driver().join();
-    ManualMember.pass(POLL, n1, member);
+    ManualMember.advance(POLL, n1, member);
     assertThat(member.driver().state()).isEqualTo(NodeState.ACTIVE);
     return member;
   }
@@ -66,8 +66,8 @@ class LeaveTaskTest {
     left.thenRun(() -> ended.set(member.context().clock().getAsLong()));
     for (Duration passed = Duration.ZERO; !left.isDone(); passed = passed.plus(TICK)) {
       assertThat(passed).isLessThan(DRAIN.multipliedBy(2));
-      member.pass(TICK);
-      ManualMember.passInSteps(TICK, TICK, others);
+      member.advance(TICK);
+      ManualMember.advanceInSteps(TICK, TICK, others);
     }
     assertThat(member.driver().state()).isEqualTo(NodeState.LEFT);
     return Duration.ofNanos(ended.get() - began);
@@ -88,13 +88,13 @@ class LeaveTaskTest {
   void a_leaving_primary_waits_one_election_slot_for_its_successor_to_start() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Void> left = n1.driver().leave();
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEAVING);
-    n2.pass(TICK);
+    n2.advance(TICK);
     assertThat(n2.driver().process().believesPrimary()).isTrue();
-    n1.pass(Duration.ofMillis(1));
+    n1.advance(Duration.ofMillis(1));
     assertThat(left).isNotDone();
-    n1.pass(ManualMember.SETTINGS.electionSlot().minus(TICK));
+    n1.advance(ManualMember.SETTINGS.electionSlot().minus(TICK));
     assertThat(left).isCompleted();
   }
 
@@ -102,7 +102,7 @@ class LeaveTaskTest {
   void the_leader_of_an_election_leaves_after_one_election_slot() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Long> campaign = n2.driver().election("reports").campaign();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(campaign).isCompleted();
     Duration slot = ManualMember.SETTINGS.electionSlot();
     assertThat(timeToLeave(n2, n1)).isBetween(slot, slot.plusMillis(1));
@@ -119,14 +119,14 @@ class LeaveTaskTest {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ManualMember n2 = joined(() -> drained);
     CompletableFuture<Void> left = n2.driver().leave();
-    ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
+    ManualMember.advance(DRAIN.dividedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
     assertThat(new Registry(store.snapshot(), KEYS).state(NodeId.of("n2"))).isEqualTo(NodeState.LEAVING);
     assertThat(left).isNotDone();
     assertThat(n2.driver().health().leaseLeft()).isPositive();
     drained.complete(null);
     assertThat(n2.wantsToRun()).isTrue();
-    n2.pass(TICK);
+    n2.advance(TICK);
     assertThat(left).isCompleted();
   }
 
@@ -137,12 +137,12 @@ class LeaveTaskTest {
         joined(new ManualMember("n2", store, queued::add, Runnable::run, Runnable::run, new LeastLoaded()));
     n2.driver().actors().activate(A).join();
     n2.driver().leave();
-    ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
+    ManualMember.advance(DRAIN.dividedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     List.copyOf(queued).forEach(Runnable::run);
     assertThat(n2.listener().events()).endsWith("deactivated a 1");
     assertThat(n2.wantsToRun()).isTrue();
-    n2.pass(TICK);
+    n2.advance(TICK);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
   }
 
@@ -168,7 +168,7 @@ class LeaveTaskTest {
     n2.driver().actors().activate(A).join();
     assertThat(timeToLeave(n2)).isLessThanOrEqualTo(TICK);
     assertThat(n2.listener().events()).containsSubsequence("deactivated a 1", "left n2");
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
@@ -179,7 +179,7 @@ class LeaveTaskTest {
     n2.driver().actors().activate(A).join();
     n3.driver().actors().activate(ActorId.of("b")).join();
     List<CompletableFuture<Void>> left = List.of(n2.driver().leave(), n3.driver().leave());
-    ManualMember.pass(POLL.multipliedBy(3), n2, n3, n1);
+    ManualMember.advance(POLL.multipliedBy(3), n2, n3, n1);
     assertThat(left).allMatch(CompletableFuture::isDone);
     assertThat(n1.driver().actors().count()).isEqualTo(2);
   }
@@ -193,7 +193,7 @@ class LeaveTaskTest {
     queued.remove(0).run();
     assertThat(activated).isCompleted();
     assertThat(timeToLeave(n2, n1)).isBetween(POLL, POLL.multipliedBy(3));
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
@@ -222,13 +222,13 @@ class LeaveTaskTest {
         "n2", link, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> Map.of()));
     n2.driver().actors().activate(A).join();
     n2.driver().leave();
-    n2.pass(Duration.ofMillis(1));
+    n2.advance(Duration.ofMillis(1));
     link.cut();
-    n2.pass(POLL);
+    n2.advance(POLL);
     link.heal();
-    n2.pass(POLL);
+    n2.advance(POLL);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
-    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
@@ -241,12 +241,12 @@ class LeaveTaskTest {
     assertThat(n2.driver().process().believesPrimary()).isTrue();
     link.cut();
     CompletableFuture<Void> left = n2.driver().leave();
-    n2.pass(ManualMember.CONFIG.leaseDuration().plus(POLL));
+    n2.advance(ManualMember.CONFIG.leaseDuration().plus(POLL));
     assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(n2.driver().process().isPrimary(n2.context().reading())).isFalse();
     assertThat(left).isNotDone();
     link.heal();
-    n2.pass(ManualMember.CONFIG.longestBackoff());
+    n2.advance(ManualMember.CONFIG.longestBackoff());
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(left).isCompleted();
   }
@@ -271,7 +271,7 @@ class LeaveTaskTest {
     assertThat(timeToLeave(n1)).isLessThanOrEqualTo(TICK.multipliedBy(2));
     assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     n1.driver().join();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
 
@@ -311,7 +311,7 @@ class LeaveTaskTest {
       events.add(event.split(" ")[0]);
       if (event.startsWith("activated")) {
         slow.driver().leave();
-        slow.pass(ManualMember.SETTINGS.drainTimeout().multipliedBy(2));
+        slow.advance(ManualMember.SETTINGS.drainTimeout().multipliedBy(2));
       }
     });
 

@@ -42,13 +42,13 @@ class PendingRequestsTest {
   void a_leave_request_cancels_a_pending_join() {
     link.cut();
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     CompletableFuture<Void> left = n1.driver().leave();
     assertThat(left).isCompleted();
     assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was asked to leave before it had joined");
     link.heal();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
   }
 
@@ -57,16 +57,16 @@ class PendingRequestsTest {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ManualMember n2 = new ManualMember("n2", store, ManualMember.SETTINGS, PeerProbes.NONE, () -> drained);
     n2.driver().join();
-    n2.pass(POLL);
+    n2.advance(POLL);
     long incarnation = n2.driver().process().incarnation();
     CompletableFuture<Void> left = n2.driver().leave();
-    n2.pass(SOON);
+    n2.advance(SOON);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
     CompletableFuture<MembershipView> joined = n2.driver().join();
-    n2.pass(SOON);
+    n2.advance(SOON);
     assertThat(joined).isNotDone();
     drained.complete(null);
-    n2.pass(SOON);
+    n2.advance(SOON);
     assertThat(left).isCompleted();
     assertThat(joined).isCompleted();
     assertThat(n2.driver().process().incarnation()).isGreaterThan(incarnation);
@@ -76,10 +76,10 @@ class PendingRequestsTest {
   @Test
   void a_leaving_member_still_rejoins_if_the_caller_cancels_the_join_future() {
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     CompletableFuture<Void> left = n1.driver().leave();
     assertThat(n1.driver().join().cancel(false)).isTrue();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(left).isCompleted();
     assertThat(n1.listener().events()).containsSubsequence("left n1", "joined n1");
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
@@ -90,15 +90,15 @@ class PendingRequestsTest {
     AtomicInteger conflicts = new AtomicInteger();
     ManualMember n2 = new ManualMember("n2", new ScriptedStore(store,
         transaction -> conflicts.getAndDecrement() > 0 ? Fault.CONFLICT : Fault.NONE));
-    n2.draws(0.9);
+    n2.setRandom(0.9);
     n2.driver().join();
-    n2.pass(POLL);
+    n2.advance(POLL);
     conflicts.set(8);
     AtomicLong ended = new AtomicLong();
     n2.driver().leave().thenRun(() -> ended.set(n2.context().clock().getAsLong()));
     AtomicLong began = new AtomicLong();
     n2.driver().join().thenRun(() -> began.set(n2.context().clock().getAsLong()));
-    n2.pass(POLL.multipliedBy(4));
+    n2.advance(POLL.multipliedBy(4));
     assertThat(Duration.ofNanos(began.get() - ended.get())).isBetween(Duration.ZERO, SOON);
   }
 
@@ -106,9 +106,9 @@ class PendingRequestsTest {
   void a_redundant_join_or_leave_completes_immediately() {
     assertThat(n1.driver().leave()).isCompleted();
     n1.driver().join();
-    n1.pass(SOON);
+    n1.advance(SOON);
     CompletableFuture<MembershipView> again = n1.driver().join();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(again.getNow(null)).isEqualTo(n1.driver().process().view());
   }
 
@@ -117,25 +117,25 @@ class PendingRequestsTest {
     ManualMember n2 = new ManualMember("n2", link, ManualMember.SETTINGS.withRejoin(false));
     ManualMember n3 = new ManualMember("n3", store);
     n3.driver().join();
-    n3.pass(POLL);
+    n3.advance(POLL);
     n2.driver().join();
-    n2.pass(SOON);
+    n2.advance(SOON);
     link.cut();
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n2, n3);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n2, n3);
     CompletableFuture<MembershipView> meanwhile = n2.driver().join();
     link.heal();
-    ManualMember.pass(POLL, n2, n3);
+    ManualMember.advance(POLL, n2, n3);
     assertThat(n2.listener().events()).contains("leaseLost", "failed n2").doesNotContain("leaseRegained");
     assertThat(new Registry(store.snapshot(), KEYS).failures(n2.context().self()).orElseThrow().count())
         .isEqualTo(1);
     assertThatThrownBy(() -> meanwhile.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
         .hasMessageContaining("n2 was marked as failed or superseded while it was joining");
-    ManualMember.pass(POLL.multipliedBy(10), n2, n3);
+    ManualMember.advance(POLL.multipliedBy(10), n2, n3);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(new Registry(store.snapshot(), KEYS).record(n2.context().self())).isNull();
     assertThat(n2.driver().health().complaints()).extracting(Complaint::code).containsExactly(Code.REJOIN_OFF);
     n2.driver().join();
-    ManualMember.pass(POLL, n2, n3);
+    ManualMember.advance(POLL, n2, n3);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
@@ -145,9 +145,9 @@ class PendingRequestsTest {
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS.withRejoin(false));
     ManualMember.join(n3);
     Duration enough = ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2));
-    n2.pass(enough);
-    n3.pauses(enough);
-    ManualMember.pass(POLL.multipliedBy(10), n2, n3);
+    n2.advance(enough);
+    n3.pauseFor(enough);
+    ManualMember.advance(POLL.multipliedBy(10), n2, n3);
     assertThat(n3.listener().events()).contains("leaseLost", "failed n3").doesNotContain("leaseRegained");
     assertThat(n3.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(new Registry(store.snapshot(), KEYS).record(n3.context().self())).isNull();
@@ -158,14 +158,14 @@ class PendingRequestsTest {
     Bytes key = KEYS.node(NodeId.of("n1"));
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThatThrownBy(() -> joined.getNow(null)).hasCauseInstanceOf(DamagedValueException.class);
     StoreFixture.commit(store, transaction -> transaction.clear(key));
-    n1.pass(POLL.multipliedBy(4));
+    n1.advance(POLL.multipliedBy(4));
     assertThat(n1.driver().state()).as("nobody has asked again").isEqualTo(NodeState.LEFT);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::code).containsExactly(Code.JOIN_FAILED);
     CompletableFuture<MembershipView> again = n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(again).isCompleted();
   }
 
@@ -175,7 +175,7 @@ class PendingRequestsTest {
       throw new IllegalStateException("injected failure");
     });
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThatThrownBy(() -> joined.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
         .hasMessageContaining("injected failure");
   }
@@ -185,10 +185,10 @@ class PendingRequestsTest {
     ManualMember n2 = joinPeer();
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThatThrownBy(() -> joined.getNow(null)).hasCauseInstanceOf(DamagedValueException.class);
     repair.get().run();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(new Registry(store.snapshot(), KEYS).record(n1.context().self())).isNull();
   }
@@ -199,16 +199,16 @@ class PendingRequestsTest {
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
     joined.whenComplete((view, failure) -> link.cut());
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(joined).isCompletedExceptionally();
     repair.get().run();
     CompletableFuture<MembershipView> again = n1.driver().join();
     link.heal();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2);
     assertThat(again).isCompleted();
     n1.driver().actors().activate(ActorId.of("a"));
     CompletableFuture<Long> campaign = n1.driver().election("reports").campaign();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     assertThat(n1.driver().actors().running()).containsOnlyKeys(ActorId.of("a"));
     assertThat(campaign).isCompleted();
   }
@@ -218,22 +218,22 @@ class PendingRequestsTest {
   void an_automatic_rejoin_is_retried_until_damaged_data_is_repaired() {
     ManualMember n2 = joinPeer();
     n1.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     link.cut();
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1, n2);
     Runnable repair = damage(KEYS.incarnation());
     link.heal();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     repair.run();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2);
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
   private ManualMember joinPeer() {
     ManualMember n2 = new ManualMember("n2", store);
     n2.driver().join();
-    n2.pass(POLL);
+    n2.advance(POLL);
     return n2;
   }
 
@@ -259,14 +259,14 @@ class PendingRequestsTest {
   void closing_a_member_cancels_pending_joins_and_leaves() {
     link.cut();
     CompletableFuture<MembershipView> joined = n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     n1.driver().close();
     assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was closed");
     ManualMember n2 = new ManualMember("n2", link);
     link.heal();
     n2.driver().join();
-    n2.pass(POLL);
+    n2.advance(POLL);
     link.cut();
     CompletableFuture<Void> left = n2.driver().leave();
     n2.driver().close();

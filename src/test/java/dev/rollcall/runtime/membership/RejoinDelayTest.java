@@ -41,7 +41,7 @@ class RejoinDelayTest {
   @BeforeEach
   void joinPeer() {
     n2.driver().join();
-    n2.pass(STEP);
+    n2.advance(STEP);
   }
 
   private void storeFailures(Bytes value) {
@@ -60,8 +60,8 @@ class RejoinDelayTest {
     Duration passed = Duration.ZERO;
     while (n1.driver().state() != NodeState.ACTIVE) {
       assertThat(passed).isLessThan(LONGEST.multipliedBy(2));
-      n1.pass(STEP);
-      n2.pass(STEP);
+      n1.advance(STEP);
+      n2.advance(STEP);
       passed = passed.plus(STEP);
     }
     return passed;
@@ -69,14 +69,14 @@ class RejoinDelayTest {
 
   @Test
   void three_consecutive_failures_cause_no_rejoin_delay() {
-    storeFailures(new Failures(RejoinDelay.FREE, 0).encode());
+    storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY, 0).encode());
     assertThat(timeToJoin()).isLessThanOrEqualTo(STEP);
   }
 
   @Test
   void the_rejoin_delay_is_one_failure_timeout_after_the_fourth_failure_and_then_doubles() {
     for (int more = 1; more <= 3; more++) {
-      storeFailures(new Failures(RejoinDelay.FREE + more, 0).encode());
+      storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + more, 0).encode());
       assertThat(timeToJoinInNewCluster(more)).isBetween(
           ManualMember.CONFIG.failureTimeout().multipliedBy(1L << more - 1).minus(STEP),
           ManualMember.CONFIG.failureTimeout().multipliedBy(1L << more - 1).plusSeconds(5));
@@ -86,7 +86,7 @@ class RejoinDelayTest {
   private static Duration timeToJoinInNewCluster(int more) {
     RejoinDelayTest other = new RejoinDelayTest();
     other.joinPeer();
-    other.storeFailures(new Failures(RejoinDelay.FREE + more, 0).encode());
+    other.storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + more, 0).encode());
     return other.timeToJoin();
   }
 
@@ -94,7 +94,7 @@ class RejoinDelayTest {
   void the_rejoin_delay_is_capped_even_if_the_last_failure_has_a_future_timestamp() {
     storeFailures(new Failures(Long.MAX_VALUE, Long.MAX_VALUE).encode());
     n1.driver().join();
-    n1.pass(STEP);
+    n1.advance(STEP);
     assertThat(n1.complainsOf(Code.JOIN_WAITING)).isTrue();
     assertThat(timeToJoin()).isBetween(LONGEST.minus(STEP.multipliedBy(2)), LONGEST.plusSeconds(5));
     assertThat(n1.complainsOf(Code.JOIN_WAITING)).isFalse();
@@ -114,13 +114,13 @@ class RejoinDelayTest {
 
   private void assertJoinWaits() {
     n1.driver().join();
-    n1.pass(STEP);
+    n1.advance(STEP);
     assertThat(n1.complainsOf(Code.JOIN_WAITING)).isTrue();
   }
 
   @Test
   void health_reports_the_end_and_the_reason_of_a_rejoin_delay() {
-    storeFailures(new Failures(RejoinDelay.FREE + 1, 0).encode());
+    storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + 1, 0).encode());
     assertJoinWaits();
     assertThat(n1.driver().health().waitingFor()).contains("the end of its delay, at 1970-01-01T00:00:15Z: it failed 4 "
         + "times, each within 600 s of the last");
@@ -132,13 +132,13 @@ class RejoinDelayTest {
     assertJoinWaits();
     AtomicInteger begun = new AtomicInteger();
     link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
-    ManualMember.pass(STEP.multipliedBy(10), n1, n2);
+    ManualMember.advance(STEP.multipliedBy(10), n1, n2);
     assertThat(begun.get()).as("once a poll").isBetween(3, 5);
     link.cut();
-    ManualMember.pass(STEP.multipliedBy(4), n1, n2);
+    ManualMember.advance(STEP.multipliedBy(4), n1, n2);
     assertThat(n1.driver().health().waitingFor()).contains("the store, which cannot be reached");
     link.heal();
-    ManualMember.pass(STEP, n1, n2);
+    ManualMember.advance(STEP, n1, n2);
     assertThat(n1.driver().health().waitingFor().orElseThrow()).startsWith("the end of its delay");
     assertThat(n1.driver().health().storeReachable()).isTrue();
   }
@@ -146,7 +146,7 @@ class RejoinDelayTest {
   @Test
   void another_failure_after_a_rejoin_doubles_the_rejoin_delay() {
     Duration timeout = ManualMember.CONFIG.failureTimeout();
-    storeFailures(new Failures(RejoinDelay.FREE + 1, 0).encode());
+    storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + 1, 0).encode());
     assertThat(timeToJoin()).isBetween(timeout.minus(STEP), timeout.plusSeconds(5));
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, new Keys("test"));
@@ -161,7 +161,7 @@ class RejoinDelayTest {
   void the_rejoin_delay_applies_only_once_if_an_old_node_record_must_be_taken_over() {
     ManualMember earlier = member("n1");
     earlier.driver().join();
-    earlier.pass(STEP);
+    earlier.advance(STEP);
     storeFailures(new Failures(100, 0).encode());
     assertThat(timeToJoin()).isBetween(LONGEST, LONGEST.plus(ManualMember.CONFIG.failureTimeout().multipliedBy(2)));
   }
@@ -172,7 +172,7 @@ class RejoinDelayTest {
     assertJoinWaits();
     Duration passed = STEP;
     while (n1.driver().state() == NodeState.LEFT && passed.compareTo(LONGEST) < 0) {
-      n1.pass(STEP);
+      n1.advance(STEP);
       passed = passed.plus(STEP);
     }
     assertThat(passed).isBetween(ManualMember.CONFIG.failureTimeout(),
@@ -183,11 +183,11 @@ class RejoinDelayTest {
   void the_rejoin_delay_is_skipped_if_more_nodes_fail_repeatedly_than_are_active() {
     NodeId n3 = NodeId.of("n3");
     storeFailures(new Failures(100, 0).encode());
-    storeFailures(n3, new Failures(RejoinDelay.FREE, 0).encode());
+    storeFailures(n3, new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY, 0).encode());
     assertJoinWaits();
     storeFailures(n3, new Failures(100, -LONGEST.toMillis() * 2 - 1).encode());
-    n2.pass(STEP.multipliedBy(5));
-    n1.pass(STEP.multipliedBy(5));
+    n2.advance(STEP.multipliedBy(5));
+    n1.advance(STEP.multipliedBy(5));
     assertThat(n1.complainsOf(Code.JOIN_WAITING)).as("the failures of n3 are too old to count").isTrue();
     storeFailures(n3, new Failures(100, 0).encode());
     assertThat(timeToJoin()).isLessThanOrEqualTo(STEP.multipliedBy(3));
@@ -196,11 +196,11 @@ class RejoinDelayTest {
   private long countAfterOneMore(Failures before) {
     storeFailures(before.encode());
     timeToJoin();
-    n2.pass(ManualMember.CONFIG.failureTimeout().plusSeconds(5));
+    n2.advance(ManualMember.CONFIG.failureTimeout().plusSeconds(5));
     ManualMember next = member("n1");
-    next.pass(Duration.ofSeconds(30));
+    next.advance(Duration.ofSeconds(30));
     next.driver().join();
-    next.pass(STEP);
+    next.advance(STEP);
     return new Registry(store.snapshot(), new Keys("test")).failures(N1).orElseThrow().count();
   }
 

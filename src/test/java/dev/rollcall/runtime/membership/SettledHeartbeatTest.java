@@ -25,14 +25,14 @@ class SettledHeartbeatTest {
     ManualMember n3 = new ManualMember("n3", new ScriptedStore(link, transaction -> fault.get()));
     ManualMember.join(n1, n2, n3);
     // Wait until n3 reads its peers in its heartbeat transaction. A new member polls them separately.
-    ManualMember.pass(LEASE.multipliedBy(3), n1, n2, n3);
+    ManualMember.advance(LEASE.multipliedBy(3), n1, n2, n3);
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
     ManualMember.timeUntil(() -> !n3.driver().health().settled(), Duration.ofMillis(1), n3);
     link.cutOff();
     fault.set(Fault.NONE);
-    n3.pass(LEASE.multipliedBy(2));
+    n3.advance(LEASE.multipliedBy(2));
     link.heal();
-    n3.pass(LEASE.dividedBy(2));
+    n3.advance(LEASE.dividedBy(2));
     assertThat(n3.driver().health().settled()).isTrue();
     assertThat(n3.driver().process().silent(n3.context().reading())).isEmpty();
   }

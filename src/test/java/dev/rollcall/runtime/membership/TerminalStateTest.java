@@ -48,7 +48,7 @@ class TerminalStateTest {
 
   /** Asserts that the member is in a terminal state for the given reason, and that {@code join} clears it. */
   private void assertTerminal(ManualMember member, Code code) {
-    member.pass(LONG);
+    member.advance(LONG);
     MemberHealth health = member.driver().health();
     assertThat(health.state()).isEqualTo(NodeState.LEFT);
     assertThat(health.complaints()).extracting(Complaint::code).containsExactly(code);
@@ -66,7 +66,7 @@ class TerminalStateTest {
   void a_member_that_left_on_request_is_not_ready_and_needs_no_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     n1.driver().leave();
-    n1.pass(LONG);
+    n1.advance(LONG);
     assertNoNeedToRestart(n1);
   }
 
@@ -76,7 +76,7 @@ class TerminalStateTest {
     assertThat(Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation())).isTrue();
     List<Boolean> whileLeaving = new ArrayList<>();
     n1.listener().onEvent(event -> whileLeaving.add(n1.driver().health().needsRestart()));
-    n1.pass(REFRESH);
+    n1.advance(REFRESH);
     assertThat(n1.listener().events()).contains("evicted");
     assertThat(whileLeaving.get(0)).isFalse();
     assertTerminal(n1, Code.EVICTED);
@@ -95,7 +95,7 @@ class TerminalStateTest {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     ManualMember twin = new ManualMember("n1", store);
     twin.driver().join();
-    twin.pass(LONG);
+    twin.advance(LONG);
     assertThat(twin.driver().health().isReady()).isTrue();
     assertTerminal(n1, Code.SUPERSEDED);
   }
@@ -112,7 +112,7 @@ class TerminalStateTest {
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.format(), Bytes.of((byte) 99)));
     ManualMember n1 = new ManualMember("n1", store);
     n1.driver().join();
-    n1.pass(REFRESH);
+    n1.advance(REFRESH);
     MemberHealth health = n1.driver().health();
     assertThat(health.complainsOf(Code.JOIN_FAILED)).isTrue();
     assertThat(health.needsRestart()).isTrue();
@@ -128,9 +128,9 @@ class TerminalStateTest {
   void during_an_outage_a_member_is_ready_until_its_lease_expires_and_needs_no_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     link.cutOff();
-    n1.pass(ManualMember.CONFIG.leaseDuration().dividedBy(2));
+    n1.advance(ManualMember.CONFIG.leaseDuration().dividedBy(2));
     assertThat(n1.driver().health().isReady()).isTrue();
-    n1.pass(LONG);
+    n1.advance(LONG);
     assertThat(n1.driver().health().isReady()).isFalse();
     assertThat(n1.driver().health().needsRestart()).isFalse();
   }

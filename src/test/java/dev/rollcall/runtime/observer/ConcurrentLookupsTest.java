@@ -43,7 +43,7 @@ class ConcurrentLookupsTest {
   private void holdReadsAt(String name) {
     router.onCall(call -> {
       if (call.equals(name)) {
-        Await.opened(released);
+        Await.latch(released);
       }
     });
   }

@@ -65,9 +65,9 @@ class ObserverDriverTest {
     assertThat(observer.known().members().get(NodeId.of("n2")).address()).isEqualTo("n2:1");
     listener.clear();
     n2.driver().leave();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     n2.driver().join();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     runObserver(SOON);
     assertThat(listener.events()).containsExactly(
         "viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
@@ -92,7 +92,7 @@ class ObserverDriverTest {
     runObserver(SOON);
     listener.clear();
     n1.driver().leave();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     runObserver(SOON);
     assertThat(listener.events()).containsExactly("primaryLost n1", "viewChanged [n2]", "left n1", "primaryElected n2");
   }
@@ -128,7 +128,7 @@ class ObserverDriverTest {
     assertThat(tries.get()).as("the pauses grow").isLessThan(100);
     ManualMember.join(n2);
     n2.driver().leave();
-    ManualMember.pass(POLL, n1, n2);
+    ManualMember.advance(POLL, n1, n2);
     link.heal();
     runObserver(ObserverDriver.REFRESH);
     assertThat(observer.isCurrent()).isTrue();

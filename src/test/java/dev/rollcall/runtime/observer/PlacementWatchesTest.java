@@ -36,7 +36,7 @@ class PlacementWatchesTest {
   @BeforeEach
   void electN3() {
     ManualMember.join(n1, n2, n3);
-    n3.awaits(election(n3).campaign());
+    n3.advanceUntilDone(election(n3).campaign());
     router.driver.run();
   }
 
@@ -60,12 +60,12 @@ class PlacementWatchesTest {
   void an_observer_sees_a_resignation_and_the_next_leader_immediately(int otherElections) {
     locateMany(router.leaders, KEYS.elections(), otherElections);
     assertThat(leader()).isEqualTo("n3");
-    n3.awaits(election(n3).resign());
+    n3.advanceUntilDone(election(n3).resign());
     assertThat(leader()).isEqualTo("none");
-    n2.awaits(election(n2).campaign());
+    n2.advanceUntilDone(election(n2).campaign());
     assertThat(leader()).isEqualTo("n2");
-    n2.awaits(election(n2).resign());
-    n1.awaits(election(n1).campaign());
+    n2.advanceUntilDone(election(n2).resign());
+    n1.advanceUntilDone(election(n1).campaign());
     assertThat(leader()).isEqualTo("n1");
   }
 
@@ -82,12 +82,12 @@ class PlacementWatchesTest {
   @Test
   void an_observer_sees_the_move_or_deactivation_of_an_actor_immediately() {
     ActorId cart = ActorId.of("cart");
-    n1.awaits(n1.driver().actors().activate(cart));
+    n1.advanceUntilDone(n1.driver().actors().activate(cart));
     assertThat(node(router.actors.locate(cart))).isEqualTo("n1");
-    n1.awaits(n1.driver().actors().move(cart, NodeId.of("n2")));
+    n1.advanceUntilDone(n1.driver().actors().move(cart, NodeId.of("n2")));
     assertThat(node(router.actors.locate(cart))).isEqualTo("n2");
     ManualMember.timeUntil(() -> n2.driver().actors().runs(cart), STEP, n2);
-    n2.awaits(n2.driver().actors().deactivate(cart));
+    n2.advanceUntilDone(n2.driver().actors().deactivate(cart));
     assertThat(node(router.actors.locate(cart))).isEqualTo("none");
   }
 
@@ -97,8 +97,8 @@ class PlacementWatchesTest {
     locateMany(router.leaders, KEYS.elections(), otherElections);
     router.onCall(call -> {
       if (call.equals("tryCommit") && election(n3).isLeader()) {
-        n3.awaits(election(n3).resign());
-        n2.awaits(election(n2).campaign());
+        n3.advanceUntilDone(election(n3).resign());
+        n2.advanceUntilDone(election(n2).campaign());
       }
     });
     assertThat(leader()).isEqualTo("n3");
@@ -116,14 +116,14 @@ class PlacementWatchesTest {
   void location_watches_are_limited_in_number_and_cancelled_when_idle() {
     long driverWatches = router.openWatches();
     locateMany(router.actors, KEYS, 1_000);
-    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MOST);
+    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MAX_WATCHES);
     locateMany(router.leaders, KEYS.elections(), 1_000);
-    assertThat(router.openWatches() - driverWatches - 2L * PlacementWatches.MOST)
+    assertThat(router.openWatches() - driverWatches - 2L * PlacementWatches.MAX_WATCHES)
         .isBetween(1L, (long) ActorKeys.GROUPS);
     router.leaders.close();
     leader();
     router.actors.cancelExpiredWatches();
-    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MOST);
+    assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MAX_WATCHES);
     router.pass(ObserverDriver.REFRESH.plusNanos(1));
     router.actors.cancelExpiredWatches();
     assertThat(router.openWatches()).isEqualTo(driverWatches);
@@ -164,7 +164,7 @@ class PlacementWatchesTest {
     Router far = delayedRouter();
     Router.place(store, KEYS, REPORTS, n1);
     assertThat(roundTripsOf(() -> far.actors.locate(REPORTS))).isEqualTo(3);
-    locateMany(far.leaders, KEYS.elections(), PlacementWatches.MOST);
+    locateMany(far.leaders, KEYS.elections(), PlacementWatches.MAX_WATCHES);
     assertThat(roundTripsOf(() -> far.leaders.locate(REPORTS))).isEqualTo(3);
   }
 

@@ -104,7 +104,7 @@ class StoreOutageTest {
   @Test
   void a_cached_host_that_is_known_to_have_left_is_not_returned_during_an_outage() {
     n2.driver().leave();
-    ManualMember.pass(ManualMember.CONFIG.leaseDuration(), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.leaseDuration(), n1, n2);
     router.driver.run();
     router.link.cut();
     assertThat(router.actors.locate(CART)).isEmpty();

@@ -66,7 +66,7 @@ class WatchBudgetTest {
             .allMatch(name -> observer.locate(name).isPresent() && observer.leader(name.value()).isPresent());
       }
       ManualMember n2 = new ManualMember("n2", client);
-      n2.awaits(n2.driver().join());
+      n2.advanceUntilDone(n2.driver().join());
       assertThat(n2.complainsOf(Code.WATCH_FAILED)).as("a watch of the member failed").isFalse();
       assertThat(open.get()).isLessThan(CLIENT_LIMIT * 55 / 100);
     } finally {
@@ -102,7 +102,7 @@ class WatchBudgetTest {
   @Test
   void an_election_beyond_the_watch_budget_is_polled_for_changes() {
     Election reports = n1.driver().election("reports");
-    n1.awaits(reports.campaign());
+    n1.advanceUntilDone(reports.campaign());
     Router router = new Router(store, new Budget(2));
     Supplier<String> leader = () -> Router.node(router.leaders.locate(ActorId.of("reports")));
     assertThat(NAMES.subList(0, 10)).allMatch(name -> router.leaders.locate(name).isPresent());
@@ -110,7 +110,7 @@ class WatchBudgetTest {
     assertThat(router.transactionsOf(() -> assertThat(leader.get()).isEqualTo("n1"))).isZero();
     assertThat(router.openWatches()).as("the budget, and the first watch of a group").isEqualTo(3);
 
-    n1.awaits(reports.resign());
+    n1.advanceUntilDone(reports.resign());
     router.pass(ActorLocations.QUIET);
     assertThat(leader.get()).isEqualTo("none");
   }

@@ -40,7 +40,7 @@ class CleanupTaskTest {
   @BeforeEach
   void startPrimary() {
     n1.driver().join();
-    n1.pass(STEP);
+    n1.advance(STEP);
   }
 
   private Registry registry() {
@@ -51,7 +51,7 @@ class CleanupTaskTest {
     Duration passed = Duration.ZERO;
     while (!condition.getAsBoolean()) {
       assertThat(passed).isLessThan(FORGET_AFTER.multipliedBy(10));
-      ManualMember.pass(STEP, members);
+      ManualMember.advance(STEP, members);
       passed = passed.plus(STEP);
     }
     return passed;
@@ -74,14 +74,14 @@ class CleanupTaskTest {
     assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
-    ManualMember.pass(STEP, n2, n1);
+    ManualMember.advance(STEP, n2, n1);
     assertThat(n1.driver().process().view().size()).isEqualTo(2);
   }
 
   @Test
   void the_retention_period_restarts_when_a_node_fails_again() {
     joinsAndDies();
-    n1.pass(FORGET_AFTER.dividedBy(2));
+    n1.advance(FORGET_AFTER.dividedBy(2));
     joinsAndDies();
     assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
   }
@@ -89,9 +89,9 @@ class CleanupTaskTest {
   @Test
   void a_new_primary_waits_a_full_retention_period_before_removing_a_failed_node() {
     joinsAndDies();
-    n1.pass(FORGET_AFTER.dividedBy(2));
+    n1.advance(FORGET_AFTER.dividedBy(2));
     n1.driver().leave();
-    n1.pass(STEP);
+    n1.advance(STEP);
     ManualMember n3 = member("n3", FORGET_AFTER);
     n3.driver().join();
     assertThat(timeUntil(this::isForgotten, n3)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
@@ -101,7 +101,7 @@ class CleanupTaskTest {
   void a_reelected_primary_scans_for_obsolete_records_immediately() {
     joinsAndDies();
     n1.driver().leave();
-    n1.pass(STEP);
+    n1.advance(STEP);
     n1.driver().join();
     assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(STEP));
   }
@@ -111,9 +111,9 @@ class CleanupTaskTest {
   void the_failure_count_of_a_node_without_a_record_is_kept_for_twice_the_maximum_rejoin_delay() {
     ManualMember hasty = member("n0", Duration.ofSeconds(10));
     n1.driver().leave();
-    n1.pass(STEP);
+    n1.advance(STEP);
     hasty.driver().join();
-    hasty.pass(STEP);
+    hasty.advance(STEP);
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.failures(N2), new Failures(4, 0).encode()));
     Duration keep = MemberSettings.of(ManualMember.CONFIG).rejoinDelay().multipliedBy(2);
     assertThat(timeUntil(() -> registry().failures(N2).isEmpty(), hasty)).isBetween(keep,
@@ -122,7 +122,7 @@ class CleanupTaskTest {
 
   @Test
   void all_deactivated_actors_are_removed_together_after_the_retention_period() {
-    n1.pass(Duration.ofMinutes(1));
+    n1.advance(Duration.ofMinutes(1));
     for (int i = 0; i <= 2 * MigrateActors.MAX_ACTORS; i++) {
       ActorId actor = ActorId.of("a" + i);
       n1.driver().actors().activate(actor).join();
@@ -135,14 +135,14 @@ class CleanupTaskTest {
 
   @Test
   void elections_without_a_leader_are_removed_after_the_retention_period() {
-    n1.pass(Duration.ofMinutes(1));
+    n1.advance(Duration.ofMinutes(1));
     for (int i = 0; i < 3; i++) {
       Election election = n1.driver().election("e" + i);
       CompletableFuture<Long> elected = election.campaign();
-      n1.pass(STEP);
+      n1.advance(STEP);
       assertThat(elected).isCompletedWithValue(1L);
       election.resign();
-      n1.pass(STEP);
+      n1.advance(STEP);
     }
     assertThat(elections().all()).hasSize(3);
     assertThat(timeUntil(() -> elections().all().isEmpty(), n1))

@@ -46,7 +46,7 @@ class PrimaryElectionTest {
       members[i] = new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, probes[i]);
     }
     ManualMember.join(members);
-    ManualMember.pass(POLL, members);
+    ManualMember.advance(POLL, members);
     assertThat(isPrimary(members[0])).isTrue();
     return members;
   }
@@ -67,11 +67,11 @@ class PrimaryElectionTest {
   private static Duration timeToSucceed(int candidate, int left) {
     List<ManualMember> members = new ArrayList<>(List.of(new PrimaryElectionTest().joined(probes(3 + left))));
     for (int i = 0; i < left; i++) {
-      ManualMember.pass(POLL, members.toArray(ManualMember[]::new));
+      ManualMember.advance(POLL, members.toArray(ManualMember[]::new));
       ManualMember primary = members.stream().filter(PrimaryElectionTest::isPrimary).findFirst().orElseThrow();
       members.remove(primary);
       primary.driver().leave();
-      primary.pass(POLL);
+      primary.advance(POLL);
       assertThat(primary.driver().state()).isEqualTo(NodeState.LEFT);
     }
     return timeUntilPrimary(members.get(candidate));
@@ -96,10 +96,10 @@ class PrimaryElectionTest {
     ManualMember.join(n1, n2, n3);
     Duration step = SLOT.dividedBy(8);
     n1.driver().resign();
-    ManualMember.passInSteps(step, step, n1, n2, n3);
+    ManualMember.advanceInSteps(step, step, n1, n2, n3);
     assertThat(isPrimary(n3)).isTrue();
     assertThat(n2.listener().events()).doesNotContain("primaryLost n1");
-    n2.pass(SLOT.dividedBy(4));
+    n2.advance(SLOT.dividedBy(4));
     assertThat(n2.listener().events()).endsWith("primaryLost n1", "primaryElected n3");
   }
 
@@ -112,9 +112,9 @@ class PrimaryElectionTest {
     ManualMember n3 = new ManualMember("n3", store);
     n2.driver().join();
     n3.driver().join();
-    ManualMember.passInSteps(TICK, POLL.dividedBy(2), n2, n3);
+    ManualMember.advanceInSteps(TICK, POLL.dividedBy(2), n2, n3);
     assertThat(List.of(n2.driver().state(), n3.driver().state())).containsOnly(NodeState.ACTIVE);
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(n1.driver().process().view().size()).isEqualTo(3);
     assertThat(n1.driver().health().complainsOf(Code.NO_QUORUM)).isFalse();
     assertThat(isPrimary(n1)).isTrue();
@@ -133,7 +133,7 @@ class PrimaryElectionTest {
       registry.installView();
     });
     ManualMember last = new ManualMember("z", store);
-    last.draws(random);
+    last.setRandom(random);
     last.driver().join();
     return timeUntilPrimary(last);
   }
@@ -151,15 +151,15 @@ class PrimaryElectionTest {
     SwitchedProbes[] probes = probes(5);
     ManualMember[] members = joined(probes);
     probes[0].cutFrom("n4", "n5");
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isTrue();
     assertThat(members[0].driver().health().isHealthy()).as("it reaches three of five").isTrue();
     probes[0].cutFrom("n3", "n4", "n5");
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isFalse();
     assertThat(Arrays.stream(members).filter(PrimaryElectionTest::isPrimary)).hasSize(1);
     assertThat(members[0].driver().health().isHealthy()).isTrue();
-    assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).isEmpty();
   }
 
   @Test
@@ -167,15 +167,15 @@ class PrimaryElectionTest {
     SwitchedProbes[] probes = probes(4);
     ManualMember[] members = joined(probes);
     probes[0].cutFrom("n3", "n4");
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(isPrimary(members[0])).isTrue();
     assertThat(members[0].driver().health().complaints()).containsExactly(new Complaint(Code.NO_QUORUM,
         "primary without a quorum: reaches 2 of 4 living nodes, itself included, and needs 3; no answer from n3 n4"));
     probes[0].heal();
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(members[0].driver().health().isHealthy()).isTrue();
     assertThat(members[0].listener().events()).doesNotContain("primaryLost n1");
-    assertThat(members[0].triedInVain()).isEmpty();
+    assertThat(members[0].refusedSteps()).isEmpty();
   }
 
   @Test
@@ -183,9 +183,9 @@ class PrimaryElectionTest {
     SwitchedProbes[] probes = probes(4);
     ManualMember[] members = joined(probes);
     probes[0].cutFrom("n3", "n4");
-    ManualMember.pass(POLL.multipliedBy(2).plus(SLOT), members);
+    ManualMember.advance(POLL.multipliedBy(2).plus(SLOT), members);
     members[1].driver().leave();
-    ManualMember.passInSteps(TICK, SLOT, members);
+    ManualMember.advanceInSteps(TICK, SLOT, members);
     assertThat(members[0].driver().process().view().size()).isEqualTo(3);
     assertThat(isPrimary(members[0])).isFalse();
   }
@@ -198,10 +198,10 @@ class PrimaryElectionTest {
     ManualMember[] members = {n1, n2, new ManualMember("n3", store), new ManualMember("n4", store)};
     ManualMember.join(members);
     probes.cutFrom("n3", "n4");
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(isPrimary(n1)).isTrue();
     n2.driver().leave();
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(n1.driver().process().view().size()).isEqualTo(4);
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1).doesNotContain(n1, n2);
   }
@@ -210,7 +210,7 @@ class PrimaryElectionTest {
   @Test
   void the_minority_side_of_a_partition_elects_no_primary() {
     SwitchedProbes[] probes = probes(9);
-    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] members = joined(probes);
     for (ManualMember member : members) {
       member.listener().clear();
@@ -218,30 +218,30 @@ class PrimaryElectionTest {
     for (int i = 0; i < members.length; i++) {
       probes[i].cutFrom(i < 4 ? new String[] {"n5", "n6", "n7", "n8", "n9"} : new String[] {"n1", "n2", "n3", "n4"});
     }
-    ManualMember.pass(TIMEOUT, members);
+    ManualMember.advance(TIMEOUT, members);
     assertThat(members[8].listener().events()).filteredOn(event -> event.startsWith("primary")).hasSize(2)
         .startsWith("primaryLost n1").last().asString().matches("primaryElected n[5-9]");
-    assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).isEmpty();
     for (SwitchedProbes each : probes) {
       each.heal();
     }
-    ManualMember.pass(POLL, members);
+    ManualMember.advance(POLL, members);
     assertThat(members).allMatch(member -> member.driver().health().isHealthy());
   }
 
   @Test
   void a_candidate_with_too_few_probe_results_probes_all_peers_and_waits_for_their_answers() {
     SwitchedProbes[] probes = probes(12);
-    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] members = joined(probes);
     Arrays.stream(probes).forEach(SwitchedProbes::holdAnswers);
     members[0].driver().leave();
-    ManualMember.passInSteps(TICK, SLOT.multipliedBy(6), members);
+    ManualMember.advanceInSteps(TICK, SLOT.multipliedBy(6), members);
     assertThat(members).noneMatch(PrimaryElectionTest::isPrimary);
     Arrays.stream(probes).forEach(SwitchedProbes::answerAll);
-    ManualMember.passInSteps(TICK, SLOT.dividedBy(4), members);
+    ManualMember.advanceInSteps(TICK, SLOT.dividedBy(4), members);
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1);
-    assertThat(members).flatExtracting(ManualMember::triedInVain).allMatch(line -> line.contains("primary_exists"));
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).allMatch(line -> line.contains("primary_exists"));
   }
 
   @Test
@@ -251,14 +251,14 @@ class PrimaryElectionTest {
     for (SwitchedProbes each : probes) {
       each.cutFrom("n1", "n2", "n3");
     }
-    ManualMember.pass(POLL.multipliedBy(3), members);
+    ManualMember.advance(POLL.multipliedBy(3), members);
     assertThat(members).noneMatch(PrimaryElectionTest::isPrimary);
     assertThat(members).allMatch(member -> member.complainsOf(Code.NO_PRIMARY));
-    assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).isEmpty();
     for (SwitchedProbes each : probes) {
       each.heal();
     }
-    ManualMember.pass(POLL.multipliedBy(2), members);
+    ManualMember.advance(POLL.multipliedBy(2), members);
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1);
     assertThat(members).noneMatch(member -> member.complainsOf(Code.NO_PRIMARY));
   }
@@ -268,13 +268,13 @@ class PrimaryElectionTest {
     HookedLink link = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", link);
     n1.driver().join();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().process().believesPrimary()).isTrue();
     link.cut();
-    n1.pass(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
+    n1.advance(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
     assertThat(n1.driver().process().believesPrimary()).isFalse();
     link.heal();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(isPrimary(n1)).isTrue();
   }
 
@@ -291,7 +291,7 @@ class PrimaryElectionTest {
       }
     });
     n1.driver().leave();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(timeUntilPrimary(n2)).isLessThan(POLL.dividedBy(2));
     assertThat(conflicts).hasValue(3);
   }
@@ -301,14 +301,14 @@ class PrimaryElectionTest {
     ManualMember[] members = joined(probes(5));
     ManualMember n4 = members[3];
     // Run only the others, so that n4 sees all their last heartbeats in the same poll.
-    ManualMember.pass(POLL, members[0], members[1], members[2], members[4]);
+    ManualMember.advance(POLL, members[0], members[1], members[2], members[4]);
     List<Long> times = new ArrayList<>();
     n4.listener().onEvent(event -> {
       if (event.equals("primaryLost n1") || event.equals("primaryElected n4")) {
         times.add(n4.context().clock().getAsLong());
       }
     });
-    n4.pass(TIMEOUT.plus(POLL.multipliedBy(2)));
+    n4.advance(TIMEOUT.plus(POLL.multipliedBy(2)));
     assertThat(Duration.ofNanos(times.get(1) - times.get(0))).isLessThan(SLOT);
   }
 
@@ -320,9 +320,9 @@ class PrimaryElectionTest {
       probes[i].cutFrom(i < 3 ? new String[] {"n4", "n5"} : new String[] {"n2", "n3"});
     }
     members[0].driver().leave();
-    ManualMember.pass(POLL.multipliedBy(4), members);
+    ManualMember.advance(POLL.multipliedBy(4), members);
     assertThat(members).noneMatch(PrimaryElectionTest::isPrimary);
-    assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).isEmpty();
   }
 
   /** Leaving members may already have stopped their probe servers. */
@@ -336,10 +336,10 @@ class PrimaryElectionTest {
     ManualMember.join(n1, n2, n3, n4);
     n2.driver().leave();
     n3.driver().leave();
-    ManualMember.pass(POLL, n1, n2, n3, n4);
+    ManualMember.advance(POLL, n1, n2, n3, n4);
     probes.cutFrom("n1", "n2", "n3");
     n1.driver().leave();
-    ManualMember.pass(POLL, n1, n2, n3, n4);
+    ManualMember.advance(POLL, n1, n2, n3, n4);
     assertThat(n4.driver().process().view().size()).isEqualTo(4);
     assertThat(isPrimary(n4)).isTrue();
   }
@@ -351,11 +351,11 @@ class PrimaryElectionTest {
   @Test
   void the_primary_keeps_its_role_when_many_nodes_join_before_it_has_probed_them() {
     SwitchedProbes[] probes = probes(6);
-    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] two = joined(probes[0], probes[1]);
     ManualMember n2 = two[1];
     two[0].driver().leave();
-    ManualMember.pass(POLL.plus(SLOT), two);
+    ManualMember.advance(POLL.plus(SLOT), two);
     assertThat(isPrimary(n2)).isTrue();
     ManualMember[] more = IntStream.range(2, probes.length)
         .mapToObj(i -> new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, probes[i]))
@@ -363,8 +363,8 @@ class PrimaryElectionTest {
     for (ManualMember member : more) {
       member.driver().join();
     }
-    ManualMember.passInSteps(TICK, SLOT, more);
-    ManualMember.passInSteps(TICK, POLL, n2);
+    ManualMember.advanceInSteps(TICK, SLOT, more);
+    ManualMember.advanceInSteps(TICK, POLL, n2);
     assertThat(n2.driver().process().view().size()).isEqualTo(probes.length - 1);
     assertThat(n2.listener().events()).doesNotContain("primaryLost n2");
   }
@@ -375,7 +375,7 @@ class PrimaryElectionTest {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", link, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, new ManualMember("n2", store), new ManualMember("n3", store));
-    n1.pass(POLL);
+    n1.advance(POLL);
     AtomicInteger conflicts = new AtomicInteger();
     AtomicLong first = new AtomicLong();
     link.onCall(call -> {
@@ -396,11 +396,11 @@ class PrimaryElectionTest {
     ManualMember[] members = joined(probes);
     probes[1].cutFrom("n3", "n4");
     members[0].driver().leave();
-    ManualMember.pass(POLL.multipliedBy(2).plus(SLOT), members[0], members[1]);
+    ManualMember.advance(POLL.multipliedBy(2).plus(SLOT), members[0], members[1]);
     for (ManualMember peer : List.of(members[2], members[3])) {
       assertThat(isPrimary(members[1])).isFalse();
       peer.driver().leave();
-      peer.pass(Duration.ofMillis(1));
+      peer.advance(Duration.ofMillis(1));
     }
     assertThat(timeUntilPrimary(members[1])).isLessThanOrEqualTo(SLOT);
   }
@@ -418,38 +418,38 @@ class PrimaryElectionTest {
     for (ManualMember member : List.of(n1, n2, n3)) {
       member.driver().leave();
     }
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3, n4);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2, n3, n4);
     assertThat(n4.driver().process().view().size()).isEqualTo(5);
-    assertThat(n4.triedInVain()).hasSizeBetween(3, 5).containsOnly("ElectPrimary no_quorum 0");
+    assertThat(n4.refusedSteps()).hasSizeBetween(3, 5).containsOnly("ElectPrimary no_quorum 0");
   }
 
   @Test
   void a_candidate_checks_frequently_for_missing_probe_answers_and_then_backs_off() {
     SwitchedProbes[] probes = probes(12);
-    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] members = joined(probes);
     probes[1].holdAnswers();
     probes[1].cutFrom("n3", "n4");
     members[0].driver().leave();
-    members[0].pass(POLL);
+    members[0].advance(POLL);
     int before = members[1].runs();
-    ManualMember.pass(POLL.multipliedBy(2), members[1]);
+    ManualMember.advance(POLL.multipliedBy(2), members[1]);
     assertThat(members[1].runs() - before).as("several in a slot").isGreaterThan(100);
     before = members[1].runs();
-    ManualMember.pass(POLL, members[1]);
+    ManualMember.advance(POLL, members[1]);
     assertThat(members[1].runs() - before).isLessThan(30);
   }
 
   @Test
   void a_candidate_backs_off_immediately_if_most_peers_are_known_to_be_unreachable() {
     SwitchedProbes[] probes = probes(12);
-    Arrays.stream(probes).forEach(SwitchedProbes::knowOnlyTheProbed);
+    Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] members = joined(probes);
     probes[1].cutFrom("n3", "n4", "n5", "n6", "n7", "n8", "n9", "n10", "n11", "n12");
     members[0].driver().leave();
-    members[0].pass(POLL);
+    members[0].advance(POLL);
     int before = members[1].runs();
-    ManualMember.pass(POLL, members[1]);
+    ManualMember.advance(POLL, members[1]);
     assertThat(isPrimary(members[1])).isFalse();
     assertThat(members[1].runs() - before).isLessThan(30);
   }
@@ -462,12 +462,12 @@ class PrimaryElectionTest {
       ManualMember[] members =
           IntStream.range(1, 5).mapToObj(i -> new ManualMember("n" + i, own)).toArray(ManualMember[]::new);
       ManualMember.join(members);
-      ManualMember.pass(POLL, members);
+      ManualMember.advance(POLL, members);
       ManualMember first = members[finder];
       ManualMember[] others = IntStream.of(1, 2, 3).filter(i -> members[i] != first).mapToObj(i -> members[i])
           .toArray(ManualMember[]::new);
       // The others see the last heartbeat of n1 a little later.
-      ManualMember.pass(POLL, members[0]);
+      ManualMember.advance(POLL, members[0]);
       ManualMember.timeUntil(() -> first.listener().events().contains("suspected n1"), TICK,
           Stream.concat(Stream.of(first), Arrays.stream(others)).toArray(ManualMember[]::new));
       assertThat(isPrimary(first)).as("n%d", finder + 1).isTrue();
@@ -488,7 +488,7 @@ class PrimaryElectionTest {
     });
     ManualMember.timeUntil(() -> conflicts.get() > 0, TICK, n2);
     conflicts.set(0);
-    n2.pass(POLL);
+    n2.advance(POLL);
     assertThat(conflicts.get()).as("a few in a slot").isBetween(1, 5 * (int) POLL.dividedBy(SLOT));
     link.onCall(call -> {});
     assertThat(timeUntilPrimary(n2)).isLessThanOrEqualTo(SLOT);

@@ -38,7 +38,7 @@ class ResignationTest {
     ManualMember[] members = IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, store))
         .toArray(ManualMember[]::new);
     ManualMember.join(members);
-    ManualMember.pass(POLL, members);
+    ManualMember.advance(POLL, members);
     assertThat(isPrimary(members[0])).isTrue();
     return members;
   }
@@ -55,7 +55,7 @@ class ResignationTest {
     String lost = "primaryLost " + member.context().self();
     List<String> before = new ArrayList<>();
     resigned.thenRun(() -> before.addAll(member.listener().events()));
-    member.pass(TICK);
+    member.advance(TICK);
     return before.contains(lost);
   }
 
@@ -68,18 +68,18 @@ class ResignationTest {
     assertThat(isNotifiedOfLossFirst(n1, resigned)).isTrue();
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(n1.driver().process().lease().isLive(n1.context().reading())).isTrue();
-    ManualMember.passInSteps(TICK, SLOT.multipliedBy(3), members);
+    ManualMember.advanceInSteps(TICK, SLOT.multipliedBy(3), members);
     assertThat(members).filteredOn(ResignationTest::isPrimary).hasSize(1).doesNotContain(n1);
     for (int i = 1; i < 3; i++) {
       members[i].driver().leave();
       // A leaving primary waits one election slot for a successor.
-      ManualMember.passInSteps(TICK, SLOT.multipliedBy(2), members);
+      ManualMember.advanceInSteps(TICK, SLOT.multipliedBy(2), members);
     }
     assertThat(n1.driver().process().view().size()).isEqualTo(1);
     Duration lease = ManualMember.CONFIG.leaseDuration();
     assertThat(timeUntilPrimary(n1).plus(SLOT.multipliedBy(7)))
         .isBetween(lease.minus(TICK), lease.plus(SLOT).plus(TICK));
-    assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
+    assertThat(members).flatExtracting(ManualMember::refusedSteps).isEmpty();
   }
 
   @Test
@@ -90,7 +90,7 @@ class ResignationTest {
         ManualMember.CONFIG.leaseDuration().minus(TICK), ManualMember.CONFIG.leaseDuration().plus(SLOT));
     assertThat(n1.driver().process().primaryTerm()).isEqualTo(2);
     assertThat(n1.driver().resign()).as("and again").isNotDone();
-    n1.pass(TICK);
+    n1.advance(TICK);
     assertThat(isPrimary(n1)).isFalse();
   }
 
@@ -100,9 +100,9 @@ class ResignationTest {
     assertThat(members[1].driver().resign()).isCompleted();
     assertThat(new ManualMember("n3", store).driver().resign()).as("before it has joined").isCompleted();
     members[0].driver().leave();
-    members[0].pass(TICK);
+    members[0].advance(TICK);
     assertThat(timeUntilPrimary(members[1])).isLessThanOrEqualTo(SLOT);
-    assertThat(members[1].triedInVain()).isEmpty();
+    assertThat(members[1].refusedSteps()).isEmpty();
   }
 
   @Test
@@ -110,9 +110,9 @@ class ResignationTest {
     ManualMember[] members = joined(2);
     CompletableFuture<Void> first = members[0].driver().resign();
     CompletableFuture<Void> second = members[0].driver().resign();
-    members[0].pass(TICK);
+    members[0].advance(TICK);
     assertThat(List.of(first, second)).allMatch(CompletableFuture::isDone);
-    assertThat(members[0].measured()).containsOnlyOnce("PrimaryResign performed 0");
+    assertThat(members[0].recordedMetrics()).containsOnlyOnce("PrimaryResign performed 0");
   }
 
   @Test
@@ -123,13 +123,13 @@ class ResignationTest {
     ManualMember.join(n1, n2);
     link.cut();
     CompletableFuture<Void> resigned = n1.driver().resign();
-    ManualMember.pass(POLL.dividedBy(2), n1, n2);
+    ManualMember.advance(POLL.dividedBy(2), n1, n2);
     assertThat(resigned).isNotDone();
     assertThat(isPrimary(n1)).as("its lease is valid").isTrue();
-    assertThat(n1.measured()).filteredOn(line -> line.startsWith("PrimaryResign")).as("only heartbeats are retried")
+    assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("PrimaryResign")).as("only heartbeats are retried")
         .hasSize(1);
     link.heal();
-    ManualMember.pass(ManualMember.CONFIG.longestBackoff().plus(SLOT.multipliedBy(2)), n1, n2);
+    ManualMember.advance(ManualMember.CONFIG.longestBackoff().plus(SLOT.multipliedBy(2)), n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(isPrimary(n2)).isTrue();
   }
@@ -156,7 +156,7 @@ class ResignationTest {
     ManualMember.join(n1);
     link.cut();
     CompletableFuture<Void> resigned = n1.driver().resign();
-    n1.pass(TICK);
+    n1.advance(TICK);
     n1.driver().close();
     assertThatThrownBy(() -> resigned.getNow(null)).isInstanceOf(CancellationException.class)
         .hasStackTraceContaining("CancellationException: n1 was closed");
@@ -173,15 +173,15 @@ class ResignationTest {
     ManualMember n1 = new ManualMember("n1", new ScriptedStore(store, transaction -> next.getAndSet(Fault.NONE)));
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
-    ManualMember.pass(POLL.multipliedBy(2).plus(TICK), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(2).plus(TICK), n1, n2);
     next.set(fault);
     CompletableFuture<Void> resigned = n1.driver().resign();
     n1.driver().run();
-    assertThat(n1.measured()).last().isEqualTo("PrimaryResign unknown 0");
+    assertThat(n1.recordedMetrics()).last().isEqualTo("PrimaryResign unknown 0");
     assertThat(isPrimary(n1)).isFalse();
     assertThat(resigned).isNotDone();
     assertThat(isNotifiedOfLossFirst(n1, resigned)).isTrue();
-    ManualMember.pass(SLOT.multipliedBy(2), n1, n2);
+    ManualMember.advance(SLOT.multipliedBy(2), n1, n2);
     assertThat(isPrimary(n2)).isTrue();
   }
 

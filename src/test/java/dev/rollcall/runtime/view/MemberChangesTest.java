@@ -33,7 +33,7 @@ class MemberChangesTest {
   @BeforeEach
   void joinMembers() {
     ManualMember.join(n1, n2);
-    n1.pass(POLL);
+    n1.advance(POLL);
     n1.listener().clear();
   }
 
@@ -51,7 +51,7 @@ class MemberChangesTest {
   @Test
   void a_leave_and_a_rejoin_between_two_polls_are_both_delivered() {
     restart(n2);
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events())
         .containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
   }
@@ -61,12 +61,12 @@ class MemberChangesTest {
   void a_failure_and_a_rejoin_between_two_polls_are_both_delivered(Duration rejoinDelay) {
     ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS.withRejoinDelay(rejoinDelay));
     join(next);
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2", "viewChanged [n1, n2]",
         "joined n2");
     n1.listener().clear();
     restart(next);
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).as("the earlier failure is not reported again")
         .contains("left n2").doesNotContain("failed n2");
   }
@@ -78,9 +78,9 @@ class MemberChangesTest {
     probes.cutFrom("n1");
     ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS, probes);
     next.driver().join();
-    next.pass(SOON);
+    next.advance(SOON);
     assertThat(next.driver().state()).isEqualTo(NodeState.JOINING);
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
@@ -89,9 +89,9 @@ class MemberChangesTest {
     ManualMember operator = new ManualMember("n2", store);
     DeadNodeRemoval removal = new DeadNodeRemoval(operator.context());
     for (int i = 0; i < 100 && removal.advance().record().isPresent(); i++) {
-      operator.pauses(POLL);
+      operator.pauseFor(POLL);
     }
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
@@ -107,7 +107,7 @@ class MemberChangesTest {
       registry.withdraw(node);
       EarlierRelease.installView(transaction, KEYS);
     });
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events())
         .containsExactly("viewChanged [n1]", ago.compareTo(Duration.ofDays(1)) > 0 ? "left n2" : "failed n2");
   }

@@ -49,7 +49,7 @@ class ViewEventsTest {
     OtherNodes others = new OtherNodes(store, KEYS, seed);
     for (int round = 0; round < 50; round++) {
       others.changeSome(20);
-      n1.pass(SOON);
+      n1.advance(SOON);
       assertThat(n1.listener().changes()).as(repeat).isEqualTo(others.changes());
     }
     List<String> named = others.changes().stream()
@@ -66,10 +66,10 @@ class ViewEventsTest {
     ManualMember.join(n1, n2);
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     IntStream.range(0, 3).forEach(i -> others.change(NodeId.of("m1")));
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.listener().events()).as("no watch fires").endsWith("joined n1");
     n1.listener().clear();
-    n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
+    n1.advance(ManualMember.CONFIG.failureTimeout().plus(POLL));
     assertThat(n1.listener().changes()).extracting(MembershipChange::viewNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
     assertThat(n1.listener().changes().subList(1, 4)).isEqualTo(others.changes());
     assertThat(n1.listener().events()).endsWith("viewChanged [m1, n1]", "failed n2");
@@ -94,7 +94,7 @@ class ViewEventsTest {
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     others.change(NodeId.of("m1"));
     others.change(NodeId.of("m2"));
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(events).containsExactly("1 to 2 [m1, n1]", "m1 in 2 [m1, n1]", "2 to 3 [m1, m2, n1]",
         "m2 in 3 [m1, m2, n1]");
   }
@@ -111,7 +111,7 @@ class ViewEventsTest {
       EarlierRelease.installView(transaction, KEYS);
     });
     others.change(NodeId.of("m3"));
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).containsExactly(
         "viewChanged [m1, n1]", "joined m1", "viewChanged [m1, m2, m3, n1]", "joined m2", "joined m3");
     assertThat(n1.listener().changes()).contains(
@@ -124,7 +124,7 @@ class ViewEventsTest {
     n1.listener().clear();
     new OtherNodes(store, KEYS, 1).change(NodeId.of("m1"));
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.change(2), Bytes.of((byte) 9)));
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events())
         .containsExactly("damaged cluster/test/changes/2", "viewChanged [m1, n1]", "joined m1");
   }
@@ -135,7 +135,7 @@ class ViewEventsTest {
     n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     IntStream.range(0, 1_000).forEach(i -> others.change(NodeId.of("m" + i % 10)));
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().changes()).isEqualTo(others.changes());
   }
 }

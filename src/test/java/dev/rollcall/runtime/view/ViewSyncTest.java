@@ -46,14 +46,14 @@ class ViewSyncTest {
   void joins_leaves_and_failures_are_delivered_in_order() {
     ManualMember.join(n1, n2, n3);
     n3.driver().leave();
-    ManualMember.pass(POLL, n1, n2, n3);
-    ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1);
+    ManualMember.advance(POLL, n1, n2, n3);
+    ManualMember.advance(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1);
     assertThat(n1.listener().events()).containsExactly("primaryElected n1", "viewChanged [n1]", "joined n1",
         "viewChanged [n1, n2]", "joined n2", "viewChanged [n1, n2, n3]", "joined n3", "viewChanged [n1, n2]", "left n3",
         "suspected n2", "viewChanged [n1]", "failed n2");
     assertThat(n2.listener().events()).startsWith("primaryElected n1", "viewChanged [n1, n2]", "joined n2");
     n1.driver().leave();
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(n1.driver().primary()).isEmpty();
   }
 
@@ -66,13 +66,13 @@ class ViewSyncTest {
         watches.set(true);
       } else if (call.name().equals("close") && watches.get() && !changed.getAndSet(true)) {
         n2.driver().join();
-        n2.pass(SOON);
+        n2.advance(SOON);
       }
     });
     n1.driver().join();
-    n1.pass(POLL);
-    n2.pass(POLL);
-    n1.pass(SOON);
+    n1.advance(POLL);
+    n2.advance(POLL);
+    n1.advance(SOON);
     assertThat(size(n1)).isEqualTo(2);
   }
 
@@ -81,9 +81,9 @@ class ViewSyncTest {
     ManualMember.join(n1);
     n1.listener().clear();
     link.cut();
-    n1.pass(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
+    n1.advance(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
     link.heal();
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.listener().events()).containsExactly("leaseLost", "primaryLost n1", "leaseRegained",
         "primaryElected n1");
   }
@@ -101,10 +101,10 @@ class ViewSyncTest {
       }
     });
     ManualMember.join(n2);
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(size(n1)).isEqualTo(1);
     link.heal();
-    n1.pass(ManualMember.CONFIG.longestBackoff().multipliedBy(2));
+    n1.advance(ManualMember.CONFIG.longestBackoff().multipliedBy(2));
     assertThat(size(n1)).isEqualTo(2);
     assertThat(n1.listener().events()).endsWith("viewChanged [n1, n2]", "joined n2");
   }
@@ -116,7 +116,7 @@ class ViewSyncTest {
     ManualMember deaf = new ManualMember("n0", link, ManualMember.SETTINGS, probes);
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n2, deaf);
-    ManualMember.pass(REFRESH.multipliedBy(2), n2, deaf);
+    ManualMember.advance(REFRESH.multipliedBy(2), n2, deaf);
     n3.driver().join();
     assertThat(ManualMember.timeUntil(() -> size(deaf) == 3, SOON, n2, n3, deaf)).isBetween(Duration.ZERO,
         REFRESH.plus(SOON));
@@ -134,14 +134,14 @@ class ViewSyncTest {
     ManualMember.join(n1, n2, alone);
     probes.cutFrom("n1", "n2");
     n1.driver().leave();
-    n1.pass(SOON);
-    alone.pass(POLL);
+    n1.advance(SOON);
+    alone.advance(POLL);
     assertThat(alone.driver().health().complaints()).isEmpty();
-    alone.pass(POLL);
+    alone.advance(POLL);
     assertThat(alone.driver().health().complaints())
         .containsExactly(new Complaint(Code.NO_PRIMARY, "no primary since 1970-01-01T00:00:02.500Z"));
-    n2.pass(POLL);
-    alone.pass(SOON);
+    n2.advance(POLL);
+    alone.advance(SOON);
     assertThat(alone.driver().health().complaints()).isEmpty();
   }
 
@@ -151,11 +151,11 @@ class ViewSyncTest {
     Bytes key = new Keys("test").primary();
     Bytes original = StoreFixture.read(store, key);
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 9)));
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.driver().primary().orElseThrow().node()).isEqualTo(NodeId.of("n1"));
     assertThat(n1.complainsOf(Code.DAMAGED_KEY)).isTrue();
     StoreFixture.commit(store, transaction -> transaction.set(key, original));
-    n1.pass(POLL.multipliedBy(4));
+    n1.advance(POLL.multipliedBy(4));
     assertThat(List.of(n1, n2)).allMatch(member -> member.driver().health().isHealthy());
     assertThat(new Registry(store.snapshot(), new Keys("test")).primary().holder()).isPresent();
   }
@@ -165,12 +165,12 @@ class ViewSyncTest {
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n2);
     n1.driver().join();
-    n1.pass(Duration.ofMillis(1));
+    n1.advance(Duration.ofMillis(1));
     assertThat(n1.listener().events()).contains("viewChanged [n1, n2]", "primaryElected n2");
     List<Long> times = new ArrayList<>();
     n1.listener().clear();
     n1.listener().onEvent(event -> times.add(n1.context().clock().getAsLong()));
-    n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
+    n1.advance(ManualMember.CONFIG.failureTimeout().plus(POLL));
     assertThat(n1.listener().events())
         .containsExactly("suspected n2", "primaryLost n2", "primaryElected n1", "viewChanged [n1]", "failed n2");
     assertThat(Duration.ofNanos(times.get(2) - times.get(0))).isLessThan(SOON);
@@ -182,16 +182,16 @@ class ViewSyncTest {
   /** Pauses the primary n1 until the other members have elected a new one. */
   private void pauseN1UntilReplaced() {
     ManualMember.join(n1, n2, n3);
-    ManualMember.pass(POLL, n1, n2, n3);
+    ManualMember.advance(POLL, n1, n2, n3);
     n1.listener().clear();
-    n1.pauses(ManualMember.timeUntil(
+    n1.pauseFor(ManualMember.timeUntil(
         () -> Stream.of(n2, n3).anyMatch(member -> member.driver().process().believesPrimary()), SOON, n2, n3));
   }
 
   @Test
   void a_primary_replaced_during_a_pause_delivers_primary_lost_before_lease_regained() {
     pauseN1UntilReplaced();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
         .last().asString().matches("primaryElected n[23]");
   }
@@ -207,7 +207,7 @@ class ViewSyncTest {
         StoreFixture.commit(store, transaction -> transaction.set(keys.node(self), transaction.get(keys.node(self))));
       }
     });
-    n1.pass(POLL);
+    n1.advance(POLL);
     assertThat(conflicts).hasValueGreaterThan(3);
     assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1").endsWith("leaseRegained")
         .element(2).asString().matches("primaryElected n[23]");
@@ -217,15 +217,15 @@ class ViewSyncTest {
   void a_member_sees_each_view_change_immediately_at_the_cost_of_two_transactions() {
     ManualMember.join(n1);
     // Let the primary's first cleanup run before transactions are counted.
-    n1.pass(Duration.ofMillis(10));
+    n1.advance(Duration.ofMillis(10));
     AtomicInteger begun = new AtomicInteger();
     link.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int changes = 10;
     for (int i = 0; i < changes; i++) {
       ManualMember next = new ManualMember("m" + i, store);
       next.driver().join();
-      next.pass(SOON);
-      n1.pass(Duration.ofMillis(10));
+      next.advance(SOON);
+      n1.advance(Duration.ofMillis(10));
       assertThat(size(n1)).isEqualTo(2 + i);
     }
     assertThat(begun.get()).isBetween(2 * changes, 2 * changes + 2);
@@ -241,7 +241,7 @@ class ViewSyncTest {
     ManualMember.join(n1);
     assertThat(open).anyMatch(watch -> !watch.isDone());
     n1.driver().leave();
-    n1.pass(SOON);
+    n1.advance(SOON);
     assertThat(open).allMatch(CompletableFuture::isDone);
     ManualMember.join(n1);
     assertThat(open).anyMatch(watch -> !watch.isDone());
@@ -258,17 +258,17 @@ class ViewSyncTest {
       }
     });
     n2.driver().leave();
-    ManualMember.pass(POLL.multipliedBy(4), n1, n2);
+    ManualMember.advance(POLL.multipliedBy(4), n1, n2);
     n1.listener().clear();
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, new Keys("test"));
       registry.fail(NodeId.of("n1"));
       registry.installView();
     });
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
     link.onCall(call -> {});
-    n1.pass(POLL.multipliedBy(2));
+    n1.advance(POLL.multipliedBy(2));
     assertThat(n1.listener().events()).contains("failed n1", "joined n1");
   }
 
@@ -279,7 +279,7 @@ class ViewSyncTest {
     ManualMember.join(alone, n2);
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n3);
-    alone.pass(POLL);
+    alone.advance(POLL);
     assertThat(size(alone)).isEqualTo(3);
     probes.cutFrom("n2", "n3");
     ManualMember.timeUntil(() -> !alone.driver().process().believesPrimary(), SOON, alone);

@@ -137,8 +137,8 @@ public final class Scale {
     this.progress = progress;
     this.random = new SplittableRandom(seed);
     this.fleet = new Fleet(store, traffic::on, CONFIG, SETTINGS, Fleet.Listener.SILENT, random.nextLong());
-    fleet.probeNobody();
-    fleet.measure(new ViewChangeRecorder());
+    fleet.disableProbes();
+    fleet.useMetrics(new ViewChangeRecorder());
   }
 
   /** Runs all phases, once. Throws {@link IllegalStateException} if the members' views do not converge. */

@@ -39,7 +39,7 @@ record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
     String prefix = "rollcall-load/" + UUID.randomUUID() + "/";
     try {
       FdbStore fdb = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(clusterFile).withPrefix(Bytes.utf8(prefix)));
-      EmptiedStore.requireAnswer(fdb);
+      EmptiedStore.requireReachable(fdb);
       return new ScratchStore("FoundationDB, prefix " + prefix, new EmptiedStore(fdb, "they are left below " + prefix));
     } catch (ClientMissingException | IllegalArgumentException e) {
       throw new BadInputException(e.getMessage());

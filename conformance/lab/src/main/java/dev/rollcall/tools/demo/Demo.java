@@ -40,7 +40,7 @@ public final class Demo {
     MemoryStore store = Fleet.newStore();
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(VOTES);
     this.fleet = new Fleet(store, config, MemberSettings.of(config), Fleet.Listener.SILENT, seed);
-    fleet.perform(actions);
+    fleet.useActions(actions);
     for (int i = 0; i < MEMBERS; i++) {
       fleet.add();
     }
@@ -69,7 +69,7 @@ public final class Demo {
     fleet.members().forEach(member -> member.start());
     fleet.time().allowSleep();
     new ScheduleGenerator(MEMBERS, time, FAULT_RATES).generate(seed).entries()
-        .forEach(entry -> fleet.time().at(entry.at().toNanos(), () -> steps.take(entry)));
+        .forEach(entry -> fleet.time().at(entry.at().toNanos(), () -> steps.apply(entry)));
     fleet.time().pass(time);
     view.say("The faults have ended. All links are restored, and stopped members are restarted.");
     steps.healAll();
@@ -86,7 +86,7 @@ public final class Demo {
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
       long broken = invariants.broken(property);
       table.row(property, String.format(Locale.ROOT, broken == 0 ? "%2$,d times" : "%,d of %,d times", broken,
-          invariants.asked(property)), property.says());
+          invariants.evaluations(property)), property.description());
     }
     Iterator<String> lines = table.lines().iterator();
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {

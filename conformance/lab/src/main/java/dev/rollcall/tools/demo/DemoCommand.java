@@ -83,7 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
     MemberActions actions = MemberActions.of(guard);
     String without = guard.without;
-    boolean live = Rollcall.environment(command).operator().isThere();
+    boolean live = Rollcall.environment(command).operator().isInteractive();
     Speed playback = fast || !live ? Speed.FAST : new Speed(Rollcall.environment(command).clock(), speed);
     System.out.println("Five members, virtual time, seed " + random.seed
         + (without == null ? "" : ", without the guard " + without));
@@ -112,7 +112,7 @@ public final class DemoCommand implements Callable<Integer> {
   private String reproduceCommand() {
     return "scripts/rollcall demo --seed " + random.seed
         + (storm == null ? "" : " --storm --minutes " + storm.minutes)
-        + guard.repeated();
+        + guard.asArguments();
   }
 
   private Theme theme(boolean live) {

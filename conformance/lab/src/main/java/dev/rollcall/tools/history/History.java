@@ -73,7 +73,7 @@ public final class History {
   }
 
   /** Samples every member's fence and the stored placement for every known actor and election. */
-  public void look() {
+  public void sample() {
     List<MemberSampler> all;
     List<Name> known;
     synchronized (this) {
@@ -91,7 +91,7 @@ public final class History {
 
   /** See {@link HistoryChecker#violationsAtRest}. */
   public Map<Property, String> violationsAtRest() {
-    look();
+    sample();
     synchronized (this) {
       return checker.violationsAtRest();
     }

@@ -79,7 +79,7 @@ final class Interleaving {
     this.isLogging = isLogging;
     this.history = new History(this::stored, event -> log(() -> "  " + event));
     this.locks = new LockHistory(history, store::snapshot, KEYS, line -> log(() -> "  " + line));
-    this.scheduler = new Scheduler(chooser, this::log, history::look);
+    this.scheduler = new Scheduler(chooser, this::log, history::sample);
   }
 
   private PlacementRecord stored(Name name) {

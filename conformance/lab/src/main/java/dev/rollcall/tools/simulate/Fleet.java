@@ -299,7 +299,7 @@ public final class Fleet {
   }
 
   /** Sets the metrics of processes started from now on. */
-  public void measure(MemberMetrics by) {
+  public void useMetrics(MemberMetrics by) {
     metrics = by;
   }
 
@@ -309,7 +309,7 @@ public final class Fleet {
   }
 
   /** Replaces the standard protocol actions for processes started from now on. */
-  public void perform(MemberActions others) {
+  public void useActions(MemberActions others) {
     useBuilds((node, time) -> others);
   }
 
@@ -345,7 +345,7 @@ public final class Fleet {
   }
 
   /** Disables probes for processes started from now on. They treat every node with recent heartbeats as reachable. */
-  public void probeNobody() {
+  public void disableProbes() {
     probing = false;
   }
 

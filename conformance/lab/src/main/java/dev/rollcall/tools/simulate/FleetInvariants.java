@@ -43,16 +43,16 @@ public final class FleetInvariants {
     EPOCHS_NEVER_FALL("EpochsNeverFall", "an actor's epochs only rise");
 
     private final String specName;
-    private final String says;
+    private final String description;
 
-    Property(String specName, String says) {
+    Property(String specName, String description) {
       this.specName = specName;
-      this.says = says;
+      this.description = description;
     }
 
     /** Returns a short description of the property. */
-    public String says() {
-      return says;
+    public String description() {
+      return description;
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class FleetInvariants {
   private final Map<Long, SortedSet<NodeId>> membersOf = new HashMap<>();
   private final Map<Long, String> holderOf = new HashMap<>();
   private final Map<ActorId, Long> epochOf = new HashMap<>();
-  private final Map<Property, Long> asked = new EnumMap<>(Property.class);
+  private final Map<Property, Long> evaluations = new EnumMap<>(Property.class);
   private final Map<Property, Long> broken = new EnumMap<>(Property.class);
   private final List<Violation> violations = new ArrayList<>();
   private long checked;
@@ -97,8 +97,8 @@ public final class FleetInvariants {
   }
 
   /** Returns how often the property was evaluated: once per state, or per process, actor or primary in a state. */
-  public long asked(Property property) {
-    return asked.getOrDefault(property, 0L);
+  public long evaluations(Property property) {
+    return evaluations.getOrDefault(property, 0L);
   }
 
   /** Returns the number of states that were checked. */
@@ -206,7 +206,7 @@ public final class FleetInvariants {
   }
 
   private void require(boolean holds, Property property, Supplier<String> otherwise) {
-    asked.merge(property, 1L, Long::sum);
+    evaluations.merge(property, 1L, Long::sum);
     if (!holds && broken.merge(property, 1L, Long::sum) == 1) {
       violations.add(new Violation(fleet.time().now(), property.toString(), otherwise.get()));
     }

@@ -174,8 +174,8 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     FailedSchedules.print(result);
     System.out.printf(Locale.ROOT, "%s %d entries, of which %d found nothing to do; %,d states checked%n",
-        result.isFine() ? "ok  " : "FAIL", schedule.entries().size(), result.idle(), result.checked());
-    return Rollcall.exitCode(result.isFine());
+        result.passed() ? "ok  " : "FAIL", schedule.entries().size(), result.idle(), result.checked());
+    return Rollcall.exitCode(result.passed());
   }
 
   private int seeds(ScheduleGenerator generator, MemberActions actions) throws IOException {
@@ -210,7 +210,7 @@ public final class SimulateCommand implements Callable<Integer> {
     TextTable table = new TextTable().texts("fault or request").numbers("happened");
     new TreeMap<>(runs.happened()).forEach(table::row);
     table.lines().forEach(System.out::println);
-    FailedSchedules failed = new FailedSchedules(actions, guard.repeated(), out.directory());
+    FailedSchedules failed = new FailedSchedules(actions, guard.asArguments(), out.directory());
     int explained = 0;
     for (SimulationResult failure : runs.failures()) {
       System.out.println("FAIL seed " + failure.schedule().seed() + ": " + String.join(", ", failure.broken()));

@@ -80,12 +80,12 @@ public final class Simulation {
     time.allowSleep();
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
     this.fleet = new Fleet(time, store, store, config, settings, this::onEvent, schedule.seed());
-    fleet.perform(actions);
+    fleet.useActions(actions);
     if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
       fleet.runApplications(schedule.seed());
     }
     if (!schedule.probes()) {
-      fleet.probeNobody();
+      fleet.disableProbes();
     }
     this.invariants = new FleetInvariants(fleet);
     this.decisions = new DecisionChecks(fleet, schedule.probes(), schedule.votes());
@@ -177,7 +177,7 @@ public final class Simulation {
 
   private void take(Entry entry) {
     int line = timeline.begin();
-    boolean found = steps.take(entry);
+    boolean found = steps.apply(entry);
     timeline.complete(line, (found ? "* " : "- ") + entry);
     if (found && trace != null) {
       trace.record(entry);

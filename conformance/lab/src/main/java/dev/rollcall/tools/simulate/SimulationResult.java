@@ -36,7 +36,7 @@ public record SimulationResult(
     return violations.stream().map(Violation::promise).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  public boolean isFine() {
+  public boolean passed() {
     return violations.isEmpty();
   }
 

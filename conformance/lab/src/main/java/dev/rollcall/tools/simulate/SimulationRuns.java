@@ -76,7 +76,7 @@ public final class SimulationRuns {
   }
 
   private synchronized void add(SimulationResult result, Consumer<SimulationResult> each) {
-    if (!result.isFine()) {
+    if (!result.passed()) {
       failures.add(result);
     }
     result.happened().forEach((action, count) -> happened.merge(action, count, Long::sum));

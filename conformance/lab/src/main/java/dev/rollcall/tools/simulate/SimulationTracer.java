@@ -17,6 +17,6 @@ public final class SimulationTracer implements ScheduleTracer {
     simulation.keepTrace();
     Trace trace = simulation.trace(simulation.run());
     return new Trace(trace.header().withNote("command",
-        Rollcall.COMMAND + " simulate --schedule " + file + guard.repeated()), trace.states());
+        Rollcall.COMMAND + " simulate --schedule " + file + guard.asArguments()), trace.states());
   }
 }

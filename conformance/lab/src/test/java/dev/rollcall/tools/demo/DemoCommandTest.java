@@ -3,7 +3,7 @@ package dev.rollcall.tools.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.tools.cli.CommandRun;
-import dev.rollcall.tools.operate.World;
+import dev.rollcall.tools.operate.CommandFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DemoCommandTest {
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   private CommandRun demo(String options) {
     return world.run(("demo " + options).strip().split(" "));
@@ -30,7 +30,7 @@ class DemoCommandTest {
 
   @Test
   void on_a_terminal_the_demo_is_paced_and_coloured() {
-    world.someoneIsThere = true;
+    world.interactive = true;
     assertThat(demo("").out()).contains("\u001b[");
     long took = world.nanos();
     assertThat(took / 1_000_000_000).isBetween(25L, 45L);

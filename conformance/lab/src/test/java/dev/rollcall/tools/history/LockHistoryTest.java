@@ -107,7 +107,7 @@ class LockHistoryTest {
     first.receives(held);
     held.join().close();
     settle();
-    history.look();
+    history.sample();
 
     assertThat(history.violations()).containsOnlyKeys(Property.WORKS_ONLY_WHILE_PLACED);
   }

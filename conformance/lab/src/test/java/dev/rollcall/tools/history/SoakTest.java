@@ -125,7 +125,7 @@ class SoakTest {
     long began = System.nanoTime();
     while (!isOver.getAsBoolean() && System.nanoTime() - began < atMost.toNanos()) {
       Thread.sleep(20);
-      history.look();
+      history.sample();
     }
   }
 

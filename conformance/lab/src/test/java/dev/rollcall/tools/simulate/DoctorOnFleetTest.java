@@ -13,7 +13,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.tools.cli.CommandRun;
-import dev.rollcall.tools.operate.World;
+import dev.rollcall.tools.operate.CommandFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code rollcall doctor} on the store of a simulated cluster. */
 class DoctorOnFleetTest {
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   @Test
   void the_doctor_finds_no_defect_after_an_hour_of_random_faults() {

@@ -37,7 +37,7 @@ class ElectionOrderTest {
   private void start(long seed) {
     fleet = new Fleet(store, shared -> new LateWatches(shared, SLOT, () -> fleet.time()), CONFIG, SETTINGS,
         Fleet.Listener.SILENT, seed);
-    fleet.measure(new MemberMetrics() {
+    fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         if (action.equals("ElectPrimary")) {

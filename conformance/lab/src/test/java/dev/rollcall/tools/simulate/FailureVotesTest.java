@@ -22,7 +22,7 @@ class FailureVotesTest {
 
   private Fleet started(long seed) {
     Fleet fleet = new Fleet(new MemoryStore(), CONFIG, SETTINGS, Fleet.Listener.SILENT, seed);
-    fleet.measure(new MemberMetrics() {
+    fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         if (action.equals("MarkNodeFailed")) {

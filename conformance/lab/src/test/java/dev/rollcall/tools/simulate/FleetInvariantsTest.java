@@ -31,7 +31,7 @@ class FleetInvariantsTest {
 
   private Fleet fleet(Protocol protocol) {
     Fleet fleet = new Fleet(store, CONFIG, MemberSettings.of(CONFIG), Fleet.Listener.SILENT, 1);
-    fleet.perform(new MemberActions(protocol, ActorActions.STANDARD));
+    fleet.useActions(new MemberActions(protocol, ActorActions.STANDARD));
     for (int i = 0; i < 5; i++) {
       fleet.add();
     }
@@ -72,8 +72,8 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).isEmpty();
     assertThat(invariants.broken()).isEmpty();
     assertThat(FleetInvariants.Property.values())
-        .allSatisfy(property -> assertThat(invariants.asked(property)).isPositive());
-    assertThat(invariants.asked(FleetInvariants.Property.NO_SPLIT_BRAIN)).isEqualTo(invariants.checked());
+        .allSatisfy(property -> assertThat(invariants.evaluations(property)).isPositive());
+    assertThat(invariants.evaluations(FleetInvariants.Property.NO_SPLIT_BRAIN)).isEqualTo(invariants.checked());
   }
 
   /** The mutant lets a paused primary renew its lease after it was marked as failed and replaced. */

@@ -80,7 +80,7 @@ class FleetTest {
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
         CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
-    faulty.probeNobody();
+    faulty.disableProbes();
     FleetMember member = faulty.add();
     member.start();
     faulty.time().pass(MINUTE);

@@ -16,7 +16,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.tools.cli.CommandRun;
-import dev.rollcall.tools.operate.World;
+import dev.rollcall.tools.operate.CommandFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class ManualRepairTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final ActorHost AT_N2 = new ActorHost(NodeId.of("n2"), 3);
 
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
   private final Keys keys = new Keys(Fleet.CLUSTER);
   private final Fleet fleet = new Fleet(world.store, MembershipConfig.DEFAULT,
       MemberSettings.of(MembershipConfig.DEFAULT), Fleet.Listener.SILENT, 1);

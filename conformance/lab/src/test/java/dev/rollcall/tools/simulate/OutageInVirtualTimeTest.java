@@ -34,7 +34,7 @@ class OutageInVirtualTimeTest {
       (member, event, about) -> events.add(member.node() + ": " + event), 1);
 
   private void threeMembersJoin() {
-    fleet.measure(new MemberMetrics() {
+    fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         tried.merge(action, 1, Integer::sum);

@@ -170,7 +170,7 @@ class SimulationTest {
   void the_journal_of_a_run_can_be_read_from_its_store() {
     Simulation simulation = new Simulation(GENERATOR.generate(1), MemberActions.STANDARD, false);
     simulation.keepJournal();
-    assertThat(simulation.run().isFine()).isTrue();
+    assertThat(simulation.run().passed()).isTrue();
     assertThat(simulation.journal()).extracting(entry -> entry.event().action())
         .contains("NodeJoin", "NodeJoinComplete", "SendHeartbeat");
   }

@@ -36,8 +36,8 @@ class StampedeTest {
   }
 
   private void start() {
-    fleet.probeNobody();
-    fleet.measure(new MemberMetrics() {
+    fleet.disableProbes();
+    fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         tries.merge(action, 1, Integer::sum);

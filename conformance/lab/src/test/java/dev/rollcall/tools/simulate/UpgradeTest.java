@@ -71,7 +71,7 @@ class UpgradeTest {
     LongStream.rangeClosed(1, seeds).parallel().forEach(seed -> {
       RandomUpgrade upgrade = new RandomUpgrade(seed, build, rates);
       SimulationResult result = upgrade.run();
-      assertThat(result.isFine()).as(() -> result.isFine() ? "" : upgrade.explain(result)).isTrue();
+      assertThat(result.passed()).as(() -> result.passed() ? "" : upgrade.explain(result)).isTrue();
       assertThat(upgrade.listeners().violations()).as("seed %d", seed).isEmpty();
       earlierToolsRead(build, upgrade.store());
       skipped.addAndGet(upgrade.listeners().skipped());

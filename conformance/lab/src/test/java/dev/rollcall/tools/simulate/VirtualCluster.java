@@ -34,9 +34,9 @@ final class VirtualCluster {
     this.fleet = new Fleet(new MemoryStore(), config, settings, Fleet.Listener.SILENT, seed);
     this.invariants = new FleetInvariants(fleet);
     if (!probing) {
-      fleet.probeNobody();
+      fleet.disableProbes();
     }
-    fleet.measure(new MemberMetrics() {
+    fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         steps.merge(action, 1, Integer::sum);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public interface Operator {
   Operator REAL = new Operator() {
     @Override
-    public boolean isThere() {
+    public boolean isInteractive() {
       return terminal().isPresent() && System.getenv("CI") == null;
     }
 
@@ -39,11 +39,11 @@ public interface Operator {
   }
 
   /** Returns whether standard output is an interactive terminal, on which lines can be redrawn. */
-  boolean isThere();
+  boolean isInteractive();
 
   /** Returns whether standard error is also a terminal. Only the launcher script can detect its redirection. */
-  default boolean seesErrors() {
-    return isThere() && !Boolean.getBoolean("rollcall.errors.redirected");
+  default boolean isStderrInteractive() {
+    return isInteractive() && !Boolean.getBoolean("rollcall.errors.redirected");
   }
 
   /** Prompts the user and returns the answer, or empty if there is no terminal. */

@@ -12,7 +12,7 @@ public @interface Range {
   String THREADS = "1..256";
   String PORT = "1..65535";
   String PORT_OR_ANY = "0..65535";
-  String PATIENCE = "1s..24h";
+  String TIMEOUT = "1s..24h";
   String VOTES = "1..1000";
   String LEASE = "10ms..24h";
   String FAILURE_TIMEOUT = "10ms..168h";

@@ -120,7 +120,7 @@ final class DeadNodeWatch {
         ? " is " + observation.record().orElseThrow().state().specName() + "; watching the other heartbeats"
         : " has been silent for " + Seconds.text(observation.watched()) + " of " + Seconds.text(observation.timeout())
             + (dead ? "; watching the other heartbeats" : ""));
-    if (environment.operator().seesErrors()) {
+    if (environment.operator().isStderrInteractive()) {
       System.err.print("\r" + line + "\u001b[K");
       System.err.flush();
     } else if (environment.clock().nanos() - lastLine >= PROGRESS_INTERVAL.toNanos()) {
@@ -130,7 +130,7 @@ final class DeadNodeWatch {
   }
 
   private void endLine() {
-    if (environment.operator().seesErrors()) {
+    if (environment.operator().isStderrInteractive()) {
       System.err.print("\r\u001b[K");
     }
   }

@@ -57,7 +57,7 @@ final class DoctorCommand implements Callable<Integer> {
     if (json && remove && !yes) {
       throw new BadInputException("--json cannot ask for confirmation, so --remove requires --yes");
     }
-    return cluster.work(remove ? "; some of what is removable may have been removed: run the command again" : "",
+    return cluster.withStore(remove ? "; some of what is removable may have been removed: run the command again" : "",
         this::examine);
   }
 

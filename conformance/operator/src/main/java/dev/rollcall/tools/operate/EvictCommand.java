@@ -58,7 +58,7 @@ final class EvictCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeId node = cluster.node(id);
-    return cluster.work("; run it again: repeating the request is safe", store -> evict(store, node));
+    return cluster.withStore("; run it again: repeating the request is safe", store -> evict(store, node));
   }
 
   private int evict(Store store, NodeId node) {

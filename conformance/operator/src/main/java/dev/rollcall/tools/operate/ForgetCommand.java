@@ -57,7 +57,7 @@ final class ForgetCommand implements Callable<Integer> {
   public Integer call() {
     NodeId node = cluster.node(id);
     MembershipConfig config = settings.config();
-    return cluster.work("; the node may have been removed or not: see scripts/rollcall status",
+    return cluster.withStore("; the node may have been removed or not: see scripts/rollcall status",
         store -> forget(store, node, config));
   }
 

@@ -45,7 +45,7 @@ final class JournalCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Versionstamp start = after();
-    return cluster.work("; to continue from the last line, pass its versionstamp to --after", store -> {
+    return cluster.withStore("; to continue from the last line, pass its versionstamp to --after", store -> {
       try {
         return export(store, start);
       } catch (DamagedValueException e) {

@@ -119,16 +119,16 @@ public final class RealCluster {
    * @param outageAdvice advice to append to the error message if the store is unavailable
    * @throws BadInputException if the cluster name is invalid, or the store is unavailable, damaged or incompatible
    */
-  public int work(String outageAdvice, Function<Store, Integer> body) {
-    return work(false, outageAdvice, body);
+  public int withStore(String outageAdvice, Function<Store, Integer> body) {
+    return withStore(false, outageAdvice, body);
   }
 
-  /** Like {@link #work}, but creates the store's directory if it does not exist. */
+  /** Like {@link #withStore}, but creates the store's directory if it does not exist. */
   int withStoreOrCreate(String outageAdvice, Function<Store, Integer> body) {
-    return work(true, outageAdvice, body);
+    return withStore(true, outageAdvice, body);
   }
 
-  private int work(boolean create, String outageAdvice, Function<Store, Integer> body) {
+  private int withStore(boolean create, String outageAdvice, Function<Store, Integer> body) {
     keys(); // Validates the cluster name before opening the store.
     try (Store store = environment().stores().open(location.options(create))) {
       return body.apply(store);

@@ -63,7 +63,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return cluster.work("; check --cluster-file", this::show);
+    return cluster.withStore("; check --cluster-file", this::show);
   }
 
   private int show(Store store) {
@@ -92,7 +92,7 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private void print(ObservedCluster observed) {
-    boolean inPlace = watch && !json && cluster.environment().operator().isThere();
+    boolean inPlace = watch && !json && cluster.environment().operator().isInteractive();
     List<String> lines = json ? List.of(StatusReport.json(observed)) : StatusReport.lines(observed);
     Rollcall.print((inPlace ? CLEAR_SCREEN : "") + String.join(System.lineSeparator(), lines)
         + (watch && !json && !inPlace ? System.lineSeparator() : ""));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class DoctorCommandTest {
   private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
 
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   private CommandRun doctor(String... more) {
     List<String> all = new ArrayList<>(List.of("doctor", "--cluster", "orders"));
@@ -39,7 +39,7 @@ class DoctorCommandTest {
   }
 
   private static Bytes heartbeat(String node) {
-    return World.KEYS.heartbeat(NodeId.of(node));
+    return CommandFixture.KEYS.heartbeat(NodeId.of(node));
   }
 
   /** Creates an undamaged cluster in which one actor host has failed and another has left. */
@@ -53,16 +53,16 @@ class DoctorCommandTest {
     world.resigns("n1", "mails", 1);
     world.die("n2");
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", "n2");
-    world.does(new MarkNodeFailed(), "n1", "n2");
-    world.does(new NodeLeave(), "n3", null);
-    world.does(new NodeLeaveComplete(), "n3", null);
+    world.perform(new DetectFailure(), "n1", "n2");
+    world.perform(new MarkNodeFailed(), "n1", "n2");
+    world.perform(new NodeLeave(), "n3", null);
+    world.perform(new NodeLeaveComplete(), "n3", null);
     world.die("n3");
   }
 
   private void twoDefects() {
     undamagedCluster();
-    world.set(World.KEYS.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
+    world.set(CommandFixture.KEYS.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
   }
 
@@ -116,7 +116,7 @@ class DoctorCommandTest {
   @Test
   void a_damaged_primary_record_is_never_removed() {
     twoDefects();
-    Bytes primary = World.KEYS.primary();
+    Bytes primary = CommandFixture.KEYS.primary();
     CommandRun run = doctor("--remove", "--yes");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).contains("Removed cluster/orders/heartbeats/n9.")
@@ -155,7 +155,7 @@ class DoctorCommandTest {
   void removing_an_orphaned_entry_also_resolves_the_inconsistency_it_caused() {
     undamagedCluster();
     ActorHost failed = new ActorHost(NodeId.of("n2"), 3);
-    world.set(World.KEYS.actors().placed(failed, ActorId.of("a")), Bytes.EMPTY);
+    world.set(CommandFixture.KEYS.actors().placed(failed, ActorId.of("a")), Bytes.EMPTY);
     CommandRun run = doctor("--remove", "--yes");
     assertThat(run.out()).contains("it counts 2 actors, but 3 are placed there", "2 defects", "Removed cluster/orders/"
         + "placed/n2/3/a.", "no defects");
@@ -202,7 +202,7 @@ class DoctorCommandTest {
   @Test
   void a_newer_storage_format_is_rejected_instead_of_examined() {
     world.join("n1");
-    world.set(World.KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
+    world.set(CommandFixture.KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
     CommandRun run = doctor("--remove", "--yes");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("start a newer release").doesNotContain("\tat ");

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EvictCommandTest {
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   private CommandRun evict(String... more) {
     List<String> all = new ArrayList<>(List.of("evict", "--cluster", "orders"));
@@ -29,8 +29,8 @@ class EvictCommandTest {
   @Test
   void evict_waits_until_the_node_has_left() {
     world.join("n1", "n2", "n3");
-    world.after(Duration.ofSeconds(4), () -> world.does(new NodeLeave(), "n3", null));
-    world.after(Duration.ofSeconds(8), () -> world.does(new NodeLeaveComplete(), "n3", null));
+    world.after(Duration.ofSeconds(4), () -> world.perform(new NodeLeave(), "n3", null));
+    world.after(Duration.ofSeconds(8), () -> world.perform(new NodeLeaveComplete(), "n3", null));
     CommandRun run = evict("n3");
     assertThat(run.out()).isEqualTo("Asked n3, Active in incarnation 4, to leave.\nn3 has left, after 8.0 s.\n");
     assertThat(run.err()).isEqualTo("  n3 is Leaving after 5.0 s\n");
@@ -80,8 +80,8 @@ class EvictCommandTest {
     world.die("n2");
     world.watches("n1", Duration.ofSeconds(17));
     world.after(Duration.ofSeconds(2), () -> {
-      world.does(new DetectFailure(), "n1", "n2");
-      world.does(new MarkNodeFailed(), "n1", "n2");
+      world.perform(new DetectFailure(), "n1", "n2");
+      world.perform(new MarkNodeFailed(), "n1", "n2");
     });
     CommandRun run = evict("n2");
     assertThat(run.err()).isEqualTo("n2 was failed after 2.0 s: it died, or lost the store, before it had left. If "

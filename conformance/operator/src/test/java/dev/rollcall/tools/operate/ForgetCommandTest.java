@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code forget} removes only dead nodes, and asks for confirmation if that affects the quorum. */
 class ForgetCommandTest {
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   private CommandRun forget(String... more) {
     List<String> all = new ArrayList<>(List.of("forget", "--cluster", "orders"));
@@ -38,8 +38,8 @@ class ForgetCommandTest {
   private void fails(String node) {
     world.die(node);
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", node);
-    world.does(new MarkNodeFailed(), "n1", node);
+    world.perform(new DetectFailure(), "n1", node);
+    world.perform(new MarkNodeFailed(), "n1", node);
   }
 
   @Test
@@ -82,7 +82,7 @@ class ForgetCommandTest {
   void dead_joining_and_leaving_nodes_are_removed_without_confirmation() {
     world.join("n1", "n2");
     world.beginJoin("n3");
-    world.does(new NodeLeave(), "n2", null);
+    world.perform(new NodeLeave(), "n2", null);
     world.die("n2", "n3");
     for (String node : List.of("n2", "n3")) {
       CommandRun run = forget(node);
@@ -109,7 +109,7 @@ class ForgetCommandTest {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";
-    world.onPrompt = () -> world.beats("n2");
+    world.onPrompt = () -> world.sendHeartbeat("n2");
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.err()).contains("refused: n2 sends heartbeats");
@@ -121,7 +121,7 @@ class ForgetCommandTest {
     world.join("n1", "n2", "n3");
     fails("n3");
     world.after(Duration.ofSeconds(1), () -> {
-      world.does(new NodeRecover(), "n3", null);
+      world.perform(new NodeRecover(), "n3", null);
       world.beginJoin("n3");
     });
     CommandRun run = forget("n3");
@@ -134,7 +134,7 @@ class ForgetCommandTest {
   void forget_succeeds_if_the_node_leaves_during_the_command() {
     world.join("n1", "n2", "n3");
     fails("n3");
-    world.after(Duration.ofSeconds(1), () -> world.does(new NodeRecover(), "n3", null));
+    world.after(Duration.ofSeconds(1), () -> world.perform(new NodeRecover(), "n3", null));
     CommandRun run = forget("n3");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).isEqualTo("n3 has no record any more: it left, or somebody else removed it.\n");
@@ -176,7 +176,7 @@ class ForgetCommandTest {
     world.join("n1", "n2", "n3");
     world.die("n2", "n3");
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", "n3");
+    world.perform(new DetectFailure(), "n1", "n3");
     world.answer = "no";
     assertThat(forget("--votes", "2", "n3").out()).contains("living             3 now, 2 afterwards",
         "Nothing was changed.");
@@ -207,7 +207,7 @@ class ForgetCommandTest {
     world.answer = "yes";
     long[] asked = {0};
     world.onPrompt = () -> {
-      world.passes(Duration.ofMinutes(1));
+      world.advance(Duration.ofMinutes(1));
       asked[0] = world.nanos();
     };
     assertThat(forget("n2").exit()).isZero();
@@ -237,7 +237,7 @@ class ForgetCommandTest {
   void on_a_terminal_progress_is_drawn_in_one_line() {
     world.join("n1", "n2", "n3");
     world.die("n3");
-    world.someoneIsThere = true;
+    world.interactive = true;
     assertThat(forget("n3").err()).contains("\r  n3 has been silent for 0.5 s of 15.0 s\u001b[K")
         .endsWith("\r\u001b[K");
   }
@@ -257,7 +257,7 @@ class ForgetCommandTest {
     world.die("n3");
     forget("n3");
     List<String> actions = new ArrayList<>();
-    new JournalReader(world.store, World.KEYS).read(Versionstamp.NONE, Long.MAX_VALUE, entry -> {
+    new JournalReader(world.store, CommandFixture.KEYS).read(Versionstamp.NONE, Long.MAX_VALUE, entry -> {
       if (entry.event().node().equals(NodeId.of("n3"))) {
         actions.add(entry.event().action());
       }
@@ -270,7 +270,7 @@ class ForgetCommandTest {
     world.join("n1", "n2", "n3");
     world.die("n3");
     forget("n3");
-    assertThat(new JournalReader(world.store, World.KEYS).read(Versionstamp.NONE, 1, entry -> {})).isZero();
+    assertThat(new JournalReader(world.store, CommandFixture.KEYS).read(Versionstamp.NONE, 1, entry -> {})).isZero();
   }
 
   @Test
@@ -294,7 +294,7 @@ class ForgetCommandTest {
   void an_active_node_without_a_heartbeat_is_reported_as_damaged() {
     world.join("n1", "n2");
     try (var transaction = world.store.begin()) {
-      transaction.clear(World.KEYS.heartbeat(NodeId.of("n2")));
+      transaction.clear(CommandFixture.KEYS.heartbeat(NodeId.of("n2")));
       transaction.tryCommit();
     }
     CommandRun run = forget("--yes", "n2");
@@ -305,7 +305,7 @@ class ForgetCommandTest {
   @Test
   void the_error_for_a_damaged_value_names_its_key() {
     world.join("n1");
-    world.set(World.KEYS.heartbeat(NodeId.of("n1")), Bytes.EMPTY);
+    world.set(CommandFixture.KEYS.heartbeat(NodeId.of("n1")), Bytes.EMPTY);
     CommandRun run = forget("n1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("cluster/orders/heartbeats/n1").doesNotContain("\tat ");

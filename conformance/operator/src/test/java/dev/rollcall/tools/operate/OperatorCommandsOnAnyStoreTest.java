@@ -40,7 +40,7 @@ class OperatorCommandsOnAnyStoreTest {
 
   OperatorCommandsOnAnyStoreTest(FdbCluster.Place place) {
     if (place == FdbCluster.Place.EMBEDDED) {
-      World world = new World();
+      CommandFixture world = new CommandFixture();
       prefix = "00";
       store = world.store;
       stores = world::open;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatusCommandTest {
   private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
 
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   private CommandRun status(String... more) {
     List<String> all = new ArrayList<>(List.of("status", "--cluster", "orders"));
@@ -49,10 +49,10 @@ class StatusCommandTest {
     // n4 must observe n3 before n1 votes, because a node with enough failure votes is no longer monitored.
     world.watches("n4", Duration.ofSeconds(17));
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", "n2");
-    world.does(new MarkNodeFailed(), "n1", "n2");
-    world.does(new DetectFailure(), "n1", "n3");
-    world.does(new DetectFailure(), "n4", "n3");
+    world.perform(new DetectFailure(), "n1", "n2");
+    world.perform(new MarkNodeFailed(), "n1", "n2");
+    world.perform(new DetectFailure(), "n1", "n3");
+    world.perform(new DetectFailure(), "n4", "n3");
   }
 
   @Test
@@ -86,10 +86,10 @@ class StatusCommandTest {
         """).contains("n2    Failed  3            none               10.0 s  host-of-n2  rack=r7 zone=z1\n",
         "n3    Active  4            none for 4.0 s     10.0 s  host-of-n3  rack=r7 zone=z1\n",
         "\nSuspected: n3, by n1, n4\n");
-    world.beats("n3");
+    world.sendHeartbeat("n3");
     assertThat(status().out()).doesNotContain("Suspected");
     world.die("n1", "n3");
-    world.passes(Duration.ofSeconds(5));
+    world.advance(Duration.ofSeconds(5));
     assertThat(status().out())
         .contains("Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 1); living with a recent "
             + "heartbeat: 1, which is NO QUORUM until the others are doomed\n");
@@ -98,7 +98,7 @@ class StatusCommandTest {
   @Test
   void the_failure_vote_of_a_leaving_node_no_longer_counts() {
     degradedCluster();
-    world.does(new NodeLeave(), "n4", null);
+    world.perform(new NodeLeave(), "n4", null);
     assertThat(status().out()).contains("\nSuspected: n3, by n1, n4 (no longer counts)\n");
   }
 
@@ -107,7 +107,7 @@ class StatusCommandTest {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", "n3");
+    world.perform(new DetectFailure(), "n1", "n3");
     assertThat(status().out()).contains("Quorum   2 of the 2 living (doomed 1, ");
     assertThat(status("--votes", "2").out()).contains("Quorum   2 of the 3 living (doomed 0, ");
   }
@@ -119,10 +119,10 @@ class StatusCommandTest {
     world.hosts("n1", "a", "b");
     world.hosts("n2", "c");
     assertThat(status().out()).endsWith("\n\nActors   3 placed\n  at     n1: 2; n2: 1\n");
-    world.does(new NodeLeave(), "n2", null);
+    world.perform(new NodeLeave(), "n2", null);
     assertThat(status().out()).endsWith(
         "\nActors   3 placed, 1 of them due to move\n  at     n1: 2\n  due    n2, incarnation 3: 1\n");
-    world.does(new NodeLeave(), "n1", null);
+    world.perform(new NodeLeave(), "n1", null);
     assertThat(status().out()).contains(
         "\nActors   3 placed, 3 of them due to move, and there is no primary to move them\n"
             + "  due    n1, incarnation 2: 2; n2, incarnation 3: 1\n");
@@ -153,15 +153,15 @@ class StatusCommandTest {
     world.leads("n1", "mails");
     world.leads("n2", "reports");
     world.leads("n3", "cleanup");
-    world.does(new NodeLeave(), "n2", null);
+    world.perform(new NodeLeave(), "n2", null);
     world.die("n3");
     world.watches("n1", Duration.ofSeconds(17));
-    world.does(new DetectFailure(), "n1", "n3");
+    world.perform(new DetectFailure(), "n1", "n3");
     assertThat(status().out())
         .endsWith("\nElections  3, 2 of them without a living leader until a candidate takes them\n"
             + "  led by   n1: mails\n  lost by  n2, incarnation 3: reports; n3, incarnation 4: cleanup\n");
-    world.succeeds("n1", "reports");
-    world.succeeds("n1", "cleanup");
+    world.takesOver("n1", "reports");
+    world.takesOver("n1", "cleanup");
     assertThat(status().out()).endsWith("\nElections  3\n  led by   n1: cleanup mails reports\n");
   }
 
@@ -197,7 +197,7 @@ class StatusCommandTest {
   @Test
   void without_a_primary_the_latest_term_is_shown() {
     world.join("n1", "n2");
-    world.does(new NodeLeave(), "n1", null);
+    world.perform(new NodeLeave(), "n1", null);
     assertThat(status().out()).contains("Primary  none since term 1\n", "n1    Leaving  ");
   }
 
@@ -286,7 +286,7 @@ class StatusCommandTest {
   @Test
   void on_a_terminal_watch_mode_redraws_the_screen() {
     world.join("n1");
-    world.someoneIsThere = true;
+    world.interactive = true;
     world.interruptAfter(Duration.ofSeconds(4));
     assertThat(status("--watch").out()).startsWith("\u001b[H\u001b[2JCluster  orders");
     assertThat(status().out()).doesNotContain("\u001b");
@@ -295,7 +295,7 @@ class StatusCommandTest {
   @Test
   void watch_mode_prints_one_json_object_per_line() throws IOException {
     world.join("n1");
-    world.someoneIsThere = true;
+    world.interactive = true;
     world.interruptAfter(Duration.ofSeconds(9));
     List<String> lines = status("--watch", "--json").out().lines().toList();
     assertThat(lines).hasSizeGreaterThan(2);
@@ -346,7 +346,7 @@ class StatusCommandTest {
   @ValueSource(strings = {"format", "primary"})
   void the_error_for_an_unreadable_value_names_its_key(String name) {
     world.join("n1");
-    Bytes key = name.equals("format") ? World.KEYS.format() : World.KEYS.primary();
+    Bytes key = name.equals("format") ? CommandFixture.KEYS.format() : CommandFixture.KEYS.primary();
     world.set(key, Bytes.of((byte) 1).concat(Bytes.bigEndian(7)));
     CommandRun run = status();
     assertThat(run.exit()).isEqualTo(2);

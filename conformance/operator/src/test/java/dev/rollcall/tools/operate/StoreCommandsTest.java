@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the error handling that the commands on a live cluster share. */
 class StoreCommandsTest {
-  private final World world = new World();
+  private final CommandFixture world = new CommandFixture();
 
   @ParameterizedTest
   @CsvSource({"status --cluster orders, ''", "doctor --cluster orders, ''",

@@ -160,7 +160,7 @@ public final class ValidateCommand implements Callable<Integer> {
   private int follow() {
     RealCluster followed = new RealCluster(command, cluster, location);
     Keys keys = followed.keys();
-    return followed.work("; run the command again to resume from that time", store -> follow(store, keys));
+    return followed.withStore("; run the command again to resume from that time", store -> follow(store, keys));
   }
 
   private int follow(Store store, Keys keys) {

@@ -39,7 +39,7 @@ public final class FdbStores implements AutoCloseable {
   public static FdbStores connect(Path clusterFile) {
     FdbStores stores = new FdbStores(
         FdbOptions.DEFAULT.withClusterFile(clusterFile).withTimeout(Duration.ofSeconds(10)));
-    EmptiedStore.requireAnswer(stores.connection);
+    EmptiedStore.requireReachable(stores.connection);
     return stores;
   }
 

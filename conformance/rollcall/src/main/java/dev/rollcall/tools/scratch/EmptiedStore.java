@@ -26,7 +26,7 @@ public final class EmptiedStore extends ForwardingStore {
    *
    * @throws StoreUnavailableException if the cluster does not answer in time
    */
-  public static void requireAnswer(Store store) {
+  public static void requireReachable(Store store) {
     try (Transaction transaction = store.begin()) {
       transaction.snapshot().get(Bytes.utf8("answers"));
     } catch (RuntimeException e) {

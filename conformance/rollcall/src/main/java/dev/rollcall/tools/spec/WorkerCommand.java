@@ -53,7 +53,7 @@ public final class WorkerCommand implements Callable<Integer> {
   @Option(names = "--patience", paramLabel = "TIME", defaultValue = "1m",
       description = "How long to wait for a server that has not started or does not respond (default: "
           + "${DEFAULT-VALUE}).")
-  @Range(Range.PATIENCE)
+  @Range(Range.TIMEOUT)
   private Duration patience;
 
   @Override

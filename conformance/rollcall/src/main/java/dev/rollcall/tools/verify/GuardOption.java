@@ -10,7 +10,7 @@ public final class GuardOption {
   public String without;
 
   /** Formats {@code --without} for a command line, or returns an empty string if it was not given. */
-  public String repeated() {
+  public String asArguments() {
     return without == null ? "" : " --without " + without;
   }
 }

@@ -134,7 +134,7 @@ final class VerifyCommand implements Callable<Integer> {
     ModelSet models = set.quick ? ModelSet.QUICK : set.full ? ModelSet.FULL : ModelSet.STANDARD;
     VerifyOptions options = new VerifyOptions(
         workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
-        Rollcall.COMMAND, failFast == null ? Operator.REAL.isThere() : failFast,
+        Rollcall.COMMAND, failFast == null ? Operator.REAL.isInteractive() : failFast,
         fresh || System.getenv("CI") != null, everyTransition);
     Path file = workspace.outDir().resolve("verdict.json");
     // An interrupted run must not leave the previous run's verdict or report behind.

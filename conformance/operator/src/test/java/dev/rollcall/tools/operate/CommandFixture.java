@@ -50,7 +50,7 @@ import java.util.UUID;
  * A fixture for commands: the cluster {@code orders} on an embedded store, a virtual clock and a scripted user. Time
  * advances while a command waits, and live nodes send a heartbeat every three seconds.
  */
-public final class World implements CommandClock, Operator {
+public final class CommandFixture implements CommandClock, Operator {
   public static final Keys KEYS = new Keys("orders");
   private static final Tags TAGS = Tags.of(Map.of("zone", "z1", "rack", "r7"));
   private static final Instant BEGIN = Instant.parse("2026-01-02T03:04:05Z");
@@ -59,7 +59,7 @@ public final class World implements CommandClock, Operator {
   public final MemoryStore store = new MemoryStore();
   final List<FdbOptions> opened = new ArrayList<>();
   final List<String> questions = new ArrayList<>();
-  public boolean someoneIsThere;
+  public boolean interactive;
   String answer;
   Runnable onPrompt = () -> {};
   public Journal journal = Journal.OFF;
@@ -85,17 +85,17 @@ public final class World implements CommandClock, Operator {
     if (nanos >= interruptAt) {
       return false;
     }
-    passes(time);
+    advance(time);
     return true;
   }
 
-  public void passes(Duration time) {
+  public void advance(Duration time) {
     nanos += time.toNanos();
     while (!events.isEmpty() && events.firstKey() <= nanos) {
       events.pollFirstEntry().getValue().run();
     }
     alive.stream().sorted().filter(node -> nanos - lastBeat.get(node) >= HEARTBEAT_INTERVAL.toNanos())
-        .forEach(this::beats);
+        .forEach(this::sendHeartbeat);
   }
 
   /** Interrupts the command after the given time, as Ctrl-C would. */
@@ -108,8 +108,8 @@ public final class World implements CommandClock, Operator {
   }
 
   @Override
-  public boolean isThere() {
-    return someoneIsThere;
+  public boolean isInteractive() {
+    return interactive;
   }
 
   @Override
@@ -124,20 +124,20 @@ public final class World implements CommandClock, Operator {
     for (String node : nodes) {
       beginJoin(node);
       if (processes.get(node).view().number() == 0) {
-        does(new NodeJoinComplete(), node, null);
+        perform(new NodeJoinComplete(), node, null);
       }
     }
   }
 
   void beginJoin(String node) {
     processes.put(node, ProcessState.NEW);
-    does(new NodeJoin(), node, null);
+    perform(new NodeJoin(), node, null);
     alive.add(node);
     lastBeat.put(node, nanos);
   }
 
-  public void beats(String node) {
-    does(new SendHeartbeat(), node, null);
+  public void sendHeartbeat(String node) {
+    perform(new SendHeartbeat(), node, null);
     lastBeat.put(node, nanos);
   }
 
@@ -151,11 +151,11 @@ public final class World implements CommandClock, Operator {
     long end = nanos + time.toNanos();
     while (nanos <= end) {
       processes.put(voter, new Observer().poll(context(voter), processes.get(voter)));
-      passes(Duration.ofSeconds(1));
+      advance(Duration.ofSeconds(1));
     }
   }
 
-  public void does(ProtocolAction action, String node, String target) {
+  public void perform(ProtocolAction action, String node, String target) {
     StepOutcome outcome =
         action.perform(context(node), processes.get(node), target == null ? null : NodeId.of(target));
     assertThat(outcome).as("%s by %s", action.name(), node).isInstanceOf(StepOutcome.Performed.class);
@@ -179,7 +179,7 @@ public final class World implements CommandClock, Operator {
   }
 
   /** Makes the node take over an election whose leader is gone. */
-  public void succeeds(String node, String election) {
+  public void takesOver(String node, String election) {
     assertThat(new TakeDueActor().perform(context(node).forElections(), processes.get(node), ActorId.of(election)))
         .isInstanceOf(ActorOutcome.Performed.class);
   }
