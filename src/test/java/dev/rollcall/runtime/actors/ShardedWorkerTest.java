@@ -40,6 +40,7 @@ class ShardedWorkerTest {
   private final List<String> calls = new ArrayList<>();
   private final Queue<Runnable> heldOpens = new ArrayDeque<>();
   private final Queue<Runnable> duringOpens = new ArrayDeque<>();
+  private final Queue<Runnable> duringCloses = new ArrayDeque<>();
   private List<ActorId> required = List.of();
   private Optional<Duration> startTimeout = Optional.empty();
   private CompletableFuture<Void> loop = new CompletableFuture<>();
@@ -53,6 +54,7 @@ class ShardedWorkerTest {
         @Override
         public void close(CloseReason reason) {
           calls.add(id + " " + reason);
+          Optional.ofNullable(duringCloses.poll()).ifPresent(Runnable::run);
         }
 
         @Override
@@ -225,5 +227,18 @@ class ShardedWorkerTest {
     cluster.pass(LEASE.multipliedBy(30));
     assertThat(primary.driver().actors().locate(SHARD)).isCompletedWithValue(Optional.empty());
     assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void an_actor_whose_close_hangs_after_a_brief_loss_of_the_lease_moves_after_the_drain_timeout() {
+    ManualMember n1 = host("n1");
+    host("n2");
+    n1.driver().actors().activate(SHARD);
+    duringCloses.add(() -> cluster.pass(Hosts.SETTINGS.drainTimeout().plus(LEASE)));
+
+    n1.pauseFor(LEASE);
+    n1.driver().runTimers();
+
+    assertThat(calls).containsExactly("n1 open", "n1 LOST", "n2 open");
   }
 }
