@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
+import dev.rollcall.Placement;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.testkit.TestCluster;
@@ -177,6 +179,27 @@ class SupervisionTest {
       testEnds.countDown();
       locks.forEach(ClusterLock.Held::close);
       Await.result(left);
+    }
+  }
+
+  @Test
+  void handlers_that_have_waited_for_a_worker_can_wait_for_requests() {
+    CountDownLatch mayOpen = new CountDownLatch(1);
+    try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
+      Actors actors = cluster.start("n1", (builder, store) -> builder.actorFactory((shard, fence) -> {
+        mayOpen.await();
+        return () -> {};
+      }).start()).member().actors();
+      ActorId cart = ActorId.of("cart");
+      actors.activate(cart).join();
+      List<CompletableFuture<Placement>> handled = shards(16).stream()
+          .map(other -> actors.worker(cart, AutoCloseable.class).thenApply(worker -> actors.place(other).join()))
+          .toList();
+
+      mayOpen.countDown();
+
+      cluster.await("all handlers have returned", () -> handled.stream().allMatch(CompletableFuture::isDone));
+      assertThat(handled).noneMatch(CompletableFuture::isCompletedExceptionally);
     }
   }
 
