@@ -88,7 +88,7 @@
   <!-- Returning null makes Map.merge remove the entry. -->
   <Match><Bug pattern="NP_BOOLEAN_RETURN_NULL"/><Class name="dev.rollcall.conformance.trace.ItfReader"/></Match>
   <!-- Queue entries are compared for equality, and removed, by identity. -->
-  <Match><Bug pattern="EQ_COMPARETO_USE_OBJECT_EQUALS"/><Class name="dev.rollcall.runtime.probe.TimerQueue$Due"/></Match>
+  <Match><Bug pattern="EQ_COMPARETO_USE_OBJECT_EQUALS"/><Class name="dev.rollcall.runtime.probe.TimerQueue$ScheduledTask"/></Match>
   <!-- A failed deletion is harmless: see the comment at the call. -->
   <Match>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/>

@@ -54,9 +54,9 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule only_the_runtime_starts_threads = noClasses()
       .that().resideOutsideOfPackages("..runtime..", TEST_KIT)
-      // Exceptions: these classes only pass executors on, sleep on the caller's thread, or register a shutdown hook.
+      // Exceptions: these pass executors on, sleep on or interrupt the caller's thread, or register a shutdown hook.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
-          + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook)")
+          + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook|ActorWorker)")
       .should().dependOnClassesThat(startsThreads())
       .orShould().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
           com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching(".*Async")))
