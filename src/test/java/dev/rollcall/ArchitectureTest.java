@@ -82,8 +82,9 @@ class ArchitectureTest {
       .that().resideInAPackage(TEST_KIT)
       .should().onlyDependOnClassesThat(
           resideInAnyPackage("java..", "org.jspecify..", "dev.rollcall", "dev.rollcall.store", "..store.memory",
-              "..store.forwarding", "..status", TEST_KIT).or(JavaClass.Predicates.belongToAnyOf(
-                  MemberBuilder.class, RunningMember.class, MemberActivity.class, RunningObserver.class)));
+              "..store.forwarding", "..status", TEST_KIT).or(
+                  JavaClass.Predicates.belongToAnyOf(
+                      MemberBuilder.class, RunningMember.class, MemberActivity.class, RunningObserver.class)));
 
   @ArchTest
   static final ArchRule only_the_fdb_store_depends_on_foundationdb = noClasses()

@@ -142,7 +142,8 @@ public final class WaitQueues {
 
   private boolean isDoomed(ActorHost process) {
     if (doomed == null) {
-      doomed = registry.hasSuspicions() ? Set.copyOf(registry.failureVotes(context.config().votes()).doomed()) : Set.of();
+      doomed =
+          registry.hasSuspicions() ? Set.copyOf(registry.failureVotes(context.config().votes()).doomed()) : Set.of();
     }
     return !process.node().equals(self.node()) && doomed.contains(process.node());
   }

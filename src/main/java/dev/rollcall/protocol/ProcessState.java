@@ -93,7 +93,7 @@ public record ProcessState(
   public ProcessState withAnyHeartbeat() {
     return isRunning()
         ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses)
-            : this;
+        : this;
   }
 
   ProcessState withLease(Lease lease) {

@@ -37,7 +37,8 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
     return new MemberActivity(goal instanceof Goal.Member, goal instanceof Goal.Leave, !member.events.isIdle(),
         hasMissingActors || actors.hasRequests(),
         actors.table().names(entry -> !entry.isIdle() && !isStarted(entry)),
-        actors.table().names(MemberActivity::isStarted), elections.names(entry -> entry.intent() == Entry.Intent.ACQUIRE),
+        actors.table().names(MemberActivity::isStarted),
+        elections.names(entry -> entry.intent() == Entry.Intent.ACQUIRE),
         elections.names(MemberActivity::isStarted));
   }
 

@@ -57,7 +57,6 @@ public record MemberEnvironment(
     requiredActors = List.copyOf(requiredActors);
   }
 
-
   /** Creates an environment without an actor factory. */
   public MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,

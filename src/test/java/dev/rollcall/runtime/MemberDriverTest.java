@@ -409,7 +409,8 @@ class MemberDriverTest {
     int before = n3.recordedMetrics().size();
     n3.advance(LEASE.dividedBy(2));
     assertThat(begun.get()).isPositive().isEqualTo(n3.recordedMetrics().size() - before);
-    assertThat(n3.recordedMetrics().subList(before, n3.recordedMetrics().size())).containsOnly("SendHeartbeat store_unavailable 0");
+    assertThat(n3.recordedMetrics().subList(before, n3.recordedMetrics().size()))
+        .containsOnly("SendHeartbeat store_unavailable 0");
   }
 
   @Test

@@ -118,8 +118,8 @@ final class Torture implements AutoCloseable {
     users.start(ofUsers);
     locks.start(ofUsers);
     long began = System.nanoTime();
-    for (long past = 0; past < time.toNanos() || !log.missing().isEmpty() && past < time.plus(MAX_EXTENSION).toNanos();
-        past = System.nanoTime() - began) {
+    for (long past = 0; past < time.toNanos()
+        || !log.missing().isEmpty() && past < time.plus(MAX_EXTENSION).toNanos(); past = System.nanoTime() - began) {
       step();
       users.check();
       if (!log.findings().isEmpty()) {

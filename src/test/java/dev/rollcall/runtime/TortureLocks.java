@@ -95,7 +95,7 @@ final class TortureLocks implements AutoCloseable {
       case 1 -> Optional.of(lock.acquire());
       case 2 -> Optional.of(lock.acquire(randomDuration(random)));
       default ->
-        Optional.of(await(lock.acquireAsync(), random.nextBoolean() ? randomDuration(random) : Duration.ofDays(1)));
+          Optional.of(await(lock.acquireAsync(), random.nextBoolean() ? randomDuration(random) : Duration.ofDays(1)));
     };
   }
 

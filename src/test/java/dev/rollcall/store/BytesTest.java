@@ -21,9 +21,8 @@ class BytesTest {
   }
 
   @Property
-  void byte_order_is_unsigned_and_consistent_with_equals(@ForAll @Size(max =
-      3) byte[] a, @ForAll @Size(max =
-      3) byte[] b) {
+  void byte_order_is_unsigned_and_consistent_with_equals(@ForAll @Size(max = 3) byte[] a,
+      @ForAll @Size(max = 3) byte[] b) {
     int order = Bytes.of(a).compareTo(Bytes.of(b));
     assertThat(Integer.signum(order)).isEqualTo(Integer.signum(unsignedOrder(a, b)));
     assertThat(Bytes.of(a).equals(Bytes.of(b))).isEqualTo(order == 0);

@@ -87,7 +87,8 @@ final class JoinStatus {
     // Only a change of the process is logged. Comparing the times would log each of its heartbeats.
     String heartbeatText = isAlive
         ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
-        + "without another heartbeat" : "; no heartbeat seen since " + since + "; without one";
+            + "without another heartbeat"
+        : "; no heartbeat seen since " + since + "; without one";
     waits(Kind.OTHER_PROCESS, process,
         process + heartbeatText + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }

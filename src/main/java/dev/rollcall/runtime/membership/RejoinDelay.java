@@ -78,7 +78,8 @@ public final class RejoinDelay {
     }
     Optional<Failures> damping =
         member
-            .readLenient(registry -> read(registry).filter(failures -> failures.count() > FAILURES_WITHOUT_DELAY && isDamped(registry)));
+            .readLenient(registry -> read(registry)
+                .filter(failures -> failures.count() > FAILURES_WITHOUT_DELAY && isDamped(registry)));
     if (damping.isPresent() && !delayEnd.isSet()) {
       Duration left = left(damping.get());
       delayEnd.in(left);
@@ -86,7 +87,7 @@ public final class RejoinDelay {
     }
     return damping.filter(failures -> !delayEnd.isDue())
         .map(failures -> "the end of its delay, at " + end + ": it failed "
-        + failures.count() + " times, each within " + resetAfter().toSeconds() + " s of the last");
+            + failures.count() + " times, each within " + resetAfter().toSeconds() + " s of the last");
   }
 
   private boolean isDamped(Registry registry) {

@@ -38,7 +38,8 @@ public enum Condition {
       case MOVABLE -> v.claim == Claim.FREE || v.claim == Claim.ACQUIRING || v.runs();
       case MAY_YIELD -> v.isElection || v.intent == Intent.NONE;
       case UNMARKED_WISH ->
-          (v.intent == Intent.RELEASE && v.ending != Ending.VACATE) || (v.intent == Intent.MOVE && v.ending == Ending.NONE);
+          (v.intent == Intent.RELEASE && v.ending != Ending.VACATE)
+              || (v.intent == Intent.MOVE && v.ending == Ending.NONE);
 
       case IN_FLIGHT -> v.txn != Txn.NONE;
       case ACQUISITION -> v.txn == Txn.ACQUIRE || v.txn == Txn.ADOPT;
@@ -52,7 +53,8 @@ public enum Condition {
           ? v.claim == Claim.FREE || (v.claim != Claim.HELD && !v.lease) : v.intent == Intent.ACQUIRE && v.runs();
       case HOPELESS -> v.claim == Claim.FREE
           ? v.phase != Phase.ACTIVE || (v.intent != Intent.ACQUIRE && v.work != Work.IDLE)
-          : v.claim == Claim.HELD && v.intent == Intent.ACQUIRE && (v.phase != Phase.ACTIVE || (v.mayWork() && !v.lease));
+          : v.claim == Claim.HELD && v.intent == Intent.ACQUIRE
+              && (v.phase != Phase.ACTIVE || (v.mayWork() && !v.lease));
       case DECIDED -> v.request != Request.NONE && !v.isOpen();
 
       case IDLE -> v.work == Work.IDLE;

@@ -20,7 +20,8 @@ public enum LeaveStage {
   MemberStatus.Phase phase(MemberStatus.Kind kind) {
     return switch (this) {
       case SERVING -> MemberStatus.Phase.ACTIVE;
-      case STOPPING_ACTORS -> kind == MemberStatus.Kind.ELECTION ? MemberStatus.Phase.ACTIVE : MemberStatus.Phase.LEAVING;
+      case STOPPING_ACTORS ->
+          kind == MemberStatus.Kind.ELECTION ? MemberStatus.Phase.ACTIVE : MemberStatus.Phase.LEAVING;
       case RELEASING_LOCKS -> MemberStatus.Phase.LEAVING;
       case DRAINING, LEFT -> MemberStatus.Phase.OUT;
     };

@@ -102,8 +102,8 @@ class CodecsTest {
   }
 
   @Property
-  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll @IntRange(max =
-      255) int code) {
+  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") EncodedValue sample,
+      @ForAll @IntRange(max = 255) int code) {
     if (sample.flag() > 0 && code >= sample.legal()) {
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) code));
     }
@@ -122,8 +122,8 @@ class CodecsTest {
 
   /** Stores and journals may still contain node records in encoding version 1. */
   @Property
-  void a_node_record_from_an_earlier_release_can_be_decoded(@ForAll @LongRange(min =
-      1) long incarnation, @ForAll byte[] more) {
+  void a_node_record_from_an_earlier_release_can_be_decoded(@ForAll @LongRange(min = 1) long incarnation,
+      @ForAll byte[] more) {
     Bytes old = Bytes.of((byte) 1, (byte) 2).concat(Bytes.bigEndian(incarnation)).concat(Bytes.bigEndian(3))
         .concat(Bytes.utf8("h:1"));
     NodeRecord record = new NodeRecord(NodeState.ACTIVE, incarnation, "h:1", Optional.empty(), Tags.NONE);

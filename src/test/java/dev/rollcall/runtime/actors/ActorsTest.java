@@ -133,7 +133,8 @@ class ActorsTest {
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
     conflicts.set(1000);
-    assertThatThrownBy(() -> n1.advanceUntilDone(actors.deactivate(A))).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(() -> n1.advanceUntilDone(actors.deactivate(A)))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).isFalse();
     conflicts.set(0);
     n1.advance(LEASE);

@@ -320,7 +320,8 @@ class LocksTest {
     assertThat(n1.advanceUntilDone(lock.tryAcquireAsync())).isEmpty();
 
     link.cut();
-    assertThatThrownBy(() -> n1.advanceUntilDone(lock.tryAcquireAsync())).hasCauseInstanceOf(StoreUnavailableException.class)
+    assertThatThrownBy(() -> n1.advanceUntilDone(lock.tryAcquireAsync()))
+        .hasCauseInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("the store did not answer");
     link.heal();
     held.close();

@@ -126,7 +126,8 @@ class ResignationTest {
     ManualMember.advance(POLL.dividedBy(2), n1, n2);
     assertThat(resigned).isNotDone();
     assertThat(isPrimary(n1)).as("its lease is valid").isTrue();
-    assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("PrimaryResign")).as("only heartbeats are retried")
+    assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("PrimaryResign"))
+        .as("only heartbeats are retried")
         .hasSize(1);
     link.heal();
     ManualMember.advance(ManualMember.CONFIG.longestBackoff().plus(SLOT.multipliedBy(2)), n1, n2);

@@ -112,8 +112,8 @@ final class AdapterMembers {
     Method method = hierarchy(targetClass).stream().flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
         .filter(m -> m.getName().equals(named.getName()) && !m.isBridge()
             && Arrays.equals(m.getParameterTypes(), named.getParameterTypes()))
-        .findFirst().orElseThrow(() ->
-            new Unconvertible(targetClass.getName() + " has no method of this name with these"
+        .findFirst()
+        .orElseThrow(() -> new Unconvertible(targetClass.getName() + " has no method of this name with these"
             + " parameters; match the class's method, or add a default body"));
     Class<?> declaredType = named.getReturnType();
     if (!declaredType.isAssignableFrom(method.getReturnType()) && !widens(method.getReturnType(), declaredType)) {

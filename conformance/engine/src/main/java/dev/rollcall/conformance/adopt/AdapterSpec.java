@@ -259,7 +259,7 @@ record AdapterSpec(
     private Set<Class<?>> immutable() {
       Stream<Class<?>> declared =
           Stream.concat(typeAnnotation().stream(), source.fields(SpecState.class).values().stream())
-          .flatMap(annotation -> Arrays.stream(annotation.immutable()));
+              .flatMap(annotation -> Arrays.stream(annotation.immutable()));
       return Stream.concat(Stream.of(StoreFailures.class), declared).collect(Collectors.toUnmodifiableSet());
     }
 

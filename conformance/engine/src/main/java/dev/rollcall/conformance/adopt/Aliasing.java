@@ -62,7 +62,7 @@ final class Aliasing {
         + " objects. If it never changes, make it immutable, or name its class in @SpecState(immutable = ...)")
         .or(() -> copy.aliasesMissingIn(this)
             .map(pair -> pair + " refer to two objects, but to one in the copy. The copy must"
-            + " keep them apart"))
+                + " keep them apart"))
         .or(() -> unmodifiable.stream().filter(place -> !copy.unmodifiable.contains(place)).findFirst()
             .map(place -> place + " is unmodifiable, like an argument, but modifiable in the copy, which hides steps"
                 + " that fail. If it is a retained argument, keep a copy of it instead. If it never changes, "

@@ -160,7 +160,8 @@ public final class Explorer implements TransitionListener {
     } else if (!frontier.hasDetours() && (audit.isPresent() || !searches)) {
       return found;
     }
-    return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL) ? shorten(run, found, length)
+    return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL)
+        ? shorten(run, found, length)
         : CounterexampleSearch.markNotMinimal(found, "only one path to each state was taken");
   }
 

@@ -139,7 +139,7 @@ public final class MutantProof {
           Optional<Gap> gap =
               encoding.logic.scoped(() -> gap(encoding, step, encoding.obligations(step, wanted).stream()
                   .filter(obligation -> obligation.unknown().isEmpty() || !unproved.contains(obligation.goal()))
-                      .toList(),
+                  .toList(),
                   likely));
           if (gap.isPresent()) {
             return gap;

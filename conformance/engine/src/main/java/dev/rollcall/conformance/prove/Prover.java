@@ -287,7 +287,7 @@ public final class Prover {
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
     return new CounterexampleSearch(run, spec, sorts, left).of(results.stream().filter(Result::isOpen)
         .map(open -> new CounterexampleSearch.Failure(open.action, open.goal.property(), open.goal.formula().at()))
-            .toList());
+        .toList());
   }
 
   /** Returns whether the property has a liveness part, in which case proving its other parts is not enough. */

@@ -132,7 +132,8 @@ public final class Summary {
   }
 
   private TextTable models() {
-    TextTable table = new TextTable().texts("Model checking (TLC)").numbers("states", "transitions", "depth", "time").texts("");
+    TextTable table =
+        new TextTable().texts("Model checking (TLC)").numbers("states", "transitions", "depth", "time").texts("");
     for (Verdict.ModelRow row : verdict.models()) {
       table.row(marked(row.passed(), row.name()), row.distinct(), row.transitions(), row.depth(),
           time(row.name(), row.seconds()), row.about());

@@ -43,7 +43,8 @@ public record StageResult(String stage, String evidence, Set<String> properties)
           + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
       case EXPORT_AND_MUTATE -> new StageResult("witnesses and mutants",
           count(found.witnesses().size(), "witness") + ", " + count(found.mutants().size(), "mutant")
-              + " of the spec and " + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"), Set.of());
+              + " of the spec and " + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"),
+          Set.of());
     };
   }
 

@@ -82,7 +82,7 @@ class AliasingTest {
     assertThatThrownBy(start(Shared::new)::snapshot).isInstanceOf(BadAdapterException.class)
         .hasMessageStartingWith(
             "a copy differs from its original: Shared.held[a] and Shared.held[b] refer to one object,"
-            + " but to two in the copy.")
+                + " but to two in the copy.")
         .hasMessageContaining("the copy hides a bug: use two separate objects");
   }
 

@@ -152,7 +152,8 @@ class VerificationTest extends DoorVerification {
         .containsPattern(
             "classname=\"rollcall.replays\" name=\"witnesses of door\" time=\"[\\d.]+\"><failure message=\"2 of 2");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    GitHubActions.report(verdict, door.directory(), Map.of("GITHUB_ACTIONS", "true"), new PrintStream(out, true, UTF_8));
+    GitHubActions.report(verdict, door.directory(), Map.of("GITHUB_ACTIONS", "true"),
+        new PrintStream(out, true, UTF_8));
     assertThat(out.toString(UTF_8).lines()).hasSameSizeAs(verdict.problems())
         .anyMatch(
             line -> line.startsWith("::error file=Door.tla,line=22::the implementation diverges from model "

@@ -90,8 +90,8 @@ public final class FleetElections {
     Placements placements = new Placements(fleet.store().snapshot(), fleet.keys().elections());
     Map<ActorId, FleetMember> leaders = new HashMap<>();
     for (FleetMember member : fleet.members()) {
-      for (ActorId election
-          : member.isRunning() ? subscriptions.getOrDefault(member.driver(), Set.of()) : Set.<ActorId>of()) {
+      for (ActorId election : member.isRunning() ? subscriptions.getOrDefault(member.driver(), Set.of())
+          : Set.<ActorId>of()) {
         Optional<Fence> fence = member.driver().election(election.value()).fence();
         if (fence.isPresent()) {
           FleetMember other = leaders.put(election, member);

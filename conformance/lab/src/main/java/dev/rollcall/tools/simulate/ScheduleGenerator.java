@@ -180,7 +180,7 @@ public final class ScheduleGenerator {
         case CAMPAIGN -> campaign(at, of);
         case CALL_API -> add(at, action, of, 1 + random.nextInt(12));
         case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
-          callbackFault(at, action, of);
+            callbackFault(at, action, of);
         case SLOW_READ_VERSION -> storeFault(at, action, random.nextBoolean() ? List.of() : one());
         default -> storeFault(at, action, of);
       }

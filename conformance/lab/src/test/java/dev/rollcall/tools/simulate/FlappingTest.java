@@ -63,7 +63,8 @@ class FlappingTest {
     }
     cluster.await("the node reports its rejoin backoff",
         () -> flapping.driver().health().complainsOf(Complaint.Code.JOIN_WAITING)
-        && flapping.driver().health().toString().contains("failed 5 times"), cluster.timeouts(2, 0));
+            && flapping.driver().health().toString().contains("failed 5 times"),
+        cluster.timeouts(2, 0));
     cluster.await("the node is a member again", () -> cluster.isMember(flapping), Duration.ofMinutes(5));
     cluster.pass(cluster.settings.rejoinDelay().multipliedBy(2));
     flapping.crash();

@@ -55,7 +55,8 @@ final class LockAdapter implements ClosedSystem {
 
   private record LockStep(LockAction action, Value thread) {}
 
-  private record Snapshot(List<LockStep> steps, VariableMap variables, Object hidden, List<InvariantViolation> violations) {}
+  private record Snapshot(List<LockStep> steps, VariableMap variables, Object hidden,
+      List<InvariantViolation> violations) {}
 
   LockAdapter(List<LockAction> mutated, List<String> threads) {
     ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));

@@ -122,7 +122,8 @@ public final class ProductionInvariants {
       String observer, MembershipView view, Map<Long, SortedSet<NodeId>> membersByView) {
     SortedSet<NodeId> other = membersByView.putIfAbsent(view.number(), view.members());
     return other == null || other.equals(view.members()) ? HOLDS
-        : Optional.of("view " + view.number() + " is " + view.members() + " at " + observer + " but elsewhere " + other);
+        : Optional
+            .of("view " + view.number() + " is " + view.members() + " at " + observer + " but elsewhere " + other);
   }
 
   /** The stored primary, if there is one, is an Active node. */

@@ -45,7 +45,8 @@ public final class SimulatedCluster {
   /** The latest snapshot, reused until the state changes. */
   private Snapshot snapshot;
 
-  private final RecentCache<MemorySnapshot, Registry> registries = new RecentCache<>(stored -> new Registry(stored, keys));
+  private final RecentCache<MemorySnapshot, Registry> registries =
+      new RecentCache<>(stored -> new Registry(stored, keys));
 
   /**
    * An immutable copy of the cluster's state. Snapshots share unchanged parts, so most comparisons are by identity.

@@ -65,7 +65,8 @@ public abstract class SpecAdapter implements ClosedSystem {
     }
   }
 
-  private record DeclaredAction(boolean isOfEnvironment, List<Parameter<?>> parameters, Map<List<Value>, BoundStep> steps) {}
+  private record DeclaredAction(boolean isOfEnvironment, List<Parameter<?>> parameters,
+      Map<List<Value>, BoundStep> steps) {}
 
   private record BoundStep(String action, BooleanSupplier isPossible, Supplier<StepResult> take) {}
 

@@ -47,7 +47,8 @@ final class StoreDiff {
       if (order > 0) {
         add(entries, now.key(), null, EntryChange.INSERT);
       } else {
-        add(entries, old.key(), old.value(), order < 0 ? EntryChange.DELETE : old.equals(now) ? EntryChange.NONE : EntryChange.UPDATE);
+        add(entries, old.key(), old.value(),
+            order < 0 ? EntryChange.DELETE : old.equals(now) ? EntryChange.NONE : EntryChange.UPDATE);
       }
       old = order <= 0 ? next(olds) : old;
       now = order >= 0 ? next(news) : now;

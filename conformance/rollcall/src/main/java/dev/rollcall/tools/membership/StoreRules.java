@@ -87,7 +87,8 @@ final class StoreRules {
         requireReceipt(entry);
         require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
             "a node must have a heartbeat exactly while it is alive");
-        require(entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
+        require(
+            entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
             entry, "a joining node must write the format and take a new incarnation");
       }
       case HEARTBEAT -> require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,

@@ -56,7 +56,8 @@ final class DelayedTransactions {
    * Returns whether the action writes under an incarnation that is no longer in the node's record. A crashed process
    * that still has the record is not tried: its late commit is equivalent to a commit before the crash.
    */
-  boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored, ActionCall step) {
+  boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored,
+      ActionCall step) {
     NodeRecord record = cluster.registry().record(cluster.nodeOf(process));
     long recorded = record == null ? 0 : record.incarnation();
     long stale = stored.placement(actor).host()

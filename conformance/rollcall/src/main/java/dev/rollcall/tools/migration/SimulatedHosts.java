@@ -43,7 +43,8 @@ final class SimulatedHosts {
   SimulatedHosts(SimulatedCluster cluster, boolean ofElections) {
     this.cluster = cluster;
     this.member =
-        new MemberStatus(ofElections ? MemberStatus.Kind.ELECTION : MemberStatus.Kind.ACTOR, MemberStatus.Phase.ACTIVE, true);
+        new MemberStatus(ofElections ? MemberStatus.Kind.ELECTION : MemberStatus.Kind.ACTOR, MemberStatus.Phase.ACTIVE,
+            true);
     this.claims = cluster.processNames().stream().map(process -> Claims.NONE).toList();
   }
 
@@ -74,7 +75,8 @@ final class SimulatedHosts {
   /** Records the store's confirmation that the actor is placed at the process in this epoch. */
   void acquired(int process, ActorId actor, long epoch) {
     Entry asked = after(Entry.NONE,
-        member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.CAMPAIGN : OwnershipAction.ACTIVATE, OwnershipAction.ARRIVE);
+        member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.CAMPAIGN : OwnershipAction.ACTIVATE,
+        OwnershipAction.ARRIVE);
     Entry held = Machine.step(member, asked, OwnershipAction.ACQUIRED, epoch).orElseThrow().entry();
     put(process, actor, held);
   }
@@ -127,7 +129,8 @@ final class SimulatedHosts {
       } else if (process.lapses() != before.lapses()) {
         replace(i, before.incarnation(), process.lapses(), (actor, entry) -> {
           Entry renewed = after(entry, OwnershipAction.LAPSE, OwnershipAction.RENEW);
-          return stored.get().placement(actor).epoch() == renewed.held() ? renewed : after(renewed, OwnershipAction.DENIED);
+          return stored.get().placement(actor).epoch() == renewed.held() ? renewed
+              : after(renewed, OwnershipAction.DENIED);
         });
       }
     }

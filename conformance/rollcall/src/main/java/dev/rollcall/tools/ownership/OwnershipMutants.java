@@ -49,7 +49,8 @@ public final class OwnershipMutants {
   private static Map<OwnershipAction, Set<Variable>> writes() {
     Map<OwnershipAction, Set<Variable>> writes = new EnumMap<>(OwnershipAction.class);
     Stream.of(OwnershipAction.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
-    Deque<MachineState> open = new ArrayDeque<>(Stream.of(MemberStatus.Kind.values()).map(MachineState::initial).toList());
+    Deque<MachineState> open =
+        new ArrayDeque<>(Stream.of(MemberStatus.Kind.values()).map(MachineState::initial).toList());
     Set<MachineState> seen = new HashSet<>(open);
     while (!open.isEmpty()) {
       MachineState state = open.remove();

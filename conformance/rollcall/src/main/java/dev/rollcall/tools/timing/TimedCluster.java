@@ -56,7 +56,8 @@ final class TimedCluster {
   private List<TimedProcess> processes;
   private TimingHistory history;
 
-  private final RecentCache<MemorySnapshot, Registry> registries = new RecentCache<>(stored -> new Registry(stored, keys));
+  private final RecentCache<MemorySnapshot, Registry> registries =
+      new RecentCache<>(stored -> new Registry(stored, keys));
 
   TimedCluster(TimingConstants constants, TimingRules rules) {
     this.constants = constants;

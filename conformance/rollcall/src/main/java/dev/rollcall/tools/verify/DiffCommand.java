@@ -86,7 +86,9 @@ final class DiffCommand implements Callable<Integer> {
   private SpecDiff compare(TlcRun model) throws IOException, InterruptedException {
     String root = model.rootModule();
     boolean isFile = OwnSpec.isModule(Path.of(base)) || Files.isRegularFile(Path.of(base));
-    try (SpecVersion earlier = SpecVersion.of(isFile ? model.specDir().toString() : base, model.specDir(), root + ".tla");
+    try (
+        SpecVersion earlier =
+            SpecVersion.of(isFile ? model.specDir().toString() : base, model.specDir(), root + ".tla");
         SpecVersion before = SpecVersion.temporary();
         SpecVersion after = SpecVersion.temporary();
         Progress progress = Workspace.progress("diff", 1)) {

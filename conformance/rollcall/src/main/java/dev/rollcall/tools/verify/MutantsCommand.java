@@ -51,7 +51,9 @@ final class MutantsCommand implements Callable<Integer> {
   private List<String> names = List.of();
 
   /** Selects whether to mutate the specification, the implementation or both. */
-  enum MutationTarget { SPEC, PRODUCTION, BOTH }
+  enum MutationTarget {
+    SPEC, PRODUCTION, BOTH
+  }
 
   @Option(names = "--in", paramLabel = "WORLD", defaultValue = "both",
       description = "Where to remove guards: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). 'production' is "

@@ -18,7 +18,8 @@ class GuardMutantsTest {
 
   /** Patterns of the guards that need no mutant, each with the reason. */
   private static final Map<String, String> EXEMPT = Map.of(
-      "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*", "it only defines when the environment acts",
+      "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*",
+      "it only defines when the environment acts",
       "FindSilent: t \\\\notin silent\\[d]", "it only excludes a stuttering step",
       "DetectFailure: LeaseHolds\\(d\\)", "a process whose lease has expired considers no node silent");
 

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 class OwnershipAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
-  private static final List<String> TRANSITIONS = Stream.of(OwnershipAction.values()).map(OwnershipAdapter::action).toList();
+  private static final List<String> TRANSITIONS =
+      Stream.of(OwnershipAction.values()).map(OwnershipAdapter::action).toList();
 
   private static SpecInfo read(String module, String config) {
     return Tlc.evaluate(TlcRun.of(SPECS, module, SPECS.resolve(config)), Evaluator::spec);

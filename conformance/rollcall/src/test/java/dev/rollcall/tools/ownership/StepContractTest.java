@@ -44,7 +44,8 @@ class StepContractTest {
 
   @Test
   void refusing_an_enabled_event_violates_the_step_contract() {
-    assertThat(StepContract.violation((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
+    assertThat(
+        StepContract.violation((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
         .hasValueSatisfying(violation -> assertThat(violation).contains("ACQUIRED", "refused"));
   }
 
@@ -57,7 +58,8 @@ class StepContractTest {
   @Test
   void recording_the_wrong_epoch_violates_the_step_contract() {
     assertThat(
-        StepContract.violation((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED, 2))
+        StepContract.violation((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED,
+            2))
         .isPresent();
   }
 }

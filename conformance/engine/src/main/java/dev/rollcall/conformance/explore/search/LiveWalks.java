@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 public final class LiveWalks {
   private static final String AFTER_REFUSALS =
       "In each state on the way, the same object was also asked for the"
-      + " steps that the spec disables. One of these refusals may have changed it.";
+          + " steps that the spec disables. One of these refusals may have changed it.";
   private static final int MAX_STATES = 100_000;
   private static final int MAX_REPLAYS = 200;
 

@@ -130,7 +130,8 @@ final class ModelReader {
   Value ofConstant(Term term, boolean isOperator) {
     return isOperator && term instanceof FunctionTerm operator
         ? all(operator.domain().element(), range(MIN_ARGUMENT, MAX_ARGUMENT))
-        .map(args -> function(operator, args)).orElseGet(() -> new Value.Unserializable("an operator")) : of(term);
+            .map(args -> function(operator, args)).orElseGet(() -> new Value.Unserializable("an operator"))
+        : of(term);
   }
 
   private Value function(FunctionTerm function, List<Term> args) {

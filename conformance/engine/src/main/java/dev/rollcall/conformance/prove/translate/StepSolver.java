@@ -99,7 +99,7 @@ public final class StepSolver implements AutoCloseable {
     }
     List<BoolExpr> open = formulas.stream().filter(formula -> SMALL_SIZES.stream().noneMatch(max -> canBeFalse(formula,
         subsets.boundedFacts(withPremises(formula), max), Instantiation.BOTH, ATTEMPT_WORK) == Status.SATISFIABLE))
-            .toList();
+        .toList();
     for (Laws laws : useful) {
       for (Instantiation strategy : List.of(Instantiation.TERMS, Instantiation.NESTED_TERMS)) {
         if (open.stream().anyMatch(formula -> proves(formula, laws, strategy, ATTEMPT_WORK))) {

@@ -252,7 +252,7 @@ final class OfferedSteps {
       guards.put(text, false);
       GuardResult result = evaluated(
           () -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
-          ? GuardResult.HOLDS : new GuardResult(false, List.of(text)));
+              ? GuardResult.HOLDS : new GuardResult(false, List.of(text)));
       hasFalse |= !result.holds;
       return result;
     }

@@ -200,7 +200,7 @@ class ExpressionsTest {
       Map<Symbol, Term> before = new HashMap<>();
       theory.declaredTypes(ProofGoal.conjuncts(spec.invariants().get(0).body(), null))
           .forEach((variable, type) -> before
-          .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
+              .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
       Map<Symbol, Term> after = new HashMap<>();
       before.forEach((variable, term) -> {
         Solvers.add(solver, encoder.hasValue(term, step.before.get(variable.name())));
