@@ -31,7 +31,7 @@ public final class CheckLibrary {
       Diverged diverged = found.divergence().get().diverged();
       result = finding(diverged) + "|" + (diverged.step() + (diverged.tried().isPresent() ? 1 : 0));
     } else {
-      // Unlike the exploration above, check() also rejects a faulty model and incomplete coverage.
+      // Confirm the pass with check(), which also fails on errors in the model and on incomplete coverage.
       result = "conforms|" + Conformance.of(spec, cfg, factory).check().reached();
     }
     Files.writeString(Path.of(args[3]), String.format(Locale.ROOT, "%s|%.1f\n", result, seconds));

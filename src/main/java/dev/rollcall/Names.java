@@ -21,7 +21,7 @@ final class Names {
     }
   }
 
-  /** Every transaction decodes names, and a regular expression or a stream would be too slow. */
+  /** A plain loop, because every transaction validates names and a regular expression or stream is too slow. */
   private static boolean isAllowed(String value) {
     for (int i = 0; i < value.length(); i++) {
       if (!isAllowed(value.charAt(i))) {

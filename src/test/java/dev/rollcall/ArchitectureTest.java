@@ -54,7 +54,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule only_the_runtime_starts_threads = noClasses()
       .that().resideOutsideOfPackages("..runtime..", TEST_KIT)
-      // Exceptions: these pass executors on, sleep on or interrupt the caller's thread, or register a shutdown hook.
+      // These classes are exempt: they only forward an executor, put the caller's thread to sleep, interrupt that
+      // thread, or register a shutdown hook.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
           + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook|ActorWorker)")
       .should().dependOnClassesThat(startsThreads())
@@ -176,7 +177,7 @@ class ArchitectureTest {
             .and(DescribedPredicate.describe("is an executor", c -> c.getSimpleName().contains("Execut"))));
   }
 
-  /** Assigns each package its own slice, separate from its subpackages. */
+  /** Makes ArchUnit treat each package as a unit (a slice) that is separate from its subpackages. */
   private static final class EachPackage implements SliceAssignment {
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass javaClass) {

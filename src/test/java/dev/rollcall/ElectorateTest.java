@@ -31,7 +31,7 @@ class ElectorateTest {
   }
 
   @Test
-  void a_node_is_doomed_once_it_has_enough_failure_votes() {
+  void a_node_is_voted_out_once_it_has_the_required_number_of_failure_votes() {
     Electorate electorate = new Electorate(nodes(0, 4), nodes(4, 5), suspicions(0, 1, 1, 2, 1, 4, 3, 0), 2);
     assertThat(electorate.doomed()).containsExactly(node(1));
     assertThat(electorate.isDoomed(node(1))).isTrue();
@@ -62,7 +62,7 @@ class ElectorateTest {
   }
 
   @Test
-  void a_joining_or_doomed_node_counts_only_towards_its_own_quorum() {
+  void a_joining_or_voted_out_node_counts_itself_towards_a_quorum_but_other_nodes_do_not_count_it() {
     Electorate electorate = electorate(3, 1);
     assertThat(electorate.council(JOINER)).containsExactly(JOINER, node(0), node(1));
     assertThat(electorate.council(node(0))).containsExactly(node(0), node(1));
@@ -135,14 +135,17 @@ class ElectorateTest {
         .toList();
   }
 
-  /** Returns an electorate of Active nodes in which node 0 has voted to fail the last {@code doomed} nodes. */
+  /**
+   * Returns the voting state of a cluster of Active nodes, in which node 0 has cast a failure vote against each of the
+   * last {@code doomed} nodes.
+   */
   private static Electorate electorate(int active, int doomed) {
     SortedMap<NodeId, SortedSet<NodeId>> suspicions = new TreeMap<>();
     nodes(active - doomed, active).forEach(target -> suspicions.put(target, new TreeSet<>(Set.of(node(0)))));
     return new Electorate(nodes(0, active), List.of(), suspicions, 1);
   }
 
-  /** Builds suspicions from node numbers that alternate between target and voter. */
+  /** Builds failure votes from pairs of node numbers: the suspected node, then the node that votes against it. */
   private static SortedMap<NodeId, SortedSet<NodeId>> suspicions(int... pairs) {
     SortedMap<NodeId, SortedSet<NodeId>> suspicions = new TreeMap<>();
     for (int i = 0; i < pairs.length; i += 2) {

@@ -33,7 +33,7 @@ class MemberSettingsTest {
   }
 
   @Test
-  void the_drain_forget_and_refresh_durations_may_be_unbounded() {
+  void the_drain_timeout_forget_after_and_refresh_interval_settings_have_no_upper_limit() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     UnaryOperator<MemberSettings> all =
         s -> s.withDrainTimeout(endless).withForgetAfter(endless).withRefreshInterval(endless);

@@ -43,7 +43,7 @@ class NodeStateTest {
   }
 
   @Test
-  void the_left_state_is_reachable_from_every_state() {
+  void a_node_can_reach_the_state_named_left_from_every_other_state() {
     for (NodeState state : NodeState.values()) {
       assertThat(reachesLeft(state)).as("%s reaches Left", state).isTrue();
     }
@@ -55,7 +55,7 @@ class NodeStateTest {
   }
 
   @Test
-  void the_state_determines_whether_a_node_is_a_voter_a_member_and_alive() {
+  void each_node_state_defines_whether_the_node_may_vote_is_a_cluster_member_and_is_alive() {
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isVoter)).containsExactly(JOINING, ACTIVE);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isMember)).containsExactly(ACTIVE, LEAVING);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isAlive)).containsExactly(JOINING, ACTIVE, LEAVING);

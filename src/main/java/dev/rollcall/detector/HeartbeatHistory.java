@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * belongs to an expired lease. TLA+: {@code silent}.
  */
 public final class HeartbeatHistory {
-  /** The history of a process that does not poll. */
+  /** The empty history, for a process that is not polling heartbeats. */
   public static final HeartbeatHistory NONE = new HeartbeatHistory(false, 0, Collections.emptyMap());
 
   private record Sighting(HeartbeatSample observed, long sinceNanos) {}
@@ -39,14 +39,15 @@ public final class HeartbeatHistory {
   }
 
   /**
-   * Returns the history after another poll of these heartbeats.
+   * Returns this history updated with the heartbeats that a poll has read.
    *
-   * <p>A new heartbeat may have been written at any moment of the poll, so its time counts from the end of the poll. A
-   * heartbeat that is unchanged was still there when the poll began, so its time counts up to that moment.
+   * <p>The time for which a heartbeat is unchanged is measured conservatively. It starts at the end of the first poll
+   * that saw the heartbeat, which may have been written during that poll. It ends at the start of the latest poll, when
+   * the heartbeat was certainly still there.
    *
    * @param beganNanos the process's monotonic clock, read before the store was read
    * @param endedNanos the same clock, read after the store was read
-   * @param gap the longest pause since the last poll that does not interrupt the watch
+   * @param gap the maximum time between polls; a longer pause restarts all measurements
    */
   public HeartbeatHistory poll(long beganNanos, long endedNanos, Duration gap,
       Map<NodeId, HeartbeatSample> observations) {
@@ -61,7 +62,9 @@ public final class HeartbeatHistory {
     return new HeartbeatHistory(true, beganNanos, next);
   }
 
-  /** Returns whether the last poll is at most {@code gap} ago, so that a poll now would continue the measurement. */
+  /**
+   * Returns whether at most {@code gap} has passed since the last poll. A longer pause restarts all heartbeat timeouts.
+   */
   public boolean isUnbroken(long nowNanos, Duration gap) {
     return polling && nowNanos - lastPollNanos <= gap.toNanos();
   }
@@ -80,7 +83,10 @@ public final class HeartbeatHistory {
     return watchedNanos(sighting) >= sighting.observed.timeout().toNanos();
   }
 
-  /** Returns the timeout of this incarnation of the node, if the latest poll, however old, saw its heartbeat. */
+  /**
+   * Returns the heartbeat timeout of a node's incarnation, or empty if the last poll saw no heartbeat of that
+   * incarnation. The age of the poll does not matter.
+   */
   public Optional<Duration> timeout(NodeId node, long incarnation) {
     return Optional.ofNullable(sightings.get(node)).map(Sighting::observed)
         .filter(observed -> observed.heartbeat().incarnation() == incarnation).map(HeartbeatSample::timeout);
@@ -103,8 +109,8 @@ public final class HeartbeatHistory {
   }
 
   /**
-   * Returns the nanoseconds until a poll can find the next watched node silent, if its heartbeat stays unchanged.
-   * Returns {@link Long#MAX_VALUE} if there is no such node.
+   * Returns the nanoseconds until the next heartbeat timeout of a monitored node expires, assuming no new heartbeats.
+   * Returns {@link Long#MAX_VALUE} if no timeout is pending.
    */
   public long nextSilentInNanos(long nowNanos) {
     return sightings.values().stream().filter(sighting -> !isSilent(sighting))
@@ -113,9 +119,9 @@ public final class HeartbeatHistory {
   }
 
   /**
-   * Returns the nodes whose heartbeat was unchanged for the whole timeout, up to the last poll. A transaction that
-   * decides about a node must call {@link #isSilent} with the heartbeat that it reads. The set is immutable and in the
-   * order of ids. Simulations need this order, because other sets have a different order in each process.
+   * Returns the nodes whose heartbeat had been unchanged for their whole timeout at the last poll. Before acting on
+   * such a node, a transaction must reread its heartbeat and call {@link #isSilent}. The set is immutable, and sorted
+   * by id so that simulations are deterministic across processes.
    */
   public Set<NodeId> silent() {
     Set<NodeId> silent = new LinkedHashSet<>();

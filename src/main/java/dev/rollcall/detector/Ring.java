@@ -7,23 +7,26 @@ import java.util.NavigableSet;
 import java.util.Set;
 
 /**
- * Selects the successors that a member watches on the ring of node ids. Nodes that need no further vote from the member
- * do not count towards its window, so a run of dead nodes longer than the window is detected in stages. Stateless.
+ * Selects the nodes whose heartbeats a member monitors: a fixed number of those that follow it on the ring of node ids.
+ * Nodes that need no further failure vote from the member are not counted, so monitoring gradually advances through any
+ * number of consecutive dead nodes. Stateless.
  *
- * <p>TLA+: none; in the spec a node may watch every other node.
+ * <p>TLA+: not modelled; in the spec, a node may monitor every other node.
  */
 public final class Ring {
   private Ring() {}
 
   /**
-   * Returns, in ring order, the next {@code count} nodes after {@code self} that are neither doomed nor suspected, plus
-   * the suspected nodes between them. Those stay watched until they are marked Failed or send another heartbeat.
+   * Returns the nodes whose heartbeats {@code self} monitors, in ring order: the next {@code count} nodes that still
+   * need its failure vote, plus the nodes along the way that it already suspects. A suspected node stays monitored
+   * until it is marked Failed or sends another heartbeat.
    *
-   * <p>A suspected node does not count towards the window, because {@code self} has already voted. Otherwise two
-   * survivors, each followed by a window full of dead nodes, would never give any dead node a second vote.
+   * <p>Suspected nodes are not counted, because {@code self} has already voted against them. Otherwise two survivors,
+   * each followed on the ring by many dead nodes, would monitor disjoint nodes forever, and no dead node would get a
+   * second vote.
    *
-   * @param alive the nodes that send heartbeats: all of them, or enough successors of {@code self} to fill the window
-   * @param doomed the nodes with enough votes to be marked Failed
+   * @param alive the nodes that send heartbeats: all of them, or enough of those after {@code self} to reach the count
+   * @param doomed the nodes with enough votes to be marked Failed, which are not counted either
    * @param suspected the nodes against which {@code self} has a valid vote
    */
   public static List<NodeId> watched(

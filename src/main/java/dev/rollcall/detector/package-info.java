@@ -1,6 +1,6 @@
 /**
  * Failure detection without synchronized clocks. Start with {@link dev.rollcall.detector.HeartbeatHistory}, which finds
- * silent nodes; {@link dev.rollcall.detector.Ring} selects the nodes that a member watches.
+ * nodes whose heartbeats have stopped; {@link dev.rollcall.detector.Ring} selects the nodes that a member monitors.
  */
 @NullMarked
 package dev.rollcall.detector;

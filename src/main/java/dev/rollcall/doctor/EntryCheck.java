@@ -45,7 +45,10 @@ final class EntryCheck {
 
   private static final int COUNT_BATCH_SIZE = 10_000;
 
-  /** Members scan all keys of these kinds and report malformed ones, so no release can depend on a malformed one. */
+  /**
+   * The kinds of keys that may be removed if malformed. No release can rely on such a key, because members scan all
+   * keys of these kinds and report the malformed ones.
+   */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
       StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
       StoredKey.Kind.AVAILABILITY, StoredKey.Kind.WAITER, StoredKey.Kind.WAKEUP);
@@ -105,7 +108,8 @@ final class EntryCheck {
     try {
       keyCheck.run();
     } catch (DamagedValueException e) {
-      // Damage of another entry is reported for its own key. Until it is repaired, this entry cannot be checked.
+      // Report only damage to this entry. A damaged entry that it depends on is reported separately, and must be
+      // repaired before this entry can be checked.
       if (e.key().equals(entry.key())) {
         keyCheck.damaged(e.problem());
       }
@@ -305,14 +309,12 @@ final class EntryCheck {
       }
     }
 
-    /**
-     * Returns whether the host is gone and has no actors, which is the primary's condition for removing its counter.
-     */
+    /** Returns whether the host has departed and has no actors. Only then does the primary delete its load counter. */
     private boolean isUnused() {
       return !registry.isActive(key.host()) && count(keys.actors().placed(key.host())).equals(OptionalLong.of(0));
     }
 
-    /** Reports an incarnation above the last one assigned, because another process could receive it later. */
+    /** Reports a defect if an incarnation number is not yet assigned, because a new process could get it later. */
     private void checkAssigned(String what, long incarnation) {
       if (incarnation > registry.incarnation()) {
         report(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "

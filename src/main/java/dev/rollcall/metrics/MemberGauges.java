@@ -27,7 +27,10 @@ import java.util.function.Predicate;
  * the old one, both share the gauges, which show the member that was started last.
  */
 final class MemberGauges {
-  /** The maximum number of per-election gauges. None is evicted, because each is a permanent time series. */
+  /**
+   * The maximum number of per-election gauges. Old gauges are not evicted to make room, because every new gauge creates
+   * a permanent time series.
+   */
   static final int MAX_ELECTIONS = 100;
   /** The gauges of all members that are not closed. */
   private static final Map<Place, MemberGauges> SHOWN = new HashMap<>();
@@ -45,7 +48,7 @@ final class MemberGauges {
     this.tags = place.tags;
   }
 
-  /** Makes the gauges report this member until {@link #hide} is called. */
+  /** Makes the gauges report this member's values until {@link #hide} is called. */
   static void show(MeterRegistry registry, Tags tags, ClusterMember member) {
     synchronized (SHOWN) {
       MemberGauges gauges = SHOWN.computeIfAbsent(new Place(registry, tags), MemberGauges::new);
@@ -67,7 +70,9 @@ final class MemberGauges {
     }
   }
 
-  /** Makes the gauges report the node's previous member again, or removes them if there is none. */
+  /**
+   * Switches the gauges back to the previous running member with the same node id, or removes them if there is none.
+   */
   static void hide(MeterRegistry registry, Tags tags, ClusterMember member) {
     synchronized (SHOWN) {
       Place place = new Place(registry, tags);

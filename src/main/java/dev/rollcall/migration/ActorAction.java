@@ -26,7 +26,10 @@ public abstract class ActorAction extends GuardedAction<ActorAttempt> {
     return alone.outcomes(alone.commit()).get(0);
   }
 
-  /** Declares reads of the node's own record, the actors' placements and the epoch floor. */
+  /**
+   * Lists the keys to prefetch: the node's own record, the actors' placements, and the epoch floor (the highest epoch
+   * of any deleted placement).
+   */
   @Override
   public void declareReads(ActorAttempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);

@@ -9,7 +9,10 @@ public record ActorActions(List<ActorAction> all) {
       new ActivateActor(), new PlaceActor(), new DeactivateActor(), new ReleaseActor(), new HandOverActors(),
       new MigrateActors(), new ForgetActors()));
 
-  /** The actions on elections. Candidates take leadership themselves, so the primary never migrates an election. */
+  /**
+   * The actions that apply to elections, which are stored like actors. There is no migration action, because candidates
+   * take over leadership themselves.
+   */
   public static final ActorActions OF_ELECTIONS = new ActorActions(List.of(
       new ActivateActor(), new TakeDueActor(), new DeactivateActor(), new ForgetActors()));
 

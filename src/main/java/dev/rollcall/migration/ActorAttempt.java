@@ -28,8 +28,8 @@ public final class ActorAttempt extends Attempt {
 
   /**
    * @param targets maps each actor of the action to its target node
-   * @param epoch the epoch in which the acting process runs, or ran, its one actor; 0 if it does not matter
-   * @throws IllegalArgumentException if there are no actors, or more than one transaction can take
+   * @param epoch for a single-actor action, the epoch in which this process runs or ran the actor; 0 if irrelevant
+   * @throws IllegalArgumentException if there are no actors, or too many for one transaction
    */
   ActorAttempt(NodeContext context, ProcessState process, Map<ActorId, NodeId> targets, long epoch) {
     super(context, process, null);
@@ -41,7 +41,7 @@ public final class ActorAttempt extends Attempt {
     this.epoch = epoch;
   }
 
-  /** Binds this attempt to a transaction's registry and placements, which then serve all reads and writes. */
+  /** Makes this attempt read and write membership state and placements through the given transaction's accessors. */
   void bind(WritableRegistry registry, WritablePlacements ofStep) {
     bind(registry);
     placements = ofStep;
@@ -82,7 +82,7 @@ public final class ActorAttempt extends Attempt {
     return targets;
   }
 
-  /** Declares reads of the target nodes' records and of the load counters that {@link Limits} checks. */
+  /** Lists the keys to prefetch: the target nodes' records, and the load counters that {@link Limits} checks. */
   void declareTargets(ReadSet reads) {
     for (NodeId node : targets.values()) {
       reads.key(context().keys().node(node));

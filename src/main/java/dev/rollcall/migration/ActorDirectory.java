@@ -52,7 +52,10 @@ public final class ActorDirectory {
     return read(placements -> locate(placements, actors, damage));
   }
 
-  /** Like {@link #locate(Collection, Consumer)}, but omits released actors and those that await activation. */
+  /**
+   * Like {@link #locate(Collection, Consumer)}, but omits actors that their host has released for migration or has not
+   * yet activated.
+   */
   public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Placements placements = new Placements(transaction.snapshot(), keys);
@@ -112,7 +115,7 @@ public final class ActorDirectory {
   /**
    * Returns the loads of the given nodes, omitting those that are not eligible as rebalancing targets.
    *
-   * @param onHeldBack called if a node is omitted only until its starts succeed
+   * @param onHeldBack called if a node is omitted only temporarily, until it starts actors successfully
    * @param damage called for each damaged key, which is skipped
    */
   public SortedMap<NodeId, NodeLoad> loads(

@@ -30,8 +30,8 @@ public final class Arrivals implements AutoCloseable {
    * The result of a poll.
    *
    * @param actors the actors to activate, in order
-   * @param mayBeMore completes when more actors may have arrived, and with the next poll; exceptionally if the watch
-   *     failed
+   * @param mayBeMore completes when more actors may have been moved to this process, or at the next poll. Completes
+   *     exceptionally if the watch failed
    */
   public record Seen(List<ActorId> actors, CompletableFuture<Void> mayBeMore) {
     public Seen {
@@ -43,15 +43,15 @@ public final class Arrivals implements AutoCloseable {
     this(context, Damage::raise);
   }
 
-  /** @param damage called for each malformed arrival key */
+  /** @param damage called for each malformed key in the list of actors that were moved to this process */
   public Arrivals(NodeContext context, Consumer<DamagedValueException> damage) {
     this.context = context;
     this.damage = damage;
   }
 
   /**
-   * Reads the arrivals, and watches for more from then on. If a poll returns {@code limit} actors, there may be more
-   * already: poll again after the last one.
+   * Reads the actors that were moved to this process and await activation, and sets a watch for further ones. If a poll
+   * returns {@code limit} actors, there may be more already: poll again after the last one.
    *
    * @param incarnation the incarnation of the process that polls
    * @param after return only actors after this one; null for all
@@ -80,9 +80,9 @@ public final class Arrivals implements AutoCloseable {
   }
 
   /**
-   * Checks that an arrival which could not be activated is consistent with the actor's placement. Thread-safe.
+   * After a failed activation, checks that an actor listed as moved to this process is really placed here. Thread-safe.
    *
-   * @throws DamagedValueException if the actor is not placed here, or if its placement cannot be read
+   * @throws DamagedValueException if the actor is listed but not placed here, or if its placement cannot be read
    */
   public static void requirePlacedHere(NodeContext context, long incarnation, ActorId actor) {
     ActorHost host = new ActorHost(context.self(), incarnation);

@@ -25,7 +25,10 @@ public final class DeactivateActor extends ActorAction {
     this(Duration.ZERO);
   }
 
-  /** @param step vacancy times are rounded up to a multiple of this, so that a busy lock or election reuses one key */
+  /**
+   * @param step the granularity to which deactivation times are rounded up. The time is part of an index key, so
+   *     rounding lets a frequently released lock or election reuse one key
+   */
   public DeactivateActor(Duration step) {
     super("DeactivateActor",
         Guards.HAS_INCARNATION,
@@ -35,9 +38,9 @@ public final class DeactivateActor extends ActorAction {
   }
 
   /**
-   * Attempts the deactivation once. It needs no lease, but is refused after the process's NodeLeave.
+   * Attempts the deactivation once. It needs no lease, but is refused once the process has begun to leave.
    *
-   * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
+   * @param epoch the epoch in which the process ran the actor; 0 if it never did, in which case the action is refused
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor, long epoch) {
     return attempt(context, process, Map.of(actor, context.self()), epoch);
@@ -51,7 +54,10 @@ public final class DeactivateActor extends ActorAction {
     }
   }
 
-  /** A Leaving node no longer holds its actors: they must stay placed to be migrated. TLA+: {@code Holds}. */
+  /**
+   * A Leaving node may not deactivate its actors, because only actors that still have a host are migrated. TLA+:
+   * {@code Holds}.
+   */
   private static boolean isOrWasPlacedHere(ActorAttempt attempt) {
     PlacementRecord placement = attempt.placement();
     boolean isHeld = placement.isAt(attempt.host()) && attempt.registry().state(attempt.self()) != NodeState.LEAVING;

@@ -44,8 +44,9 @@ public final class DepartedHosts {
   }
 
   /**
-   * Removes the given processes' counters regardless of their values. The transaction rechecks that each process is
-   * gone and empty, so it conflicts with a concurrent placement. The next call then finds the same counters.
+   * Deletes the load counters of the given processes, whatever their values. The transaction rechecks that each process
+   * has departed and has no actors, so it conflicts with a concurrent placement. After a conflict, the counters remain
+   * for the next cleanup.
    */
   static void forget(NodeContext context, List<ActorHost> empty) {
     if (empty.isEmpty()) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public record DueActors(
     List<MigrationCandidate> candidates, List<MigrationCandidate> damaged, boolean isLast, long count,
     SortedMap<NodeId, NodeLoad> loads, List<ActorHost> emptied) {
-  /** Actors that could not be started come last, because they may have to wait. */
+  /** Sorts actors that failed to start last, because their migration may be delayed by a backoff. */
   private static final Comparator<ActorHost> HOSTS =
       Comparator.comparing(ActorHost::isReleased).thenComparing(Comparator.naturalOrder());
 
@@ -60,7 +60,7 @@ public record DueActors(
     emptied = List.copyOf(emptied);
   }
 
-  /** Declares reads of the load, record and availability of every host. */
+  /** Lists the keys to prefetch: the load counter, node record and availability of every host. */
   public static void declareLoads(Keys keys, ReadSet reads) {
     reads.range(keys.actors().hosts());
     EligibleHosts.declareReads(keys, reads);
@@ -141,7 +141,7 @@ public record DueActors(
     return gone;
   }
 
-  /** Filters a strategy's choices to the moves whose target is an eligible host, that is, a key of {@code loads}. */
+  /** Returns the moves chosen by a placement strategy, except those whose target node is not in {@code loads}. */
   public static SortedMap<ActorId, NodeId> moves(
       List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads, Map<ActorId, NodeId> chosen) {
     SortedMap<ActorId, NodeId> moves = new TreeMap<>();
@@ -159,7 +159,7 @@ public record DueActors(
     return candidates.size() + damaged.size();
   }
 
-  /** Returns whether there are no actors to migrate and no counters to remove. */
+  /** Returns whether there are no actors to migrate and no load counters of departed processes to delete. */
   public boolean isNone() {
     return read() == 0 && emptied.isEmpty();
   }
@@ -169,7 +169,7 @@ public record DueActors(
         .max(ORDER).orElseThrow();
   }
 
-  /** Declares the ranges that {@link #candidates} will read, assuming that the load counters are accurate. */
+  /** Lists for prefetching the ranges that {@link #candidates} will read if the load counters are accurate. */
   private static void declareCandidates(Placements placements, SortedMap<ActorHost, Long> gone,
       @Nullable MigrationCandidate after, int batch, ReadSet reads) {
     long found = 0;
@@ -182,7 +182,7 @@ public record DueActors(
     }
   }
 
-  /** @param emptied receives processes without actors whose counter is not 0 */
+  /** @param emptied collects the departed processes that turn out to have no actors despite a nonzero load counter */
   private static List<MigrationCandidate> candidates(
       Placements placements, SortedMap<ActorHost, Long> gone, @Nullable MigrationCandidate after, int batch,
       List<ActorHost> emptied) {
@@ -202,8 +202,9 @@ public record DueActors(
   }
 
   /**
-   * Actors that look due but cannot be moved, because their placement is damaged or names another process. Without
-   * this check, one of them would stop its whole batch. Each is checked again whenever it is read. Not thread-safe.
+   * Tracks actors that are indexed under a departed process but cannot be migrated, because their placement is damaged
+   * or names another process. Unless skipped, one such actor would block its whole batch. Each is checked again
+   * whenever it is read. Not thread-safe.
    */
   static final class Damaged {
     private final NodeContext context;

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Atomically deletes the placements of actors without a host. The epoch floor is raised, so an actor that is activated
- * again gets an epoch above all its earlier ones. {@link VacantActors} decides when to do this; the protocol is safe at
- * any time. Idempotent.
+ * Atomically deletes the placements of actors without a host. It also raises the epoch floor (the highest epoch of any
+ * deleted placement), so an actor that is activated again gets an epoch above all its earlier ones.
+ * {@link VacantActors} decides when to run this action, which is safe at any time. Idempotent.
  *
  * <p>TLA+: {@code ForgetActors}.
  */

@@ -43,7 +43,10 @@ public final class HandOverActors extends ActorAction {
     attempt.move();
   }
 
-  /** Checks both {@code PlacedAt} and {@code Owns} of the specification, since a placement names the incarnation. */
+  /**
+   * Returns whether this process is Active and hosts all the actors. A placement includes the host's incarnation, so
+   * this covers both {@code PlacedAt} and {@code Owns} of the specification.
+   */
   private static boolean allArePlacedHere(ActorAttempt attempt) {
     attempt.placements().read(attempt.actors());
     return attempt.registry().isActive(attempt.host())

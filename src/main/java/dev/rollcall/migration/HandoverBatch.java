@@ -75,7 +75,7 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
     return candidates.get(candidates.size() - 1).actor();
   }
 
-  /** Filters a strategy's choices to the moves whose target is an eligible host. */
+  /** Returns the moves chosen by a placement strategy, except those whose target node may not receive actors. */
   public Map<ActorId, NodeId> moves(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

@@ -32,7 +32,7 @@ public record Limits(Map<NodeId, Long> maxActors) {
     maxActors = Map.copyOf(maxActors);
   }
 
-  /** Asks the strategy for the limits of these nodes. */
+  /** Asks the placement strategy for the maximum number of actors on each of these nodes. */
   public static Limits of(PlacementStrategy strategy, Collection<NodeLoad> nodes) {
     Map<NodeId, Long> maxActors = new HashMap<>();
     nodes.forEach(node -> strategy.limit(node).ifPresent(limit -> maxActors.put(node.node(), Math.max(0, limit))));
@@ -47,7 +47,10 @@ public record Limits(Map<NodeId, Long> maxActors) {
     return maxActors.containsKey(node);
   }
 
-  /** Drops the last choices that exceed a node's limit, which would get the whole batch refused on every retry. */
+  /**
+   * Drops the actor assignments that come after their target node has reached its actor limit. Otherwise the whole
+   * batch would be refused on every retry.
+   */
   public Map<ActorId, NodeId> fit(
       List<MigrationCandidate> candidates, Collection<NodeLoad> nodes, Map<ActorId, NodeId> chosen) {
     Map<NodeId, Long> room = new HashMap<>(maxActors);
@@ -71,7 +74,8 @@ public record Limits(Map<NodeId, Long> maxActors) {
     if (maxActors.isEmpty()) {
       return action;
     }
-    // Batches get priority: they are slower than single placements, and a stream of those would starve them.
+    // Batch moves get priority when reserving capacity. They are slower than single-actor placements, which could
+    // otherwise starve them.
     boolean hasPriority = !(action instanceof PlaceActor);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
     guards.add(new Guard<>("room", Refusal.TARGET_NOT_ACTIVE, attempt -> reserve(attempt, hasPriority)));

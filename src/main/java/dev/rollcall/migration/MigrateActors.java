@@ -12,9 +12,9 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * The primary atomically moves actors from departed hosts to members. Each target finds its actors among its
- * {@link Arrivals} and performs {@link ActivateActor}. The primary acquires nothing, so after an unknown outcome it can
- * safely reread the placements and plan again.
+ * The primary atomically moves actors from departed hosts to members. Each target node is notified through
+ * {@link Arrivals} and performs {@link ActivateActor}. This action gives the primary no right to run an actor, so after
+ * an unknown commit outcome it can safely reread the placements and plan again.
  *
  * <p>TLA+: {@code MigrateActors}.
  */
@@ -52,7 +52,10 @@ public final class MigrateActors extends ActorAction {
     attempt.move();
   }
 
-  /** No ownership check is needed: superseding a process also removes it from the primary record. */
+  /**
+   * Need not check that the process is its node's current incarnation, because a superseded process is also removed
+   * from the primary record.
+   */
   private static boolean isHolderInOwnTerm(ActorAttempt attempt) {
     ProcessState process = attempt.process();
     return process.believesPrimary()

@@ -44,7 +44,9 @@ public final class MigrationQueue {
   private final Consumer<DamagedValueException> damage;
   private final DueActors.Damaged damaged;
 
-  /** The cursor that skips a batch with unplaceable actors, or null to read from the first actor. */
+  /**
+   * The actor after which the next read starts, to skip actors that could not be placed; null to read from the start.
+   */
   private @Nullable MigrationCandidate after;
 
   /**
@@ -81,7 +83,7 @@ public final class MigrationQueue {
     return due;
   }
 
-  /** Returns whether no departed process has actors to migrate or a counter to remove. */
+  /** Returns whether all departed processes are cleaned up: their actors migrated and their load counters deleted. */
   public boolean isIdle(ReadView reads) {
     return DueActors
         .gone(new Registry(reads, context.keys(), damage), new Placements(reads, context.keys(), damage).loads())
@@ -155,11 +157,12 @@ public final class MigrationQueue {
   }
 
   /**
-   * The outcome of a batch. After an unknown outcome the placements are read. An actor was moved if it has reached the
-   * new epoch, by this transaction or another, or if it was vacated and forgotten since. Immutable.
+   * The outcome of migrating a batch. An unknown commit outcome is resolved by rereading the placements: an actor
+   * counts as moved if any transaction has advanced it to the new epoch, or if its placement has since been deleted.
+   * Immutable.
    *
    * @param moved the new placements of the moved actors
-   * @param refusal why no actor was moved; empty if one was
+   * @param refusal why no actor was moved; empty if at least one was
    * @param reason a human-readable explanation of why the other actors were not moved
    */
   private record BatchOutcome(Map<ActorId, Placement> moved, Optional<Refusal> refusal, String reason) {

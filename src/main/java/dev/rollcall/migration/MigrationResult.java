@@ -8,7 +8,7 @@ public sealed interface MigrationResult {
 
   MigrationCandidate candidate();
 
-  /** The actor was moved; its new host finds it among its arrivals. */
+  /** The actor was moved, and its new host is notified to activate it. */
   record Moved(MigrationCandidate candidate, Placement to) implements MigrationResult {}
 
   /** No node has capacity for the actor, which remains due for migration. */

@@ -11,9 +11,9 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process assigns an actor without a host to a member, possibly itself. The target finds the actor among its
- * {@link Arrivals} and performs {@link ActivateActor}. The assigning process acquires nothing, so it needs no lease.
- * After an unknown outcome, read the placement again.
+ * A process assigns an actor without a host to a member, possibly itself. That member is notified through
+ * {@link Arrivals} and performs {@link ActivateActor}. This action gives the assigning process no right to run the
+ * actor, so it needs no lease. After an unknown commit outcome, read the placement again.
  *
  * <p>TLA+: {@code PlaceActor}.
  */

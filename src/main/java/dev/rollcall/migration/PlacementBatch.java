@@ -76,7 +76,7 @@ public record PlacementBatch(
     }
   }
 
-  /** Filters a strategy's choices to those whose target is an eligible host. */
+  /** Returns the assignments chosen by a placement strategy, except those to nodes that may not receive actors. */
   public Map<ActorId, NodeId> targets(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

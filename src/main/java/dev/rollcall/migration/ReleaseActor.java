@@ -23,9 +23,9 @@ public final class ReleaseActor extends ActorAction {
   }
 
   /**
-   * Attempts the release once.
+   * Makes one attempt to release the actor for migration.
    *
-   * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
+   * @param epoch the epoch in which the process ran the actor; 0 if it never did, in which case the action is refused
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor, long epoch) {
     return attempt(context, process, Map.of(actor, context.self()), epoch);

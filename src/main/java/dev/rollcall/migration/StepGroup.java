@@ -56,8 +56,8 @@ public final class StepGroup {
   /**
    * The result of one step.
    *
-   * @param thrown the step's exception, or null. If set, the outcome is a refusal for damaged data and otherwise
-   *     unknown
+   * @param thrown the step's exception, or null. If it is due to damaged data, the outcome is a refusal; after any
+   *     other exception, the outcome is unknown
    */
   public record Result(ActorOutcome outcome, @Nullable Throwable thrown) {}
 
@@ -71,7 +71,10 @@ public final class StepGroup {
     }
   }
 
-  /** Returns the maximum steps per transaction. This is 1 with a journal, which has one event per transaction. */
+  /**
+   * Returns the maximum number of steps per transaction: 1 if the journal is enabled, because a transaction can write
+   * only one journal event.
+   */
   public static int capacity(NodeContext context) {
     return context.journal() == Journal.OFF ? MAX_STEPS : 1;
   }
@@ -93,7 +96,7 @@ public final class StepGroup {
       return steps.size() > 1 && commit.filter(CommitOutcome.Conflict.class::isInstance).isPresent() ? Optional.empty()
           : Optional.of(group.outcomes(commit).stream().map(outcome -> new Result(outcome, null)).toList());
     } catch (DamagedValueException e) {
-      // Only reads detect damage, so nothing was committed.
+      // Damaged data is detected while reading, before the commit, so nothing was written.
       return steps.size() > 1 ? Optional.empty()
           : Optional.of(List.of(new Result(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE), e)));
     } catch (Throwable e) {
@@ -121,7 +124,7 @@ public final class StepGroup {
 
   private Work take(Transaction transaction) {
     transaction.prefetch(reads -> tries.forEach(each -> each.declareReads(reads)));
-    // Actor actions do not change the registry, so all steps can share its cache.
+    // Actor actions do not change membership state, so all steps can share one cached copy of it.
     WritableRegistry registry = Registry.writable(transaction, context.keys());
     WritablePlacements placements = Placements.writable(transaction, context.keys());
     WaitQueues queues =
@@ -143,7 +146,8 @@ public final class StepGroup {
     boolean isUnknown = commit.filter(CommitOutcome.Unknown.class::isInstance).isPresent();
     List<ActorOutcome> outcomes = new ArrayList<>(tries.size());
     for (StepAttempt each : tries) {
-      // Without a commit, a refusal is unreliable: it may stem from stale reads or from an uncommitted step.
+      // A step's refusal is reliable only if the batch committed. Otherwise it may be due to stale reads, or to an
+      // earlier step of the batch that never took effect.
       Refusal refusal = isCommitted || (isUnknown && each.refusal == null) ? each.refusal
           : commit.isPresent() ? Refusal.CONFLICT : Refusal.STORE_UNAVAILABLE;
       if (each.isAdmitted) {
@@ -157,7 +161,7 @@ public final class StepGroup {
     return outcomes;
   }
 
-  /** A step and its result in the latest transaction. */
+  /** One step of the batch, and its result in the most recent attempt of the transaction. */
   private static final class StepAttempt {
     private final Step step;
     private final ActorAttempt attempt;

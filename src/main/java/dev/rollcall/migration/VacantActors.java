@@ -36,11 +36,11 @@ public final class VacantActors {
   }
 
   /**
-   * Deletes the next batch of vacant placements. A later call retries any that fail.
+   * Deletes the next batch of placements of actors without a host. A later call retries failed deletions.
    *
-   * @param after how long an actor must be vacant. An actor that was activated and vacated again meanwhile may be
-   *     forgotten as if it had been vacant all the time
-   * @return whether to call again at once, because there may be more actors to forget
+   * @param after how long ago an actor must have lost its host. Activating and deactivating the actor in the meantime
+   *     does not necessarily restart this period
+   * @return whether to call again at once, because there may be more placements to delete
    */
   public boolean forget(ProcessState process, Duration after) {
     long now = context.wallClock().millis();
@@ -61,7 +61,8 @@ public final class VacantActors {
         return false;
       }
       if (outcome instanceof ActorOutcome.Refused) {
-        // Keep the index keys of unchanged actors for a retry. A reactivated actor gets a new key when vacated.
+        // The batch was refused. Actors whose placement is unchanged stay in the cleanup index for a retry. A
+        // reactivated actor can be dropped, because its next deactivation indexes it again.
         vacated.values().removeAll(unchanged(placements, vacant));
       }
     }

@@ -51,7 +51,8 @@ public final class WaitQueues {
   private record Front(List<Waiter> waiters, boolean isFull) {}
 
   /**
-   * Prefetches, in one round trip, the keys that depend on the visits' declared reads, which the caller has fetched.
+   * Prefetches, in one round trip, the keys that are known only once the placements and queue heads have been read. The
+   * caller must already have fetched those placements and queue heads.
    */
   WaitQueues(NodeContext context, ProcessState process, Transaction transaction, List<QueueVisit> visits) {
     this.context = context;
@@ -67,7 +68,7 @@ public final class WaitQueues {
   }
 
   /**
-   * Performs queue visits that have no accompanying step, in one transaction.
+   * Reads and updates wait queues in one transaction, without acquiring or releasing any lock or election.
    *
    * @throws StoreUnavailableException if the store cannot be reached
    */
@@ -85,9 +86,10 @@ public final class WaitQueues {
   }
 
   /**
-   * Removes one batch of queue entries or wake-ups of departed processes. Visits remove most such entries sooner.
+   * Removes one batch of queue entries or wake-up notifications of departed processes. Normal queue operations remove
+   * most such entries sooner.
    *
-   * @return the rest of the range; empty if there is none
+   * @return the part of the key range that remains to be scanned; empty if there is none
    */
   public static Optional<KeyRange> removeEnded(NodeContext context, KeyRange range) {
     try (Transaction transaction = context.begin()) {
@@ -117,7 +119,7 @@ public final class WaitQueues {
     });
   }
 
-  /** Returns the first waiters, as they were before this transaction. */
+  /** Returns the waiters at the front of the queue, ignoring this transaction's changes. */
   List<Waiter> front(ActorId name) {
     return read(name).waiters;
   }

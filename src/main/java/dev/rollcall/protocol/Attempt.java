@@ -27,7 +27,7 @@ public class Attempt {
   Refusal refusal;
   /** The state of the process if the transaction is committed. */
   ProcessState after;
-  /** The receipt that the commit leaves in the store, or null if the action needs no receipt. */
+  /** The receipt (a token that proves the commit) that the transaction writes, or null if the action needs none. */
   @Nullable
   Receipt receipt;
 
@@ -44,7 +44,7 @@ public class Attempt {
     this.now = context.reading();
   }
 
-  /** Binds this attempt to a transaction's registry, which then serves all reads and writes. */
+  /** Makes this attempt read and write all membership state through the given transaction's accessor. */
   protected final void bind(WritableRegistry ofTransaction) {
     registry = ofTransaction;
   }
@@ -84,8 +84,8 @@ public class Attempt {
   }
 
   /**
-   * Returns whether the node's record belongs to this process: it has the process's incarnation, and no clone of the
-   * process has sent a heartbeat since. TLA+: {@code Owns}.
+   * Returns whether the node's record belongs to this process: the incarnations match, and no clone of the process
+   * (from a VM snapshot, for example) has overwritten its heartbeat. TLA+: {@code Owns}.
    */
   final boolean ownsRecord() {
     return hasIncarnation() && process.mayHaveSent(registry().heartbeat(self()));
@@ -100,7 +100,9 @@ public class Attempt {
     return registry().electorate(context.config().votes());
   }
 
-  /** Returns whether this node reaches more than half of its quorum set. TLA+: {@code HasQuorum}. */
+  /**
+   * Returns whether this node can reach a majority of the nodes that count towards a quorum. TLA+: {@code HasQuorum}.
+   */
   final boolean hasQuorum() {
     return electorate().isQuorum(self(), context.reachability()::reaches);
   }
@@ -122,10 +124,10 @@ public class Attempt {
   }
 
   /**
-   * Increments the node's heartbeat counter, which invalidates suspicions of the old heartbeat. Also deletes them if
-   * the lease has expired; a node with a valid lease cannot have been suspected. TLA+: {@code Renew}.
+   * Increments the node's heartbeat counter, which invalidates the failure votes against the node. Also deletes those
+   * votes if the node's lease has expired; while the lease is valid, there can be none. TLA+: {@code Renew}.
    *
-   * @return the process with its new lease
+   * @return the process state with its new lease
    */
   final ProcessState renewHeartbeat() {
     Heartbeat next = registry().heartbeat(self())

@@ -35,9 +35,9 @@ public final class ChangeWatch implements AutoCloseable {
    * The values read by a poll. A damaged key keeps the value from the last poll that could read it.
    *
    * @param changes the membership changes since the caller's view, up to the first gap in the change log
-   * @param evicted the evicted incarnation of this node, or 0 if there is none. This key is not watched
-   * @param mayHaveChanged completes when the contents may have changed, and with the next poll. Completes exceptionally
-   *     if a watch failed, because a change would then go unnoticed
+   * @param evicted the incarnation of this node whose eviction was requested, or 0 if none. This key is not watched
+   * @param mayHaveChanged completes when the view or the primary may have changed, or at the next poll. Completes
+   *     exceptionally if a watch failed, because a change would then go unnoticed
    * @param primaryMayHaveChanged completes normally only when the primary may have changed
    */
   public record Seen(

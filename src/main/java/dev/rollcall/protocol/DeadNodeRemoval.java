@@ -59,7 +59,7 @@ public final class DeadNodeRemoval {
     }
   }
 
-  /** Returns a polling interval well below {@code pollGap}, the gap after which monitoring restarts. */
+  /** Returns a polling interval well below {@code pollGap}. A pause longer than that restarts the failure timeout. */
   public static Duration pause(MembershipConfig config) {
     Duration quarter = config.pollGap().dividedBy(4);
     return quarter.compareTo(MAX_PAUSE) < 0 ? quarter : MAX_PAUSE;

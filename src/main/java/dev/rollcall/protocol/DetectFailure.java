@@ -6,8 +6,9 @@ import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Suspicion;
 
 /**
- * A node casts a failure vote (a suspicion) against a silent target. The vote names the unchanged heartbeat, so the
- * target's next heartbeat invalidates it. Joining nodes vote too, because after a power cycle there may be no others.
+ * A node casts a failure vote (a suspicion) against a target whose heartbeats have stopped. The vote records the
+ * target's last heartbeat, so the target's next heartbeat invalidates it. Joining nodes vote too, because after a
+ * restart of the whole cluster they may be the only live nodes.
  *
  * <p>TLA+: {@code DetectFailure}.
  */
@@ -25,7 +26,7 @@ public final class DetectFailure extends ProtocolAction {
     return true;
   }
 
-  /** Voting is idempotent, because the vote names the target's heartbeat. */
+  /** Voting is idempotent, because a vote applies only to one specific heartbeat of the suspected node. */
   @Override
   public boolean isRepeatable() {
     return true;

@@ -8,7 +8,10 @@ import java.util.Set;
 
 /** Guards that several actions share. Stateless and thread-safe. */
 public final class Guards {
-  /** The process owns its node's record. Fences a superseded process without using clocks. TLA+: {@code Owns}. */
+  /**
+   * Requires that the node's record still belongs to this process, which fences a superseded process without relying on
+   * clocks. TLA+: {@code Owns}.
+   */
   public static final Guard<Attempt> OWNS_RECORD = new Guard<>("owns", Refusal.FENCED, Attempt::ownsRecord);
 
   /**

@@ -64,7 +64,7 @@ public record NodeContext(
     return store.begin(config.stepTimeout());
   }
 
-  /** Returns a copy in which actor actions operate on the keys of elections. */
+  /** Returns a copy that applies actor actions to elections, which are stored like actors under separate keys. */
   public NodeContext forElections() {
     return new NodeContext(
         self, address, tags, hosting, keys.elections(), store, clock, wallClock, reachability, config, tokens, journal,

@@ -29,7 +29,10 @@ public final class NodeLeave extends ProtocolAction {
     return attempt.process().withoutPrimaryRole().withHistory(HeartbeatHistory.NONE);
   }
 
-  /** Drops the primary role and the lease: the commit allows a new election, and deletes a Joining node's record. */
+  /**
+   * Gives up the primary role and the lease before the commit. Once it commits, another primary may be elected, and a
+   * Joining node no longer has a record.
+   */
   @Override
   public ProcessState inFlight(ProcessState before) {
     return before.withoutPrimaryRole().withLease(Lease.NONE);

@@ -3,8 +3,9 @@ package dev.rollcall.protocol;
 import dev.rollcall.Refusal;
 
 /**
- * A primary that reaches less than half of its quorum set resigns in the store. A primary that cannot reach the store
- * stops acting as primary when its lease has expired, and its next heartbeat updates the store.
+ * A primary resigns in the store if it can reach fewer than half of the nodes that count towards a quorum. A primary
+ * that cannot reach the store stops acting as primary when its lease has expired, and its next heartbeat records the
+ * resignation.
  *
  * <p>TLA+: {@code PrimaryStepDown}.
  */

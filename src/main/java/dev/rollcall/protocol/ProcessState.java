@@ -53,9 +53,9 @@ public record ProcessState(
   }
 
   /**
-   * Returns the nodes that the process considers silent at this instant. Returns none if its own lease has expired,
-   * because other heartbeats may be missing for the same reason. This does not apply to a process that has not joined,
-   * because it has no lease. TLA+: {@code silent}.
+   * Returns the nodes whose heartbeats this process considers timed out. Returns none if its own lease has expired,
+   * because whatever blocked its heartbeats may have blocked theirs too. A process that has not joined has no lease,
+   * and is exempt from that rule. TLA+: {@code silent}.
    */
   public Set<NodeId> silent(ClockReading now) {
     return isRunning() && !lease.isLive(now) ? Set.of() : history.silent();
@@ -71,14 +71,14 @@ public record ProcessState(
   }
 
   /**
-   * Returns this state as the successor of {@code before}, once the store has confirmed the step. If the previous lease
-   * expired before its renewal, resets the heartbeat history: the process may have been disconnected or suspended while
-   * it appeared to be monitoring. TLA+: {@code LeaseEnds}.
+   * Returns the state that replaces {@code before} once the store has confirmed a step. Normally that is this state. If
+   * the previous lease expired before it was renewed, the heartbeats observed from other nodes are discarded, because
+   * the process may have been disconnected or suspended instead of monitoring them. TLA+: {@code LeaseEnds}.
    *
    * @param now the clocks, read after the store's answer
    */
   ProcessState following(ProcessState before, ClockReading now) {
-    // Compares identity, because a coarse clock may make a new lease equal to the earlier one.
+    // Compare the leases by reference: with a low-resolution clock, a renewed lease may equal the previous one.
     boolean renewed = lease.granted() && lease != before.lease;
     return renewed && !before.lease.isLive(now) ? new ProcessState(
         incarnation, view, believesPrimary, primaryTerm, lease, heartbeat, HeartbeatHistory.NONE, lapses + 1) : this;
@@ -89,7 +89,10 @@ public record ProcessState(
     return new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, sent.counter(), history, lapses);
   }
 
-  /** Returns a copy that accepts any stored heartbeat counter as its own, until it sends the next heartbeat. */
+  /**
+   * Returns a copy that assumes this process wrote the node's stored heartbeat, whatever its counter. The assumption
+   * ends with the next heartbeat.
+   */
   public ProcessState withAnyHeartbeat() {
     return isRunning()
         ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses)

@@ -87,7 +87,10 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     return attempt.refusal != null ? Work.NONE : attempt.hasWrites() ? Work.WRITES : Work.READS;
   }
 
-  /** Declares the keys of this node, the target and the primary, and the electorate if a guard checks a quorum. */
+  /**
+   * Lists the keys to prefetch: those of this node and the target node, and the primary record. If a guard checks a
+   * quorum, adds all node records and failure votes.
+   */
   @Override
   public void declareReads(Attempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);
@@ -103,7 +106,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Returns whether the effect usually writes. Only such actions benefit from a speculative transaction. */
+  /** Returns whether the action usually writes. Only then is it worth trying on a cached read version first. */
   protected boolean writes() {
     return true;
   }
@@ -137,7 +140,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Writes and returns a receipt, which later shows whether this attempt was committed. */
+  /** Writes and returns a unique token (a receipt), whose presence later shows that this attempt committed. */
   protected Receipt writeReceipt(Attempt attempt) {
     Receipt receipt = new Receipt(attempt.context().tokens().get());
     attempt.registry().putReceipt(attempt.self(), receipt);

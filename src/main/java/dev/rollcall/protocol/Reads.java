@@ -12,12 +12,14 @@ public final class Reads {
 
   private Reads() {}
 
-  /** Returns whether the process is a member of a cluster that is small enough to prefetch all nodes. */
+  /**
+   * Returns whether the process is a member of a cluster so small that all node records and heartbeats are prefetched.
+   */
   public static boolean isSmallCluster(ProcessState process) {
     return process.view().size() > 0 && process.view().size() <= SMALL_CLUSTER;
   }
 
-  /** Declares the keys that {@link Registry#failureVotes} is expected to read. */
+  /** Lists for prefetching the keys that {@link Registry#failureVotes} is expected to read. */
   public static void failureVotes(ReadSet reads, Keys keys, ProcessState process) {
     reads.range(keys.suspicions());
     if (isSmallCluster(process)) {
@@ -31,7 +33,7 @@ public final class Reads {
     }
   }
 
-  /** Declares the keys that {@link Registry#electorate} is expected to read. */
+  /** Lists for prefetching the keys that {@link Registry#electorate} is expected to read for a quorum check. */
   public static void electorate(ReadSet reads, Keys keys, ProcessState process) {
     failureVotes(reads, keys, process);
     reads.range(keys.nodes());

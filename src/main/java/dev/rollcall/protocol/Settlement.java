@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Settlement {
   /**
-   * An attempt was applied if its receipt matches the node's stored receipt or heartbeat. Another process of the node
-   * can overwrite the receipt only after superseding this one. The outcome then no longer matters, because a retry is
-   * refused or starts from scratch.
+   * Tests whether an attempt committed, by comparing its receipt (a unique token) with the node's stored receipt or
+   * heartbeat. Another process of the same node can overwrite the receipt only after superseding this process. The
+   * outcome then no longer matters, because a retry is refused or starts from scratch.
    */
   public static final BiPredicate<Attempt, Receipt> APPLIED =
       (attempt, receipt) -> attempt.registry().receipt(attempt.self()).filter(receipt::equals).isPresent()
@@ -31,7 +31,7 @@ public final class Settlement {
     this(APPLIED);
   }
 
-  /** @param applied whether the attempt with this receipt was applied */
+  /** @param applied tests whether the attempt that wrote the given receipt (a unique token) was committed */
   public Settlement(BiPredicate<Attempt, Receipt> applied) {
     this.applied = applied;
   }

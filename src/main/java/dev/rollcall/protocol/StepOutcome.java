@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface StepOutcome {
   /**
    * Returns the state of the process after the action. The state is unchanged if the action was refused. After an
-   * unknown outcome it lacks every role or lease that the action may have ended.
+   * unknown commit outcome, the state excludes any role or lease that the action would have given up.
    */
   ProcessState process();
 
@@ -25,18 +25,18 @@ public sealed interface StepOutcome {
 
   /**
    * The transaction may or may not have committed. {@link Settlement} must resolve the outcome before any other step.
-   * Otherwise a heartbeat, for example, could resign a primary role that the process then believes it has won.
+   * Otherwise, after an unresolved election for example, a heartbeat could clear the primary record, and the process
+   * would later conclude that it is primary.
    *
-   * @param process the state to expose until then, which is safe in either case
+   * @param process the state to expose until the outcome is resolved, which is safe in either case
    * @param before the state before the action, which holds if the action did not take effect
    * @param ifApplied the state after the action, which holds if the action took effect
-   * @param receipt the receipt of the transaction, which is in the store if it took effect; null if the action is
-   *     idempotent
+   * @param receipt a token that is in the store if the transaction took effect; null if the action is idempotent
    */
   record OutcomeUnknown(ProcessState process, ProcessState before, ProcessState ifApplied, @Nullable Receipt receipt)
       implements StepOutcome {
 
-    /** Returns a copy whose retry accepts any stored heartbeat counter as the process's own. */
+    /** Returns a copy in which a retry assumes that this process wrote the stored heartbeat, whatever its counter. */
     public OutcomeUnknown withAnyHeartbeat() {
       return new OutcomeUnknown(process, before.withAnyHeartbeat(), ifApplied, receipt);
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * <p>TLA+: none; a step takes effect at its commit, whichever version it read.
  */
 public final class StepTransaction {
-  /** The kind of access that steps made in a transaction, which determines whether to commit it. */
+  /** What the protocol steps did in a transaction, which determines whether the transaction is committed. */
   public enum Work {
     /** There is nothing to commit. */
     NONE,

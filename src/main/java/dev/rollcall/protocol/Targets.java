@@ -20,7 +20,10 @@ import java.util.TreeMap;
  */
 @FunctionalInterface
 public interface Targets {
-  /** The primary and the next live nodes on the id ring. {@link Ring} explains why this covers every dead node. */
+  /**
+   * Monitors the primary and the next few live nodes on the ring of node ids. {@link Ring} explains why this suffices
+   * to detect every dead node.
+   */
   Targets RING = Targets::onRing;
 
   /**

@@ -30,7 +30,7 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
     leads = List.copyOf(leads);
   }
 
-  /** Reads the components in causal order, so that work passing from one to the next is not missed. */
+  /** Takes a snapshot. Reads the member's parts in the order in which work flows through them, so none is missed. */
   static MemberActivity of(MemberContext member, ActorPolicy actors, OwnershipTable elections, boolean closed,
       boolean hasMissingActors) {
     Goal goal = closed ? new Goal.None() : member.goal();

@@ -70,7 +70,10 @@ public record MemberEnvironment(
         List.of(), Optional.empty());
   }
 
-  /** Creates an environment without threads: {@code workers} runs all but the listeners, and the driver the timers. */
+  /**
+   * Creates an environment without dedicated threads. The {@code workers} executor runs all background work except
+   * listener callbacks, and the member's driver runs the timers.
+   */
   public MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
       Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,

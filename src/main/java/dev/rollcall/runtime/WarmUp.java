@@ -32,10 +32,10 @@ import org.slf4j.helpers.NOPLogger;
 final class WarmUp {
   private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
-  /** The number of terms that it takes for the JIT compiler to compile the heartbeat path. */
+  /** The number of leadership terms to simulate: enough for the JIT compiler to compile the heartbeat code. */
   private static final int TERMS = 40;
 
-  /** The sleep between terms, which spares the CPU quota of a small container. */
+  /** The sleep between simulated leadership terms, so that warm-up does not use up a small container's CPU quota. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

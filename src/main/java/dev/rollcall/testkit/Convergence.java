@@ -18,14 +18,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds the reasons why a cluster has not {@linkplain TestCluster#awaitSettled settled}. Used for one wait. */
+/**
+ * Finds the reasons why a cluster has not {@linkplain TestCluster#awaitSettled settled}. Each wait for the cluster uses
+ * a new instance.
+ */
 final class Convergence {
   private static final String NO_LIVE_NODE = "no node is live";
 
   private final StatusReader reader;
   private final List<TestNode> nodes;
   private final List<TestObserver> observers;
-  /** Completes when each member has dequeued the earlier join and leave requests, which are invisible until then. */
+  /**
+   * For each member, a future that completes once it has dequeued all earlier join and leave requests. A request that
+   * is still queued does not show in the member's state.
+   */
   private final Map<RunningMember, CompletableFuture<Void>> requestsTaken = new HashMap<>();
 
   Convergence(Store store, String cluster, List<TestNode> nodes, List<TestObserver> observers) {
@@ -41,7 +47,7 @@ final class Convergence {
     return obstacles(true);
   }
 
-  /** Describes why the view and the leaders have not converged. Having no live node does not count as a reason. */
+  /** Returns the reasons why the membership view and the leaders have not converged, omitting "no node is live". */
   List<String> notTakenOver() {
     List<String> found = obstacles(false);
     found.remove(NO_LIVE_NODE);

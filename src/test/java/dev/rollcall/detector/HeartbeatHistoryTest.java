@@ -21,13 +21,13 @@ class HeartbeatHistoryTest {
   private static final Duration TIMEOUT = Duration.ofNanos(10);
 
   @Test
-  void a_node_that_was_never_seen_is_not_silent() {
+  void a_node_whose_heartbeat_was_never_seen_does_not_time_out() {
     assertThat(HeartbeatHistory.NONE.isSilent(N, new Heartbeat(1, 1))).isFalse();
     assertThat(HeartbeatHistory.NONE.isUnbroken(0, GAP)).isFalse();
   }
 
   @Test
-  void a_node_is_not_silent_if_its_heartbeat_differs_from_the_observed_one() {
+  void a_node_does_not_count_as_timed_out_if_its_heartbeat_has_changed_since_the_last_poll() {
     HeartbeatHistory history = poll(poll(poll(HeartbeatHistory.NONE, 0, 1), 4, 1), 8, 1);
     history = poll(history, 12, 1);
     assertThat(history.isSilent(N, new Heartbeat(1, 1))).isTrue();
@@ -36,7 +36,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void a_new_incarnation_with_the_same_counter_restarts_the_timeout() {
+  void a_heartbeat_of_a_new_incarnation_restarts_the_timeout_even_if_its_counter_is_unchanged() {
     HeartbeatHistory history = poll(poll(HeartbeatHistory.NONE, 0, 1), 4, 1).poll(8, 8, GAP, Map.of(N, seen(2, 1)));
     assertThat(history.watchedNanos(N, new Heartbeat(2, 1))).isZero();
     history = history.poll(12, 12, GAP, Map.of(N, seen(2, 1)));
@@ -45,7 +45,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void silence_is_measured_only_up_to_the_last_poll() {
+  void the_time_for_which_a_heartbeat_is_unchanged_is_measured_only_up_to_the_last_poll() {
     HeartbeatHistory history = poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1);
     assertThat(history.watchedNanos(N, new Heartbeat(1, 1))).isEqualTo(3);
     assertThat(history.watchedNanos(N, new Heartbeat(1, 2))).isNegative();
@@ -53,7 +53,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void only_nodes_whose_heartbeat_is_unchanged_for_the_timeout_are_silent() {
+  void only_nodes_whose_heartbeat_is_unchanged_for_the_whole_timeout_count_as_unresponsive() {
     NodeId m = NodeId.of("m");
     HeartbeatHistory history = HeartbeatHistory.NONE;
     for (int now = 0; now <= 12; now += 4) {
@@ -64,7 +64,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void each_node_has_its_own_timeout() {
+  void each_node_has_its_own_heartbeat_timeout() {
     NodeId patient = NodeId.of("a");
     NodeId just = NodeId.of("b");
     HeartbeatHistory history = HeartbeatHistory.NONE;
@@ -82,7 +82,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void silent_nodes_are_sorted_by_id() {
+  void nodes_whose_heartbeat_timed_out_are_sorted_by_id() {
     Map<NodeId, HeartbeatSample> many = new HashMap<>();
     for (int i = 9; i >= 0; i--) {
       many.put(NodeId.of("n" + i), new HeartbeatSample(new Heartbeat(1, 1), Duration.ZERO));
@@ -91,7 +91,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void histories_with_the_same_observations_are_equal() {
+  void heartbeat_histories_built_from_the_same_polls_are_equal() {
     assertThat(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1)).isEqualTo(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1))
         .hasSameHashCodeAs(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1))
         .isNotEqualTo(poll(HeartbeatHistory.NONE, 3, 1)).isNotEqualTo(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 2))
@@ -99,14 +99,14 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void the_timeout_restarts_for_a_node_that_was_missing_from_a_poll() {
+  void the_heartbeat_timeout_restarts_for_a_node_that_was_missing_from_a_poll() {
     HeartbeatHistory history = poll(HeartbeatHistory.NONE, 0, 1).poll(3, 3, GAP, Map.of());
     history = poll(poll(poll(history, 6, 1), 9, 1), 12, 1);
     assertThat(history.isSilent(N, new Heartbeat(1, 1))).isFalse();
   }
 
   @Test
-  void silence_is_measured_from_the_end_of_the_first_poll_to_the_start_of_the_last() {
+  void a_heartbeat_counts_as_unchanged_from_the_end_of_the_first_poll_that_saw_it_to_the_start_of_the_last() {
     HeartbeatHistory first = HeartbeatHistory.NONE.poll(0, 3, GAP, Map.of(N, seen(1, 1)));
     HeartbeatHistory last = first.poll(4, 9, GAP, Map.of(N, seen(1, 1)));
     assertThat(last.watchedNanos(N, new Heartbeat(1, 1))).isEqualTo(1);
@@ -131,7 +131,7 @@ class HeartbeatHistoryTest {
 
   /** Compares the history with a simple reference model over random sequences of polls. */
   @Property
-  void a_node_is_silent_exactly_if_uninterrupted_polls_saw_no_new_heartbeat_for_the_timeout(
+  void a_node_times_out_if_and_only_if_uninterrupted_polling_saw_no_new_heartbeat_for_the_whole_timeout(
       @ForAll @Size(max = 12) List<@IntRange(min = 1, max = 6) Integer> pauses,
       @ForAll @Size(min = 12, max = 12) List<@IntRange(min = 1, max = 15) Integer> changes) {
     HeartbeatHistory history = HeartbeatHistory.NONE;

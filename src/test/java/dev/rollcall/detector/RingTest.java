@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that every dead node is eventually marked Failed, although each node watches only its successors. A ring is
- * written with one letter per node in id order: A and J are live Active and Joining nodes, d and j dead ones. There is
- * no primary, which is the case with the fewest watchers.
+ * Tests that every dead node is eventually marked Failed, although each node monitors only the next few nodes on the
+ * ring of node ids. A ring is written with one letter per node in id order: A and J are live Active and Joining nodes,
+ * d and j dead ones. The rings have no primary, which is the case with the least monitoring.
  */
 class RingTest {
   private static final Set<NodeId> NONE = Set.of();
@@ -49,7 +49,7 @@ class RingTest {
     return nodes;
   }
 
-  /** The number of failure timeouts that detection took, and the dead nodes that were never removed. */
+  /** How long detection took, measured in failure timeouts, and the dead nodes that were never removed. */
   private record Outcome(int timeouts, Set<NodeId> left) {}
 
   /** Simulates detection rounds: survivors vote against watched dead nodes, and nodes with enough votes are removed. */
@@ -87,7 +87,7 @@ class RingTest {
   }
 
   @Test
-  void a_node_watches_its_successors_and_wraps_around_the_ring() {
+  void a_node_monitors_the_next_nodes_on_the_ring_of_ids_and_wraps_around_at_the_end() {
     NavigableSet<NodeId> alive = ids(0, 1, 2, 3, 4);
     assertThat(Ring.watched(id(3), 3, alive, NONE, NONE)).containsExactly(id(4), id(0), id(1));
     assertThat(Ring.watched(id(0), 9, alive, NONE, NONE)).containsExactly(id(1), id(2), id(3), id(4));
@@ -96,19 +96,22 @@ class RingTest {
   }
 
   @Test
-  void nodes_with_enough_failure_votes_are_not_watched() {
+  void nodes_that_already_have_enough_failure_votes_are_skipped_when_choosing_which_nodes_to_monitor() {
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), ids(1, 2, 4), NONE)).containsExactly(id(3), id(5));
   }
 
   @Test
-  void suspected_nodes_stay_watched_but_do_not_count_towards_the_window() {
+  void suspected_nodes_stay_monitored_but_do_not_count_towards_the_limit_on_monitored_nodes() {
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), NONE, ids(1, 3, 5)))
         .containsExactly(id(1), id(2), id(3), id(4), id(5));
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), ids(1, 3), ids(1, 2)))
         .as("some of them doomed").containsExactly(id(1), id(2), id(4), id(5));
   }
 
-  /** Generates rings of 5 to 500 nodes, with runs of live and dead nodes that may far exceed the watch window. */
+  /**
+   * Generates rings of 5 to 500 nodes. A stretch of consecutive live or dead nodes may be far longer than the number of
+   * nodes that one member monitors.
+   */
   @Provide
   static Arbitrary<String> rings() {
     Arbitrary<String> runs = Arbitraries.of('A', 'J', 'd', 'j')
@@ -140,29 +143,32 @@ class RingTest {
   }
 
   @Property(tries = 100)
-  void a_few_survivors_at_any_ring_positions_remove_all_dead_nodes(
+  void a_few_surviving_nodes_remove_all_dead_nodes_wherever_they_are_on_the_monitoring_ring(
       @ForAll("massacres") String ring, @ForAll @IntRange(min = 1, max = 6) int votes,
       @ForAll @IntRange(max = 4) int more) {
     int wanted = Math.min(votes, nodes(ring, "AJ").size());
     assertThat(outcome(ring, config(wanted, wanted + more)).left()).isEmpty();
   }
 
-  /** If suspected nodes counted towards the watch window, neither survivor would look past its own dead successors. */
+  /**
+   * A node monitors a fixed number of nodes after it on the ring. If those it already suspects counted towards that
+   * number, the two survivors would never vote against the same dead node.
+   */
   @Test
-  void two_survivors_remove_long_runs_of_dead_nodes_between_them() {
+  void two_surviving_nodes_remove_the_many_consecutive_dead_nodes_between_them_on_the_monitoring_ring() {
     assertThat(outcome("AddddAdddd", config(2, 4)).left()).isEmpty();
     assertThat(outcome("A" + "d".repeat(200) + "J" + "d".repeat(200), config(2, 2)).left()).isEmpty();
   }
 
   @Test
-  void a_single_survivor_cannot_remove_nodes_that_require_two_votes() {
+  void a_single_survivor_cannot_remove_dead_nodes_if_a_removal_requires_two_failure_votes() {
     assertThat(outcome("Adddd", config(2, 4)).left()).isEqualTo(nodes("Adddd", "d"));
     assertThat(outcome("Ad", config(2, 4)).left()).as("half of two is one").isEmpty();
   }
 
-  /** Shows why the configuration requires at least as many watched successors as failure votes. */
+  /** Shows why each node must monitor at least as many nodes as it takes votes to mark a node as failed. */
   @Test
-  void a_dead_node_is_watched_only_by_its_nearest_predecessors() {
+  void a_dead_node_is_monitored_only_by_the_nodes_just_before_it_on_the_ring_of_node_ids() {
     String ring = "AAAAAAd";
     for (NodeId self : nodes(ring, "A")) {
       boolean near = self.compareTo(id(4)) >= 0;
@@ -172,7 +178,7 @@ class RingTest {
 
   @ParameterizedTest
   @CsvSource({"1,4,10", "2,4,14", "3,4,20", "1,8,5"})
-  void forty_adjacent_dead_nodes_are_removed_within_a_bounded_number_of_timeouts(
+  void forty_dead_nodes_adjacent_on_the_ring_are_removed_within_a_bounded_number_of_failure_timeouts(
       int votes, int successors, int timeouts) {
     String ring = "A".repeat(60) + "d".repeat(40);
     Outcome outcome = outcome(ring, config(votes, successors));

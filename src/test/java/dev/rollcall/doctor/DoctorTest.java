@@ -46,7 +46,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the doctor reports every defect, accepts normal leftovers, and removes only unneeded entries. */
+/**
+ * Tests that the doctor (the consistency checker for stored data) reports every defect, accepts the stale entries that
+ * normal operation leaves behind, and removes only unneeded entries.
+ */
 class DoctorTest {
   static final Keys KEYS = new Keys("orders");
   static final ActorKeys ACTORS = KEYS.actors();
@@ -98,7 +101,7 @@ class DoctorTest {
     placements.forget(List.of(ActorId.of("old")));
     placements.count();
     ElectionCases.write(transaction);
-    // Zero host counters are valid: the host may still receive actors, or the primary has yet to remove the counter.
+    // A load counter of 0 is valid: its host may still receive actors, or the primary has yet to delete it.
     transaction.add(ACTORS.host(new ActorHost(B, 2)), 0);
     transaction.add(ACTORS.host(new ActorHost(GONE, 3)), 0);
     Journal.keeping(Duration.ofDays(1)).append(transaction, KEYS, () -> new JournalEvent(
@@ -276,7 +279,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void each_defect_is_reported_and_only_unneeded_entries_can_be_removed(Case of) {
+  void the_doctor_tool_reports_each_defect_and_agrees_to_remove_only_entries_that_are_not_needed(Case of) {
     writeHealthyCluster();
     StoreFixture.commit(store, of.harm);
     Defect defect = defects().get(0);
@@ -299,7 +302,7 @@ class DoctorTest {
   }
 
   @Test
-  void an_unassigned_incarnation_is_reported_in_every_entry_that_contains_it() {
+  void the_doctor_tool_reports_every_entry_with_an_incarnation_number_that_was_never_assigned() {
     writeHealthyCluster();
     ActorHost never = new ActorHost(GONE, 9);
     StoreFixture.commit(store, transaction -> {
@@ -353,7 +356,7 @@ class DoctorTest {
   }
 
   @Test
-  void examining_an_unknown_cluster_returns_no_result() {
+  void the_doctor_tool_returns_no_report_for_a_cluster_that_does_not_exist() {
     assertThat(doctor.examine()).isEmpty();
     writeHealthyCluster();
     assertThat(new Doctor(store, "order").examine()).isEmpty();
@@ -361,7 +364,7 @@ class DoctorTest {
   }
 
   @Test
-  void examining_a_newer_storage_format_is_rejected() {
+  void the_doctor_tool_refuses_to_examine_data_in_a_newer_storage_format() {
     writeHealthyCluster();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
@@ -371,7 +374,7 @@ class DoctorTest {
   }
 
   @Test
-  void an_examination_does_not_modify_the_store() {
+  void the_doctor_tool_does_not_modify_the_store_while_examining_it() {
     writeHealthyCluster();
     MemorySnapshot before = store.snapshot();
     doctor.examine();
@@ -380,7 +383,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 500})
-  void the_findings_do_not_depend_on_the_page_size(int page) {
+  void the_doctor_tool_finds_the_same_defects_however_many_entries_it_reads_per_page(int page) {
     writeHealthyCluster();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.heartbeat(GONE), JUNK);
@@ -395,7 +398,7 @@ class DoctorTest {
 
   /** Checking 500 entries reads up to 1,500 related keys, so a large cluster would not fit into one transaction. */
   @Test
-  void a_large_cluster_is_read_in_many_transactions() {
+  void the_doctor_tool_splits_its_scan_of_a_large_cluster_into_many_transactions() {
     writeHealthyCluster();
     for (int begin = 0; begin < 2_000; begin += 1_000) {
       int from = begin;
@@ -417,7 +420,7 @@ class DoctorTest {
   }
 
   @Test
-  void an_entry_that_changed_after_the_examination_is_not_removed() {
+  void the_doctor_tool_does_not_remove_an_entry_that_changed_after_it_was_examined() {
     writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
@@ -434,7 +437,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_removal_rechecks_the_defect_after_a_concurrent_change() {
+  void the_doctor_tool_does_not_remove_an_entry_that_a_concurrent_write_has_made_valid() {
     writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
@@ -456,7 +459,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_removal_is_retried_after_a_conflict_or_an_unknown_commit_outcome() {
+  void the_doctor_tool_retries_removing_an_entry_after_a_conflict_or_an_unknown_commit_outcome() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT)) {
       StoreFixture.commit(store, transaction -> {
         transaction.clearRange(KEYS.all());

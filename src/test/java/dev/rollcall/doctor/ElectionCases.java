@@ -32,7 +32,10 @@ final class ElectionCases {
 
   private ElectionCases() {}
 
-  /** Writes four valid elections: one led by node a, one whose leader is gone, one vacant and one forgotten. */
+  /**
+   * Writes four valid elections: one led by node a, one whose leader has departed, one without a leader, and one whose
+   * record was deleted.
+   */
   static void write(Transaction transaction) {
     WritablePlacements elections = Placements.writable(transaction, KEYS.elections());
     elections.place(REPORTS, AT_A);

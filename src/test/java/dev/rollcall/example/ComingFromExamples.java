@@ -52,7 +52,7 @@ final class ComingFromExamples {
     });
   }
 
-  /** The equivalent of client-go's RunOrDie. */
+  /** The equivalent of leaderelection.RunOrDie in the Kubernetes Go client. */
   static ClusterMember runController(Store store, NodeId pod, Runnable controller) {
     ClusterMember member = ClusterMember.builder("controllers", pod, store)
         .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(15)).build())

@@ -36,7 +36,7 @@ class ComingFromExamplesTest {
   }
 
   @Test
-  void members_that_take_turns_each_lead_once() throws Exception {
+  void each_member_becomes_leader_exactly_once_in_the_leader_selector_example() throws Exception {
     BlockingQueue<String> turns = new LinkedBlockingQueue<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       ComingFromExamples.takeTurn(n1, fence -> turns.add("n1"));

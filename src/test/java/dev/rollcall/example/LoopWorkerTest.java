@@ -20,8 +20,8 @@ class LoopWorkerTest {
   private final AtomicBoolean failsOnce = new AtomicBoolean();
 
   @Test
-  void a_graceful_leave_writes_a_checkpoint() {
-    // The long lease cannot expire during the handover.
+  void the_loop_worker_writes_a_checkpoint_when_its_member_leaves_gracefully() {
+    // Use the default lease, which is long enough not to expire while the member leaves.
     try (TestCluster cluster = new TestCluster(MembershipConfig.DEFAULT)) {
       start(cluster).member().leave().join();
       assertThat(checkpoints).hasValue(1);
@@ -29,7 +29,7 @@ class LoopWorkerTest {
   }
 
   @Test
-  void an_expired_lease_stops_the_loop_without_a_checkpoint() {
+  void the_loop_worker_stops_without_writing_a_checkpoint_when_the_lease_expires() {
     try (TestCluster cluster = new TestCluster()) {
       start(cluster).cutOff();
       cluster.await("the loop has ended", workers.get(0).completion().toCompletableFuture()::isDone);
@@ -38,7 +38,7 @@ class LoopWorkerTest {
   }
 
   @Test
-  void a_loop_that_throws_is_restarted_without_a_checkpoint() {
+  void a_loop_worker_that_throws_is_restarted_and_writes_no_checkpoint() {
     failsOnce.set(true);
     try (TestCluster cluster = new TestCluster()) {
       start(cluster);

@@ -96,7 +96,7 @@ class PatternExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
-  void the_remaining_steps_are_skipped_once_the_lock_is_lost() throws Exception {
+  void a_job_running_under_a_lock_skips_its_remaining_steps_once_the_lock_is_lost() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1")) {
       List<Consumer<Fence>> steps = List.of(fence -> done.add("first"), fence -> n1.close(), fence -> done.add("last"));
@@ -115,7 +115,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void a_routed_request_waits_for_the_worker_and_a_misrouted_one_is_refused() throws Exception {
+  void a_request_waits_for_its_actor_to_start_and_is_refused_by_a_node_that_does_not_host_the_actor() throws Exception {
     List<String> items = new CopyOnWriteArrayList<>();
     CompletableFuture<PatternExamples.Cart> cart = new CompletableFuture<>();
     try (ClusterMember host = PatternExamples.shards(store, NodeId.of("n1"), 0, (actor, fence) -> cart.get())) {
@@ -132,7 +132,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void a_job_runs_once_per_tick_even_if_a_node_is_late() throws Exception {
+  void a_scheduled_job_runs_once_per_period_even_if_a_second_node_attempts_it_later() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       List<Long> runs = new CopyOnWriteArrayList<>();
       for (long tick : List.of(1L, 2L)) {

@@ -38,7 +38,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void a_member_is_ready_until_it_leaves_and_stays_live_afterwards() throws Exception {
+  void after_a_member_leaves_its_readiness_probe_fails_but_its_liveness_probe_still_passes() throws Exception {
     try (ClusterMember member = Members.join(store, "n1")) {
       assertThat(RuntimeExamples.probes(member)).containsExactly(200, 200);
       member.leave().join();
@@ -74,7 +74,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void members_with_probes_join_and_publish_their_addresses() throws Exception {
+  void members_configured_with_tcp_reachability_probes_join_and_publish_their_addresses() throws Exception {
     byte[] secret = new byte[32];
     try (ClusterMember n1 = RuntimeExamples.withProbes(store, NodeId.of("n1"), "127.0.0.1", 0, secret);
         ClusterMember n2 = RuntimeExamples.withProbes(store, NodeId.of("n2"), "127.0.0.1", 0, secret)) {
@@ -85,7 +85,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void the_other_timeouts_are_derived_from_the_lease() {
+  void the_failure_timeout_and_the_maximum_gap_between_polls_are_derived_from_the_lease_duration() {
     try (ClusterMember member = RuntimeExamples.configure(store)) {
       assertThat(member.config().failureTimeout()).hasSeconds(9);
       assertThat(member.config().pollGap()).hasSeconds(6);

@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShippedFilesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String WORKFLOW_TO_COPY = "src/it/own-class/.github/workflows/conformance.yml";
-  /** For each action, the first major version that runs on Node 24. */
+  /** For each GitHub Action, the first major version that runs on Node.js 24. */
   private static final Map<String, Integer> ON_NODE_24 =
       Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6);
 
-  /** Anyone could register such an address, and would then control what users clone and build. */
+  /** Anyone could register an unowned domain or GitHub account, and so control what users clone and build. */
   @Test
-  void no_file_links_to_a_rollcall_address_that_the_project_does_not_own() throws IOException {
+  void no_file_links_to_a_rollcall_domain_or_github_account_that_the_project_does_not_own() throws IOException {
     assertThat(LinksTest.sources(ROOT)).filteredOn(file -> file.toString().matches(".*\\.(md|xml|ya?ml|json|html|txt)"))
         .contains(ROOT.resolve("pom.xml"), ROOT.resolve(WORKFLOW_TO_COPY))
         .allSatisfy(file -> assertThat(file).content().doesNotContain("github.com/rollcall/", "//rollcall.dev"));
@@ -29,7 +29,7 @@ class ShippedFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {".github/workflows/ci.yml", WORKFLOW_TO_COPY})
-  void workflows_use_only_actions_that_run_on_node_24(String workflow) throws IOException {
+  void github_workflows_use_only_action_versions_that_run_on_nodejs_24(String workflow) throws IOException {
     assertThat(Pattern.compile("uses: (\\S+)@v(\\d+)").matcher(Files.readString(ROOT.resolve(workflow))).results())
         .isNotEmpty().allSatisfy(use -> assertThat(Integer.parseInt(use.group(2))).as(use.group())
             .isGreaterThanOrEqualTo(ON_NODE_24.getOrDefault(use.group(1), Integer.MAX_VALUE)));

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that each Java block of the manual is part of a compiled source, and shows the imports that it needs. */
+/** Checks that each Java snippet in the manual comes from a compiled source file and lists the imports it needs. */
 class SnippetsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final List<String> EXAMPLES = List.of(
@@ -49,7 +49,7 @@ class SnippetsTest {
         .anyMatch(indent -> source.contains("\n" + code.replaceAll("(?m)^(?=.)", indent)));
   }
 
-  /** Returns the code, preceded by the imports of its source that it uses. */
+  /** Returns the snippet, preceded by the import statements that it needs from its source file. */
   private static String withImports(String source, String code) {
     String imports = IMPORT.matcher(source).results()
         .filter(line -> Pattern.compile("\\b" + line.group(1) + "\\b").matcher(code).find())

@@ -57,7 +57,7 @@ class ActorMetersTest {
   }
 
   @Test
-  void activations_and_handed_over_actors_are_counted() throws Exception {
+  void the_metrics_count_actor_activations_and_actors_handed_over_to_other_nodes() throws Exception {
     ClusterMember n1 = measured(builder -> builder.config(LONG_LEASE));
     for (int i = 0; i < 5; i++) {
       Await.result(n1.actors().activate(ActorId.of("a" + i)));
@@ -107,7 +107,7 @@ class ActorMetersTest {
     assertThat(lock.tryAcquire()).isEmpty();
     lock.acquireAsync().cancel(false);
     held.close();
-    // Another thread may record these times after the calls have returned.
+    // Another thread may record the wait and hold times after the lock calls have returned.
     Await.until("three waits and the hold are recorded",
         () -> registry.find("rollcall.locks.wait").timers().stream().mapToLong(Timer::count).sum() >= 3
             && registry.find("rollcall.locks.hold").timers().stream()
@@ -119,7 +119,7 @@ class ActorMetersTest {
   }
 
   @Test
-  void all_led_elections_are_counted_but_only_a_limited_number_get_their_own_gauge() throws Exception {
+  void one_gauge_counts_all_elections_that_a_member_leads_but_the_number_of_per_election_gauges_is_capped() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
     // Locks are excluded from the election gauges, because applications often use many lock names.
     assertThat(n1.lock("order-1").acquire().isHeld()).isTrue();

@@ -128,7 +128,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void pauses_are_recorded_with_their_duration() {
+  void the_metrics_record_each_process_pause_with_its_duration() {
     meters.bindTo(registry);
     start();
     meters.paused(Duration.ofSeconds(3));
@@ -146,7 +146,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void closing_a_member_removes_its_gauges_and_keeps_its_counts() throws Exception {
+  void closing_a_member_removes_its_gauges_from_the_meter_registry_but_keeps_the_recorded_counts() throws Exception {
     meters.bindTo(registry);
     start();
     join();
@@ -157,7 +157,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void meters_reused_after_a_member_is_closed_show_the_new_member() throws Exception {
+  void a_metrics_binder_that_is_reused_after_its_member_is_closed_reports_the_new_member() throws Exception {
     meters.bindTo(registry);
     ClusterMember first = start();
     join();
@@ -169,7 +169,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void gauges_show_the_newest_open_member_with_the_same_node_id() throws Exception {
+  void if_several_running_members_have_the_same_node_id_the_gauges_report_the_newest_one() throws Exception {
     meters.bindTo(registry);
     ClusterMember first = start();
     join();

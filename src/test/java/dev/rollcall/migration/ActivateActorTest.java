@@ -37,7 +37,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void the_lease_is_checked_at_the_time_before_the_transaction_begins() {
+  void activation_checks_the_lease_against_a_clock_reading_taken_before_the_transaction_begins() {
     HookedStore slow = new HookedStore(cluster.cluster.store);
     slow.beforeNextBegin(() -> cluster.cluster.advance(cluster.cluster.config.leaseDuration()));
     ActorOutcome outcome = n1.triesToActivate(A, n1.process.contextWith(slow));
@@ -72,7 +72,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void activating_a_migrated_actor_keeps_the_epoch_of_the_migration() {
+  void activating_a_migrated_actor_keeps_the_epoch_that_the_migration_assigned() {
     n3.activates(A);
     cluster.fails(n3, n2);
     n1.migrates(A, n2);
@@ -132,7 +132,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void a_store_outage_at_any_call_changes_nothing() {
+  void an_activation_changes_nothing_if_an_outage_interrupts_any_of_its_store_calls() {
     for (int call = 0; call < 6; call++) {
       n1.withFault(Fault.unavailableAt(call)).mayNotActivate(A, Refusal.STORE_UNAVAILABLE);
     }

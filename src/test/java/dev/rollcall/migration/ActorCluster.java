@@ -51,7 +51,7 @@ final class ActorCluster {
     }
   }
 
-  /** Stops the heartbeats of {@code silent} until {@code by} has marked it as failed. */
+  /** Stops the heartbeats of the node {@code silent} until the node {@code by} has marked it as failed. */
   void fails(SteppedHost silent, SteppedHost by) {
     gone.add(silent.process);
     cluster.fallsSilent(gone.toArray(TestProcess[]::new));
@@ -83,7 +83,7 @@ final class ActorCluster {
     return placements().arrivals(host.actorHost(), null, 0);
   }
 
-  /** Asserts that the index, the counters and the arrivals match the placements. */
+  /** Asserts that each host's actor index, load counter and list of incoming actors match the placements. */
   void assertConsistent() {
     Consistency.check(cluster.contents(), cluster.keys);
   }

@@ -35,7 +35,7 @@ class ActorConflictsTest {
     return result;
   }
 
-  /** Names a range by the roles of the processes: the one that acts, the old host of the actor, and its new one. */
+  /** Labels a key range, replacing each process id with its role: the acting process, old host or new host. */
   private static String name(KeyRange range, ActorHost self, ActorHost from, ActorHost to) {
     boolean single = range.equals(KeyRange.single(range.begin()));
     String name = Keys.describe(range.begin()).replace("cluster/test/", "").replace("/a", "/actor")

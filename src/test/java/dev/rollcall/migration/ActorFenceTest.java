@@ -38,7 +38,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void the_current_host_passes_the_actor_fence() {
+  void a_fenced_write_by_the_current_host_of_an_actor_commits() {
     n3.activates(A);
     assertThat(writes(fence(n3), () -> {})).isInstanceOf(CommitOutcome.Committed.class);
   }
@@ -58,7 +58,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void a_migration_between_fence_check_and_commit_causes_a_conflict() {
+  void a_fenced_write_conflicts_if_the_actor_is_migrated_between_the_fence_check_and_the_commit() {
     n3.activates(A);
     ActorFence stale = fence(n3);
     cluster.fails(n3, n2);
@@ -67,7 +67,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void a_fence_is_stale_after_reactivation_on_the_same_host() {
+  void the_old_fence_of_an_actor_stays_invalid_after_the_actor_is_reactivated_on_the_same_host() {
     n1.activates(A);
     ActorFence first = fence(n1);
     n1.deactivates(A);
@@ -100,7 +100,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void a_stale_election_fence_reports_the_current_leader() {
+  void the_exception_for_a_fenced_write_by_a_former_leader_names_the_current_leader() {
     ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.actorHost(), 1);
     assertThatThrownBy(() -> writes(former, () -> {}))
         .hasMessage("n1 (incarnation 2) led the election a in term 1, which has ended: no member leads");

@@ -31,7 +31,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void a_migrated_actor_fires_the_watch_and_is_listed_until_it_is_activated() {
+  void the_new_host_is_notified_of_a_migrated_actor_and_lists_it_as_incoming_until_it_is_activated() {
     Arrivals.Seen before = poll(null, 10);
     assertThat(before.actors()).isEmpty();
     assertThat(before.mayBeMore()).isNotDone();
@@ -47,7 +47,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void arrivals_are_read_in_batches() {
+  void a_host_reads_the_actors_that_were_moved_to_it_in_batches() {
     n1.triesToMigrate(SteppedHost.moves(n2, A, B, C));
     assertThat(poll(null, 2).actors()).containsExactly(A, B);
     assertThat(poll(B, 2).actors()).containsExactly(C);
@@ -55,7 +55,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void a_migration_to_another_node_does_not_fire_the_watch() {
+  void a_host_is_not_notified_when_an_actor_migrates_to_another_node() {
     Arrivals.Seen seen = poll(null, 10);
     n1.migrates(A, n1);
     n2.activates(ActorId.of("own"));
@@ -64,7 +64,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void each_poll_cancels_the_previous_watch() {
+  void each_poll_for_incoming_actors_cancels_the_store_watch_of_the_previous_poll() {
     Arrivals.Seen first = poll(null, 10);
     Arrivals.Seen second = poll(null, 10);
     assertThat(first.mayBeMore()).isCompleted();

@@ -34,7 +34,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_actors_deletes_their_placements_and_raises_the_epoch_floor() {
+  void placement_cleanup_deletes_the_placements_and_stores_their_highest_epoch_as_the_epoch_floor() {
     runsAndStops(n1, A, 3);
     runsAndStops(n1, B, 2);
     n1.forgets(A, B);
@@ -44,7 +44,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void a_new_placement_starts_above_the_epochs_of_all_deleted_placements() {
+  void a_new_placement_gets_a_higher_epoch_than_all_deleted_placements() {
     runsAndStops(n1, A, 3);
     runsAndStops(n1, B, 1);
     n1.forgets(A);
@@ -56,7 +56,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_a_batch_is_refused_if_any_actor_has_a_host() {
+  void deleting_a_batch_of_placements_is_refused_if_any_of_the_actors_still_has_a_host() {
     n1.activates(A);
     runsAndStops(n1, B, 1);
     n2.mayNotForget(Refusal.NOT_VACANT, A, B);
@@ -67,7 +67,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_an_actor_conflicts_with_its_concurrent_activation() {
+  void deleting_the_placement_of_an_actor_conflicts_with_a_concurrent_activation_of_that_actor() {
     runsAndStops(n1, A, 1);
     assertThat(n1.during(() -> n2.activates(A)).triesToForget(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     assertThat(n2.holds(A)).isTrue();
@@ -76,7 +76,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_an_actor_is_idempotent() {
+  void deleting_the_placement_of_an_actor_is_idempotent() {
     runsAndStops(n1, A, 1);
     assertThat(n1.withFault(Fault.UNKNOWN_COMMITTED).triesToForget(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     n1.forgets(A);
@@ -93,7 +93,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void empty_and_oversized_batches_are_rejected() {
+  void placement_deletion_rejects_empty_and_oversized_batches() {
     assertThatThrownBy(() -> n1.triesToForget()).isInstanceOf(IllegalArgumentException.class);
     ActorId[] many =
         IntStream.rangeClosed(0, MigrateActors.MAX_ACTORS).mapToObj(i -> ActorId.of("a" + i)).toArray(ActorId[]::new);
@@ -101,7 +101,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_an_actor_without_raising_the_epoch_floor_does_not_conflict_with_activations() {
+  void a_placement_deletion_that_keeps_the_highest_deleted_epoch_does_not_conflict_with_activations() {
     runsAndStops(n1, A, 1);
     runsAndStops(n1, B, 1);
     n1.forgets(A);
@@ -109,7 +109,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_an_actor_without_a_placement_writes_nothing() {
+  void placement_deletion_writes_nothing_for_an_actor_that_has_no_placement() {
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
     assertThat(new ForgetActors().perform(n1.process.contextWith(recording), n1.process.state, List.of(A)))
         .isInstanceOf(ActorOutcome.Performed.class);

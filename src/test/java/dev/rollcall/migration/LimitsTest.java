@@ -70,7 +70,7 @@ class LimitsTest {
   }
 
   @Test
-  void the_later_of_two_concurrent_placements_into_the_last_slot_conflicts() {
+  void if_two_concurrent_placements_compete_for_the_last_free_slot_on_a_node_the_later_one_conflicts() {
     assertThat(place(n1.during(() -> place(n2, B, 1)), A, 1)).isEqualTo(CONFLICT);
 
     n1.activates(A, C);
@@ -80,7 +80,7 @@ class LimitsTest {
   }
 
   @Test
-  void a_batch_that_fits_commits_despite_concurrent_activity_on_its_target() {
+  void a_batch_handover_within_the_actor_limit_commits_despite_concurrent_placements_on_the_target_node() {
     n1.activates(A, B);
 
     ActorOutcome outcome = handOver(n1.during(() -> {
@@ -105,7 +105,7 @@ class LimitsTest {
   }
 
   @Test
-  void strategy_choices_beyond_the_limit_are_dropped() {
+  void assignments_by_the_placement_strategy_that_exceed_the_actor_limit_of_a_node_are_dropped() {
     List<MigrationCandidate> candidates =
         Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.actorHost())).toList();
     List<NodeLoad> nodes = List.of(new NodeLoad(target.id, 4, Tags.NONE), new NodeLoad(n2.id, 9, Tags.NONE));
@@ -116,7 +116,7 @@ class LimitsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void concurrent_reservations_reach_the_limit_but_never_exceed_it(long seed) {
+  void concurrent_capacity_reservations_fill_a_node_up_to_its_actor_limit_but_never_beyond(long seed) {
     Random random = new Random(seed);
     Store store = new MemoryStore();
     Keys keys = cluster.keys();

@@ -154,7 +154,7 @@ class MigrateActorsTest {
     assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
   }
 
-  /** A member of an earlier release may deactivate an actor after its NodeLeave. */
+  /** A member that runs an older Rollcall version may still deactivate an actor after it has begun to leave. */
   @Test
   void migration_conflicts_with_a_concurrent_deactivation() {
     DeactivateActor earlier = GuardedAction.without(new DeactivateActor(), "placed");
@@ -178,7 +178,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void a_store_outage_at_any_call_changes_nothing() {
+  void a_migration_changes_nothing_if_an_outage_interrupts_any_of_its_store_calls() {
     cluster.fails(n4, n2);
     MemorySnapshot before = cluster.contents();
     for (int call = 0; n1.withFault(Fault.unavailableAt(call))
@@ -190,7 +190,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void empty_and_oversized_batches_are_rejected() {
+  void migration_rejects_empty_and_oversized_batches() {
     Map<ActorId, NodeId> many = new TreeMap<>();
     for (int i = 0; i <= MigrateActors.MAX_ACTORS; i++) {
       many.put(ActorId.of("many" + i), n1.id);

@@ -76,7 +76,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void a_step_writes_nothing_if_no_actor_needs_migration() {
+  void the_migration_queue_writes_nothing_if_no_actor_needs_migration() {
     n4.activates(A);
     MemorySnapshot before = cluster.contents();
     MigrationProgress progress = queue(n1, 10).step(n1.process.state);
@@ -182,7 +182,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void choosing_an_unknown_node_fails_only_the_affected_actor() {
+  void if_the_placement_strategy_picks_an_unknown_node_for_one_actor_the_other_actors_still_migrate() {
     n4FailsWith(A, B);
     PlacementStrategy wrong = (candidates, loads) -> Map.of(A, NodeId.of("n9"), B, n3.id);
     MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
@@ -282,7 +282,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void the_load_counter_of_an_active_member_is_kept_at_zero() {
+  void the_load_counter_of_an_active_member_is_not_deleted_when_it_drops_to_zero() {
     n2.activates(A);
     n2.deactivates(A);
     queue(n1, 10).step(n1.process.state);

@@ -31,7 +31,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void an_actor_placed_on_the_calling_node_is_listed_as_an_arrival_until_activated() {
+  void an_actor_that_a_node_places_on_itself_is_listed_as_incoming_until_it_is_activated() {
     n1.places(A, n1);
     assertThat(cluster.arrivals(n1)).containsExactly(A);
     n1.activates(A);

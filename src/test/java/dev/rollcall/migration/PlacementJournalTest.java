@@ -50,7 +50,7 @@ class PlacementJournalTest {
   }
 
   @Test
-  void an_event_records_the_new_placements_of_its_actors() {
+  void a_journal_event_records_the_new_placement_of_each_affected_actor() {
     n3.activates(A, B);
     cluster.fails(n3, n2);
     n1.triesToMigrate(Map.of(A, n2.id, B, n1.id));
@@ -68,7 +68,7 @@ class PlacementJournalTest {
   }
 
   @Test
-  void an_action_that_changes_nothing_leaves_no_event() {
+  void an_actor_action_that_changes_nothing_writes_no_journal_event() {
     n3.activates(A);
     n3.activates(A);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
@@ -80,7 +80,7 @@ class PlacementJournalTest {
   }
 
   @Test
-  void placements_and_arrivals_are_rebuilt_from_the_journal_alone() {
+  void placements_and_pending_activations_can_be_rebuilt_from_the_journal_alone() {
     ActorId[] actors = {A, B, ActorId.of("c"), ActorId.of("d")};
     n3.activates(actors);
     n2.activates(ActorId.of("e"));
@@ -99,7 +99,7 @@ class PlacementJournalTest {
   }
 
   @Test
-  void the_event_of_the_largest_batch_fits_the_value_size_limit() {
+  void the_journal_event_of_the_largest_migration_batch_fits_the_value_size_limit_of_the_store() {
     String longest = "x".repeat(120);
     PlacementRecord placement = new PlacementRecord(Long.MAX_VALUE,
         Optional.of(new ActorHost(NodeId.of("n".repeat(128)), Long.MAX_VALUE)));

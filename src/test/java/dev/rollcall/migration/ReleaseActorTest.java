@@ -94,7 +94,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void retrying_a_committed_release_succeeds_without_changes() {
+  void retrying_an_actor_release_that_already_committed_succeeds_and_changes_nothing() {
     assertThat(n3.withFault(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     MemorySnapshot once = cluster.contents();
     n3.releases(A);
@@ -102,7 +102,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void retrying_an_uncommitted_release_releases_the_actor() {
+  void an_actor_release_that_did_not_commit_takes_effect_when_it_is_retried() {
     n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToRelease(A);
     assertThat(n3.holds(A)).isTrue();
     n3.releases(A);
@@ -110,7 +110,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void a_retried_release_does_not_affect_a_later_placement() {
+  void retrying_an_actor_release_does_not_affect_a_newer_placement_of_the_actor() {
     n3.withFault(Fault.UNKNOWN_COMMITTED).triesToRelease(A);
     n1.migrates(A, n3);
     n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
@@ -119,14 +119,14 @@ class ReleaseActorTest {
   }
 
   @Test
-  void a_refused_release_keeps_the_placement() {
+  void a_refused_attempt_to_release_an_actor_leaves_its_placement_unchanged() {
     n3.withFault(Fault.CONFLICT).mayNotRelease(A, Refusal.CONFLICT);
     n3.withFault(Fault.UNAVAILABLE).mayNotRelease(A, Refusal.STORE_UNAVAILABLE);
     assertThat(n3.holds(A)).isTrue();
   }
 
   @Test
-  void no_process_gets_the_incarnation_reserved_for_released_actors() {
+  void no_process_is_assigned_the_incarnation_number_that_marks_an_actor_as_released_for_migration() {
     assertThat(n1.actorHost().isReleased()).as("the first process of the cluster").isFalse();
     assertThat(n1.actorHost().released().isReleased()).isTrue();
   }

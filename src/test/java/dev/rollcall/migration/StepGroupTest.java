@@ -73,10 +73,10 @@ class StepGroupTest {
         : result.outcome().getClass().getSimpleName();
   }
 
-  /** Two hosts alternate, so each one's cached read version misses the other's latest steps. */
+  /** The batches come from two hosts, so a host's cached read version may predate the other host's latest writes. */
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void random_step_batches_are_equivalent_to_sequential_execution(long seed) {
+  void random_actor_steps_give_the_same_results_in_one_transaction_as_in_separate_transactions(long seed) {
     String repeat = Seeds.announce("stepGroups", seed);
     Random random = new Random(seed);
     SteppedHost gone = cluster.member("gone");
@@ -96,8 +96,8 @@ class StepGroupTest {
         Limits limits = Limits.NONE;
         if (random.nextBoolean()) {
           limits = new Limits(Map.of(n1.id, 1L + random.nextInt(3), n2.id, 1L + random.nextInt(3)));
-          // Refresh the read version: a commit does not validate loads, and a real client has just read them for the
-          // placement strategy.
+          // Refresh the cached read version, because stale load counters cause no commit conflict. A real client's
+          // version is fresh too, because it has just read the loads for the placement strategy.
           StoreFixture.read(clients.get(host), StoreFixture.A);
         }
         List<Step> steps = new ArrayList<>();
@@ -149,7 +149,7 @@ class StepGroupTest {
   }
 
   @Test
-  void a_conflict_on_one_actor_fails_only_its_step() {
+  void a_conflict_on_one_actor_in_a_batch_does_not_fail_the_steps_for_the_other_actors() {
     ActorId contended = NAMES.get(5);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(new ActivateActor().guards());
     guards.add(new Guard<>("overtaken", Refusal.PLACED_ELSEWHERE, attempt -> {
@@ -165,7 +165,7 @@ class StepGroupTest {
   }
 
   @Test
-  void a_damaged_placement_fails_only_its_step() {
+  void one_damaged_placement_in_a_batch_does_not_fail_the_steps_for_the_other_actors() {
     ActorId damaged = NAMES.get(2);
     cluster.cluster.damages(cluster.keys().actors().placement(damaged));
 
@@ -185,7 +185,7 @@ class StepGroupTest {
   /** The second step is refused only because of the first, which may not have taken effect. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void refusals_in_a_batch_with_an_unknown_outcome_are_reported_as_conflicts(boolean isApplied) {
+  void if_the_commit_outcome_of_a_batch_is_unknown_its_refused_steps_are_reported_as_conflicts(boolean isApplied) {
     n2.activates(B);
     List<Result> results = perform(n1.withFault(isApplied ? Fault.UNKNOWN_COMMITTED : Fault.UNKNOWN_NOT_COMMITTED),
         List.of(activate(n1, A), new Step(new PlaceActor(), Map.of(A, n2.id), 0), activate(n1, B)));

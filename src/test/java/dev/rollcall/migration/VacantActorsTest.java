@@ -44,7 +44,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void a_vacant_placement_is_deleted_after_the_retention_period() {
+  void the_placement_of_an_actor_without_a_host_is_deleted_after_the_retention_period() {
     advance(AFTER.multipliedBy(2));
     n1.process.does(new SendHeartbeat());
     runsAndStops(A);
@@ -74,7 +74,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void vacant_placements_are_deleted_in_batches() {
+  void placements_of_actors_without_a_host_are_deleted_in_batches() {
     int actors = MigrateActors.MAX_ACTORS + 10;
     for (int i = 0; i < actors; i++) {
       runsAndStops(ActorId.of("actor" + i));
@@ -88,7 +88,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void cleanup_resumes_after_an_outage() {
+  void the_cleanup_of_unused_placements_resumes_after_a_store_outage() {
     runsAndStops(A);
     advance(AFTER.multipliedBy(2));
     n1.during(() -> n1.withFault(Fault.UNAVAILABLE));
@@ -100,7 +100,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void cleanup_resumes_after_a_conflict() {
+  void the_cleanup_of_unused_placements_resumes_after_a_transaction_conflict() {
     runsAndStops(A);
     advance(AFTER.multipliedBy(2));
     n1.during(() -> n1.withFault(Fault.CONFLICT));
@@ -141,7 +141,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void an_infinite_retention_deletes_nothing() {
+  void no_placement_is_deleted_if_the_retention_period_is_infinite() {
     runsAndStops(A);
     assertThat(vacant.forget(n1.process.state, Duration.ofSeconds(Long.MAX_VALUE))).isFalse();
   }

@@ -21,7 +21,7 @@ class ChangeWatchTest {
   private final TestProcess n2 = cluster.process("n2");
 
   @Test
-  void a_new_view_fires_the_watch() {
+  void the_change_watch_fires_when_a_new_membership_view_is_committed() {
     try (ChangeWatch watch = new ChangeWatch(n1.context)) {
       ChangeWatch.Seen seen = watch.poll();
       assertThat(seen.viewNumber()).isEqualTo(1);
@@ -56,7 +56,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void at_most_two_watches_are_pending_and_close_cancels_them() {
+  void repeated_polls_leave_at_most_two_store_watches_pending_and_closing_the_watcher_cancels_them() {
     WatchedStore counting = new WatchedStore(cluster.store);
     ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
     for (int i = 0; i < 20; i++) {

@@ -24,7 +24,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void a_heartbeat_from_a_clone_fences_the_original_process() {
+  void a_heartbeat_from_a_vm_clone_of_a_process_fences_the_original_process() {
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
     for (ProtocolAction action : List.of(new SendHeartbeat(), new SyncViews(), new NodeLeave(), new NodeLeaveComplete(),
@@ -35,7 +35,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void a_fenced_clone_resets_itself_without_changing_the_store() {
+  void a_fenced_vm_clone_of_a_process_resets_its_local_state_without_changing_the_store() {
     TestProcess clone = cloneOf(n1);
     n1.does(new SendHeartbeat());
     MemorySnapshot contents = cluster.contents();
@@ -46,7 +46,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void the_original_drops_the_primary_role_on_its_next_heartbeat_after_its_clone_resigned() {
+  void a_primary_whose_vm_clone_has_resigned_gives_up_the_role_on_its_next_heartbeat() {
     TestProcess clone = cloneOf(n1);
     clone.does(new NodeLeave());
     n2.does(new ElectPrimary());
@@ -56,9 +56,9 @@ class ClonedProcessTest {
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
   }
 
-  /** With a cached read version, the election may precede the heartbeat by seconds and still be concurrent. */
+  /** The heartbeat may use a cached read version, so even an election committed seconds earlier can be concurrent. */
   @Test
-  void a_heartbeat_from_a_clone_conflicts_with_a_concurrent_election_of_the_original() {
+  void a_heartbeat_from_a_vm_clone_conflicts_if_the_original_process_is_concurrently_elected_primary() {
     n1.does(new NodeLeave());
     TestProcess clone = cloneOf(n2);
     clone.during(() -> n2.does(new ElectPrimary())).conflicts(new SendHeartbeat(), null);
@@ -67,7 +67,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void only_one_copy_of_a_cloned_process_survives_a_lost_heartbeat_reply() {
+  void if_a_process_is_cloned_while_a_heartbeat_outcome_is_unknown_one_of_the_two_copies_is_fenced() {
     StepOutcome unknown = n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
@@ -83,7 +83,7 @@ class ClonedProcessTest {
 
   @ParameterizedTest
   @MethodSource("lostReplies")
-  void a_process_recognizes_its_own_heartbeat_after_repeated_unknown_outcomes(Fault lost) {
+  void repeated_unknown_commit_outcomes_do_not_make_a_process_mistake_its_heartbeat_for_that_of_a_clone(Fault lost) {
     TestProcess joining = cluster.joining("n3");
     for (ProtocolAction action : List.of(new SendHeartbeat(), new NodeJoinComplete(), new SendHeartbeat())) {
       StepOutcome outcome = joining.withFault(lost).tries(action);

@@ -21,7 +21,9 @@ class ConflictRangesTest {
     found.add(step, recorded, range -> name(range, keys, self, target));
   }
 
-  /** Names a range by its role: {@code self} is the node that acts, {@code target} the one that the step is about. */
+  /**
+   * Labels a key range, replacing the acting node's id with {@code self} and the affected node's with {@code target}.
+   */
   private static String name(KeyRange range, Keys keys, NodeId self, NodeId target) {
     if (range.begin().equals(keys.heartbeat(self).successor())) {
       return "heartbeats/after self";
@@ -81,7 +83,10 @@ class ConflictRangesTest {
     performs(cluster, n1, new SendHeartbeat(), null);
   }
 
-  /** Records a poll, labelling the primary as target. It is the ring successor with two nodes, but not with three. */
+  /**
+   * Records the keys that a failure detector poll reads, labelling the primary as "target". The primary is next on the
+   * ring after the polling node in the two-node cluster, but not in the three-node cluster.
+   */
   private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
     new Observer().poll(process.contextWith(recording), process.state);
@@ -143,7 +148,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void heartbeats_do_not_conflict_with_joins_views_and_votes_of_others() {
+  void a_heartbeat_does_not_conflict_with_other_nodes_joining_or_syncing_their_view_or_voting() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
@@ -169,7 +174,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void a_heartbeat_that_resigns_conflicts_with_a_concurrent_change_of_the_primary_record() {
+  void a_heartbeat_that_also_records_a_resignation_conflicts_with_a_concurrent_primary_record_change() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");

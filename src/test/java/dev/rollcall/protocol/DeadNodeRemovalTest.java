@@ -78,7 +78,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void a_failed_node_is_removed_at_once() {
+  void a_node_already_marked_as_failed_is_removed_without_waiting_for_a_timeout() {
     cluster.member("n3");
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
@@ -118,7 +118,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void polling_does_not_write_to_the_store() {
+  void polling_a_dead_node_before_its_removal_does_not_write_to_the_store() {
     MemorySnapshot before = cluster.contents();
     Observation observation = removal.poll();
     for (int i = 0; i < 10; i++) {
@@ -131,7 +131,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void a_long_gap_between_polls_restarts_the_timeout() {
+  void dead_node_removal_restarts_the_failure_timeout_after_a_long_gap_between_polls() {
     removal.poll();
     advanceTime(cluster.config.pollGap().plusNanos(1));
     assertThat(removal.poll().watched()).isZero();
@@ -151,13 +151,13 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void the_next_poll_resolves_an_unknown_removal_outcome() {
+  void dead_node_removal_resolves_an_unknown_commit_outcome_with_its_next_poll() {
     assertThat(advances(withFault(Fault.UNKNOWN_COMMITTED)).record()).isEmpty();
     assertThat(cluster.view().members()).containsExactly(n1.id);
   }
 
   @Test
-  void a_removal_that_did_not_commit_reports_the_node_as_active() {
+  void dead_node_removal_reports_the_node_as_still_active_if_its_transaction_did_not_commit() {
     for (Fault fault : List.of(Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT)) {
       assertThat(advances(withFault(fault)).record()).map(NodeRecord::state).as("%s", fault).contains(NodeState.ACTIVE);
     }
@@ -189,14 +189,14 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void removal_throws_during_a_store_outage() {
+  void dead_node_removal_throws_during_a_store_outage() {
     MemorySnapshot before = cluster.contents();
     assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(withFault(Fault.UNAVAILABLE)::advance);
     assertThat(cluster.contents()).isEqualTo(before);
   }
 
   @Test
-  void a_failed_poll_restarts_the_timeout() {
+  void dead_node_removal_restarts_the_failure_timeout_after_a_failed_poll() {
     removal.poll();
     advanceTime(Duration.ofSeconds(2));
     assertThat(removal.poll().watched()).isPositive();

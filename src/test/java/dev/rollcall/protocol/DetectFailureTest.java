@@ -12,7 +12,7 @@ class DetectFailureTest {
   private final TestProcess n3 = cluster.member("n3");
 
   @Test
-  void a_suspicion_names_its_voter_and_changes_nothing_else() {
+  void casting_a_failure_vote_records_the_voter_and_changes_nothing_else() {
     cluster.fallsSilent(n3);
     ProcessState before = n1.state;
     n1.does(new DetectFailure(), n3);

@@ -20,7 +20,7 @@ class FormatTest {
   }
 
   @Test
-  void only_the_first_join_writes_the_format_number() {
+  void only_the_first_node_to_join_writes_the_storage_format_version() {
     assertThat(StoreFixture.read(cluster.store, cluster.keys.format())).isNull();
     cluster.member("n1");
     Bytes written = StoreFixture.read(cluster.store, cluster.keys.format());
@@ -41,7 +41,7 @@ class FormatTest {
   }
 
   @Test
-  void a_takeover_fails_on_a_newer_storage_format() {
+  void a_restarted_process_cannot_take_over_its_node_id_if_the_data_has_a_newer_storage_format() {
     TestProcess old = cluster.member("n1");
     cluster.member("n2");
     TestProcess restarted = cluster.process("n1");
@@ -53,7 +53,7 @@ class FormatTest {
   }
 
   @Test
-  void an_invalid_format_number_is_reported_as_damaged() {
+  void an_invalid_storage_format_version_is_reported_as_damaged() {
     TestProcess n1 = cluster.process("n1");
     for (long format : new long[] {-1, 0}) {
       formatIs(format);

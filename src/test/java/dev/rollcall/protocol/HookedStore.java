@@ -25,7 +25,7 @@ public final class HookedStore extends ForwardingStore {
     beforeNextCommit = hook;
   }
 
-  /** Declines speculation, so that a speculative attempt cannot consume a hook. */
+  /** Disables speculative transactions (on a cached read version), which could use up a test's one-shot hook. */
   @Override
   public Optional<Transaction> beginSpeculative(Duration timeout) {
     return Optional.empty();

@@ -49,7 +49,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void each_append_removes_up_to_256_expired_events() {
+  void each_journal_append_removes_up_to_256_expired_events() {
     beats(600, Duration.ofMillis(1));
     cluster.advance(Duration.ofMinutes(2));
     int before = TestJournal.size(cluster);
@@ -92,7 +92,7 @@ class JournalRetentionTest {
 
   @ParameterizedTest
   @MethodSource("valuesWithoutATime")
-  void an_event_with_an_invalid_timestamp_blocks_no_step_and_is_removed_once_it_is_the_oldest(Bytes value) {
+  void a_journal_event_with_an_invalid_timestamp_blocks_no_action_and_is_removed_once_it_is_the_oldest(Bytes value) {
     beats(3, Duration.ofSeconds(3));
     Bytes inTheMiddle = replaces(1, value);
     beats(1, Duration.ofSeconds(3));
@@ -103,7 +103,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void an_event_with_a_newer_encoding_expires_normally() {
+  void a_journal_event_in_a_newer_encoding_version_still_expires_after_the_retention_period() {
     Bytes later = Bytes.of((byte) 2).concat(Bytes.bigEndian(Duration.ofNanos(cluster.nanos).toMillis()));
     Bytes key = replaces(0, later.concat(Bytes.utf8("something new")));
     beats(20, Duration.ofSeconds(3));
@@ -114,7 +114,7 @@ class JournalRetentionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT-1S", "PT0.0009S", "PT240001H"})
-  void a_retention_out_of_range_is_rejected(String retention) {
+  void a_journal_retention_period_outside_the_allowed_range_is_rejected(String retention) {
     assertThatThrownBy(() -> Journal.keeping(Duration.parse(retention))).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("retention is " + Duration.parse(retention));
   }

@@ -27,7 +27,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void an_event_records_the_action_its_node_and_its_target(Case each) {
+  void a_journal_event_records_the_action_name_and_the_acting_node_and_the_target_node(Case each) {
     Ready ready = each.ready(JOURNAL);
     int before = TestJournal.size(ready.cluster());
     ProcessState actor = ready.process().state;
@@ -65,7 +65,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void an_unknown_outcome_leaves_an_event_for_each_transaction_that_was_applied(Case each) {
+  void after_unknown_commit_outcomes_the_journal_has_one_event_for_each_attempt_that_committed(Case each) {
     assertEvents(each, 1, Fault.UNKNOWN_NOT_COMMITTED);
     assertEvents(each, each.ready().action().isRepeatable() ? 2 : 1, Fault.UNKNOWN_COMMITTED);
     assertEvents(each, each.ready().action().isRepeatable() ? 2 : 1,
@@ -91,7 +91,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void an_uncommitted_action_leaves_no_event(Case each) {
+  void an_action_that_does_not_commit_writes_no_journal_event(Case each) {
     Ready conflicting = each.ready(JOURNAL);
     MemorySnapshot contents = conflicting.cluster().contents();
     assertThat(conflicting.perform(Fault.CONFLICT)).isInstanceOf(StepOutcome.Refused.class);
@@ -120,7 +120,7 @@ class JournalTest {
   }
 
   @Test
-  void steps_that_write_nothing_leave_no_event() {
+  void protocol_steps_that_write_nothing_add_no_journal_event() {
     SteppedCluster cluster = new SteppedCluster(JOURNAL);
     TestProcess n1 = cluster.member("n1");
     int before = TestJournal.size(cluster);

@@ -87,7 +87,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void joining_and_syncing_the_view_commit_few_bytes_in_a_large_cluster() {
+  void in_a_large_cluster_a_join_and_a_view_sync_each_commit_only_a_small_amount_of_data() {
     RecordingStore join = performs(new NodeJoin(), NEXT, ProcessState.NEW);
     assertThat(join.bytesRead).isBetween(1_000_000L, 2_000_000L);
     assertThat(join.bytesCommitted).isLessThan(2_000);
@@ -102,7 +102,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void a_poll_reads_only_the_heartbeats_of_ring_successors_and_the_primary() {
+  void the_failure_detector_reads_only_the_heartbeats_of_the_primary_and_the_next_nodes_on_the_ring() {
     performs(new ElectPrimary(), id(NODES / 2), ProcessState.joined(NODES / 2 + 1, LIVE));
     int successors = MembershipConfig.DEFAULT.successors();
     for (int self : List.of(0, NODES / 2, NODES - 2, NODES - 1)) {

@@ -32,7 +32,7 @@ class LeaseTest {
   }
 
   @Test
-  void an_ungranted_lease_is_invalid_even_at_clock_zero() {
+  void a_lease_that_was_never_granted_is_invalid_even_when_the_clock_reads_zero() {
     assertThat(Lease.NONE.isLive(at(0, 0))).isFalse();
     assertThat(Lease.NONE.isLive(at(-1, 0))).isFalse();
     assertThat(new Lease(false, at(0, 0), TEN).isLive(at(5, 0))).isFalse();

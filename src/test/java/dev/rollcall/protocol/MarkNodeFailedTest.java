@@ -65,7 +65,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void a_joining_node_can_mark_others_as_failed_but_adopts_no_view() {
+  void a_joining_node_can_mark_others_as_failed_but_does_not_adopt_the_resulting_membership_view() {
     TestProcess n4 = cluster.joining("n4");
     cluster.fallsSilent(n1, n2, n3);
     for (TestProcess dead : List.of(n1, n2, n3)) {
@@ -151,7 +151,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void a_dead_joining_or_leaving_node_becomes_left_instead_of_failed() {
+  void a_node_that_dies_while_joining_or_leaving_ends_in_the_left_state_instead_of_the_failed_state() {
     TestProcess n4 = cluster.joining("n4");
     n2Suspects(n4);
     long before = cluster.view().number();

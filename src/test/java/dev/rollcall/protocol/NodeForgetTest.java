@@ -21,7 +21,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void forgetting_a_failed_node_deletes_only_its_record() {
+  void purging_a_failed_node_deletes_its_record_and_does_not_change_the_membership_view() {
     long view = cluster.view().number();
     ProcessState before = n2.state;
     n2.does(new NodeForget(), n3);
@@ -31,7 +31,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void a_forgotten_node_id_can_rejoin_and_its_old_process_is_fenced() {
+  void after_a_failed_node_is_purged_its_id_can_rejoin_and_its_old_process_is_fenced() {
     n2.does(new NodeForget(), n3);
     n3.isRefused(new SendHeartbeat(), Refusal.FENCED);
     cluster.member("n3");
@@ -42,7 +42,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void only_failed_nodes_are_forgotten() {
+  void only_the_record_of_a_failed_node_can_be_purged() {
     n1.isRefused(new NodeForget(), n2, Refusal.NOT_IN_THIS_STATE);
     n1.isRefused(new NodeForget(), cluster.process("n9"), Refusal.NOT_IN_THIS_STATE);
     n1.does(new NodeForget(), n3);
@@ -50,7 +50,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void only_the_current_incarnation_of_an_active_node_can_forget_a_failed_node() {
+  void only_the_current_incarnation_of_an_active_node_can_purge_the_record_of_a_failed_node() {
     cluster.joining("n4").isRefused(new NodeForget(), n3, Refusal.NOT_IN_THIS_STATE);
     cluster.process("n1").isRefused(new NodeForget(), n3, Refusal.FENCED);
     n2.does(new NodeLeave());
@@ -58,7 +58,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void forgetting_a_node_conflicts_with_its_concurrent_recovery() {
+  void purging_the_record_of_a_failed_node_conflicts_with_a_concurrent_recovery_of_that_node() {
     n1.during(() -> n3.does(new NodeRecover())).conflicts(new NodeForget(), n3);
   }
 }

@@ -92,7 +92,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void the_lease_starts_before_the_transaction() {
+  void the_lease_from_completing_a_join_is_measured_from_before_the_transaction_began() {
     ClockReading began = cluster.reading();
     n2.during(() -> cluster.advance(Duration.ofSeconds(4))).does(new NodeJoinComplete());
     assertThat(n2.state.lease().since()).isEqualTo(began);

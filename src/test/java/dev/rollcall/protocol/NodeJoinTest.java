@@ -25,7 +25,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void a_later_node_starts_as_joining_with_a_lease_but_no_view() {
+  void a_node_that_joins_an_existing_cluster_starts_in_the_joining_state_with_a_lease_but_no_view() {
     cluster.member("n1");
     long viewNumber = cluster.view().number();
     TestProcess n2 = cluster.joining("n2");
@@ -54,7 +54,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void a_join_stores_the_lease_duration_tags_and_protocol_level() {
+  void a_join_stores_the_lease_duration_and_the_tags_and_the_protocol_level_in_the_node_record() {
     TestProcess n1 = cluster.process("n1");
     NodeContext tagged = new NodeContext(n1.id, "h:1", Tags.of(Map.of("rack", "r7")), cluster.keys, cluster.store,
         n1.context.clock(), n1.context.wallClock(), peer -> true, cluster.config, n1.context.tokens(), cluster.journal);
@@ -65,7 +65,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void a_join_is_refused_if_a_live_node_has_different_vote_or_drift_settings() {
+  void a_join_is_refused_if_a_live_node_has_a_different_failure_vote_threshold_or_clock_drift_bound() {
     cluster.member("n1");
     TestProcess odd = cluster.process("n2", cluster.config.withVotes(3));
     odd.isRefused(new NodeJoin(), Refusal.OTHER_SETTINGS);
@@ -74,7 +74,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void shared_settings_can_change_once_all_nodes_have_left() {
+  void settings_that_all_members_must_agree_on_can_change_once_all_nodes_have_left() {
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.process("n2", cluster.config.withVotes(3));
     n1.does(new NodeLeave());
@@ -103,7 +103,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void one_of_two_concurrent_first_joins_conflicts() {
+  void if_two_nodes_concurrently_join_an_empty_cluster_one_of_the_transactions_conflicts() {
     TestProcess n1 = cluster.process("n1");
     TestProcess n2 = cluster.process("n2");
     n1.during(() -> n2.does(new NodeJoin())).conflicts(new NodeJoin(), null);

@@ -12,7 +12,7 @@ class NodeLeaveCompleteTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void completing_a_leave_deletes_the_record_heartbeat_and_suspicions() {
+  void completing_a_leave_deletes_the_node_record_and_its_heartbeat_and_the_failure_votes_against_it() {
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
     n2.does(new NodeLeave());

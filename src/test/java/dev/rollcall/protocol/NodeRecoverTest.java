@@ -19,7 +19,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void recovery_deletes_the_failed_record_and_resets_the_process() {
+  void a_node_recovering_from_being_marked_as_failed_deletes_its_record_and_resets_its_local_state() {
     n1IsFailed();
     n1.does(new NodeRecover());
     assertThat(n1.recordState()).isEqualTo(NodeState.LEFT);
@@ -40,7 +40,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void a_superseded_process_resets_itself_without_deleting_the_record_of_its_successor() {
+  void a_superseded_process_resets_its_state_without_deleting_the_record_of_the_newer_incarnation() {
     n1IsFailed();
     TestProcess restarted = cluster.process("n1");
     restarted.does(new NodeRecover());
@@ -59,7 +59,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void recovery_needs_no_quorum() {
+  void a_node_needs_no_quorum_to_recover_from_being_marked_as_failed() {
     n1IsFailed();
     cluster.isolates(n1);
     n1.does(new NodeRecover());

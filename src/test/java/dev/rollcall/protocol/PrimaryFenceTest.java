@@ -29,7 +29,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void the_current_primary_passes_its_fence() {
+  void a_fenced_write_by_the_current_primary_commits() {
     assertThat(writes(fence, () -> {})).isInstanceOf(CommitOutcome.Committed.class);
   }
 
@@ -48,7 +48,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void an_election_between_fence_check_and_commit_causes_a_conflict() {
+  void a_fenced_write_conflicts_if_a_new_primary_is_elected_between_the_fence_check_and_the_commit() {
     TestProcess n3 = cluster.member("n3");
     cluster.isolates(n1);
     assertThat(writes(fence, () -> {
@@ -59,7 +59,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void a_fence_is_stale_after_the_same_node_is_reelected() {
+  void a_fence_from_an_earlier_term_stays_invalid_after_the_same_node_is_reelected_primary() {
     n1.state = n1.state.withoutPrimaryRole();
     n1.does(new SendHeartbeat());
     n1.does(new ElectPrimary());
@@ -69,7 +69,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void a_fence_with_another_incarnation_is_stale() {
+  void a_fenced_write_is_rejected_if_the_fence_names_another_incarnation_of_the_primary_node() {
     PrimaryFence other = new PrimaryFence(fence.keys(), fence.node(), fence.incarnation() + 1, fence.term());
     assertThatThrownBy(() -> writes(other, () -> {})).isInstanceOf(StaleFenceException.class);
     assertThat(StoreFixture.read(cluster.store, LEDGER)).isNull();

@@ -32,7 +32,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void a_primary_keeps_its_role_in_an_even_split() {
+  void a_primary_keeps_its_role_if_a_partition_splits_the_cluster_into_equal_halves() {
     TestProcess n4 = cluster.member("n4");
     for (TestProcess near : List.of(n1, n2)) {
       cluster.partitions(near, n3);
@@ -101,7 +101,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void the_next_heartbeat_completes_an_uncommitted_step_down() {
+  void if_a_step_down_did_not_commit_the_next_heartbeat_clears_the_primary_record() {
     cluster.isolates(n1);
     n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new PrimaryStepDown());
     n2.isRefused(new ElectPrimary(), Refusal.PRIMARY_EXISTS);

@@ -43,16 +43,19 @@ class ProtocolTest {
     assertThatThrownBy(() -> n1.tries(new SyncViews(), n1)).hasMessage("SyncViews has no target");
   }
 
-  /** The runtime skips all other actions during an outage, and conformance requires that they change nothing then. */
+  /**
+   * During an outage the runtime skips every action except stepping down, and the conformance tests require that those
+   * actions change nothing without the store.
+   */
   @Test
-  void only_stepping_down_works_during_a_store_outage() {
+  void a_primary_stepping_down_is_the_only_action_that_works_during_a_store_outage() {
     assertThat(Protocol.standard().actions().stream().filter(ProtocolAction::actsWithoutStore))
         .singleElement().isInstanceOf(PrimaryStepDown.class);
   }
 
-  /** Verification requires coverage of each listed refusal, so an unlisted one would go unchecked. */
+  /** Verification must exercise every refusal reason that an action lists, so an unlisted reason would go untested. */
   @Test
-  void an_action_lists_the_refusals_of_its_guards_and_store_unavailable() {
+  void the_refusal_reasons_of_an_action_are_those_of_its_guards_plus_store_unavailability() {
     assertThat(new PrimaryResign().refusals())
         .containsExactlyInAnyOrder(Refusal.FENCED, Refusal.NOT_PRIMARY, Refusal.STORE_UNAVAILABLE);
   }

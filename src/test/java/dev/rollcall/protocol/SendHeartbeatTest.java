@@ -29,13 +29,13 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void the_lease_starts_before_the_heartbeat_commits() {
+  void the_time_that_a_heartbeat_takes_to_commit_counts_against_the_renewed_lease() {
     n2.during(() -> cluster.advance(cluster.config.leaseDuration())).does(new SendHeartbeat());
     assertThat(n2.hasLiveLease()).isFalse();
   }
 
   @Test
-  void the_lease_starts_before_the_transaction_begins() {
+  void a_renewed_lease_is_measured_from_before_the_heartbeat_transaction_began() {
     ClockReading before = cluster.reading();
     HookedStore slow = new HookedStore(cluster.store);
     slow.beforeNextBegin(() -> cluster.advance(Duration.ofSeconds(1)));
@@ -119,7 +119,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void the_heartbeat_of_a_replaced_primary_drops_the_role_and_renews_the_lease() {
+  void a_replaced_primary_gives_up_the_role_on_its_next_heartbeat_and_still_renews_its_lease() {
     n2SucceedsThePrimary();
     assertThat(n1.state.believesPrimary()).isTrue();
     n1.does(new SendHeartbeat());
@@ -132,7 +132,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_heartbeat_with_an_unknown_outcome_does_not_restore_a_replaced_primary() {
+  void a_replaced_primary_does_not_regain_its_role_through_a_heartbeat_with_an_unknown_commit_outcome() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED)) {
       SteppedCluster three = new SteppedCluster();
       TestProcess former = three.member("n1");
@@ -150,7 +150,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_node_unaware_of_its_election_resigns_with_its_next_heartbeat() {
+  void a_node_that_does_not_know_it_was_elected_primary_resigns_with_its_next_heartbeat() {
     n1.does(new NodeLeave());
     n2.withFault(Fault.UNKNOWN_COMMITTED).tries(new ElectPrimary());
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
@@ -160,7 +160,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_heartbeat_that_outlasts_the_lease_resets_the_history_even_if_both_leases_have_the_same_start() {
+  void a_renewal_slower_than_the_lease_resets_the_failure_detector_even_if_old_and_new_lease_are_equal() {
     ClockReading began = cluster.reading();
     n1.does(new SendHeartbeat());
     n1.polls();

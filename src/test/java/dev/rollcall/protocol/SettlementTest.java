@@ -56,13 +56,13 @@ class SettlementTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void an_action_that_was_applied_is_not_applied_again(Case each) {
+  void resolving_an_unknown_commit_outcome_does_not_repeat_an_action_that_committed(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_COMMITTED);
   }
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void an_action_that_was_not_applied_is_tried_again(Case each) {
+  void resolving_an_unknown_commit_outcome_retries_an_action_that_did_not_commit(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_NOT_COMMITTED);
   }
 
@@ -93,7 +93,7 @@ class SettlementTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void a_receipt_check_that_always_passes_loses_the_action(Case each) {
+  void an_uncommitted_action_is_lost_if_outcome_resolution_wrongly_assumes_that_it_committed(Case each) {
     Ready ready = each.ready();
     Map<Bytes, Bytes> before = contents(ready);
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_NOT_COMMITTED);
@@ -105,7 +105,7 @@ class SettlementTest {
   }
 
   @Test
-  void without_receipts_a_retried_join_is_refused_because_of_its_own_record() {
+  void if_a_committed_join_is_mistaken_as_uncommitted_its_retry_is_refused_because_the_record_exists() {
     Ready ready = Case.NODE_JOIN.ready();
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_COMMITTED);
     assertThat(settle(ready, unknown, new Settlement((attempt, receipt) -> false)))
@@ -131,7 +131,7 @@ class SettlementTest {
   }
 
   @Test
-  void view_syncs_and_heartbeats_use_no_receipt_token() {
+  void view_syncs_and_heartbeats_generate_no_token_for_resolving_unknown_commit_outcomes() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess member = cluster.member("n1");
     long tokens = cluster.tokens;

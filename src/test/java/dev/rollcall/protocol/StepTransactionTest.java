@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the outcomes of a speculative transaction. At the client's cached read version, key A has the value ONE. */
+/** Tests transactions that first run speculatively on a cached read version. At that version, key A holds ONE. */
 class StepTransactionTest {
   private static final Duration TRIP = Duration.ofMillis(10);
   private static final Duration TIMEOUT = MembershipConfig.DEFAULT.stepTimeout();
@@ -84,25 +84,25 @@ class StepTransactionTest {
   }
 
   @Test
-  void a_successful_speculative_transaction_takes_two_round_trips() {
+  void a_transaction_that_succeeds_on_a_cached_read_version_takes_two_round_trips() {
     assertThat(timer.time(() -> copies(StepTransactionTest::copy, ONE))).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test
-  void speculation_is_skipped_without_a_recent_read_version() {
+  void a_step_uses_a_fresh_read_version_if_the_cached_one_is_too_old() {
     changeElsewhere();
     timer.sleep(StoreLimits.SPECULATION_AGE.toNanos());
     copies(StepTransactionTest::copy, TWO);
   }
 
   @Test
-  void a_speculative_conflict_is_retried_on_a_fresh_read_version() {
+  void a_step_that_conflicts_on_a_cached_read_version_is_retried_on_a_fresh_one() {
     changeElsewhere();
     copies(StepTransactionTest::copy, ONE, TWO);
   }
 
   @Test
-  void a_conflict_on_the_fresh_read_version_is_not_retried() {
+  void a_step_is_not_retried_again_if_it_also_conflicts_on_a_fresh_read_version() {
     assertThat(speculate((transaction, value) -> {
       changeElsewhere();
       return copy(transaction, value);
@@ -112,7 +112,7 @@ class StepTransactionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "READS"})
-  void a_speculative_refusal_or_read_only_step_is_retried_on_a_fresh_read_version(Work stale) {
+  void a_step_that_is_refused_or_writes_nothing_on_a_cached_read_version_is_retried_on_a_fresh_one(Work stale) {
     changeElsewhere();
     copies((transaction, value) -> value.equals(ONE) ? stale : copy(transaction, value), ONE, TWO);
   }
@@ -152,14 +152,14 @@ class StepTransactionTest {
   }
 
   @Test
-  void a_speculative_transaction_that_times_out_is_not_retried() {
+  void a_transaction_that_times_out_on_a_cached_read_version_is_not_retried() {
     latency = new Latency(TIMEOUT.multipliedBy(2), Duration.ZERO);
     assertThat(timer.time(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> speculate(StepTransactionTest::copy)))).isEqualTo(TIMEOUT);
   }
 
   @Test
-  void an_unknown_outcome_is_not_retried() {
+  void a_transaction_on_a_cached_read_version_is_not_retried_if_its_commit_outcome_is_unknown() {
     assertThat(speculate((transaction, value) -> {
       latency = new Latency(TIMEOUT, Duration.ZERO);
       return copy(transaction, value);

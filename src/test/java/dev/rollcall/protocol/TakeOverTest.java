@@ -13,7 +13,7 @@ class TakeOverTest {
   private final TestProcess restarted = cluster.process("n1");
 
   @Test
-  void a_restarted_process_marks_its_silent_predecessor_as_failed() {
+  void a_restarted_process_marks_its_previous_incarnation_as_failed_once_the_heartbeat_has_timed_out() {
     cluster.fallsSilent(n1);
     restarted.does(new TakeOver());
     assertThat(restarted.recordState()).isEqualTo(NodeState.FAILED);
@@ -25,7 +25,7 @@ class TakeOverTest {
   }
 
   @Test
-  void a_takeover_needs_neither_votes_nor_a_quorum() {
+  void a_restarted_process_needs_neither_votes_nor_a_quorum_to_take_over_its_node_id() {
     cluster.fallsSilent(n1);
     cluster.isolates(restarted);
     restarted.does(new TakeOver());
@@ -41,20 +41,20 @@ class TakeOverTest {
   }
 
   @Test
-  void a_takeover_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
+  void taking_over_a_node_id_after_a_restart_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
     cluster.fallsSilent(n1);
     restarted.during(() -> n1.does(new SendHeartbeat())).conflicts(new TakeOver(), null);
     assertThat(n1.isPrimary()).isTrue();
   }
 
   @Test
-  void a_process_may_not_take_over_its_own_live_record() {
+  void a_running_member_cannot_take_over_its_own_node_id_as_if_it_had_restarted() {
     cluster.fallsSilent(n1);
     n2.isRefused(new TakeOver(), Refusal.NOT_SILENT);
   }
 
   @Test
-  void a_takeover_deletes_a_joining_or_leaving_record() {
+  void a_restarted_process_deletes_the_record_of_a_previous_incarnation_that_was_joining_or_leaving() {
     TestProcess n3 = cluster.joining("n3");
     TestProcess n3Again = cluster.process("n3");
     cluster.fallsSilent(n3);
@@ -67,7 +67,7 @@ class TakeOverTest {
   }
 
   @Test
-  void a_takeover_is_refused_if_the_node_is_already_marked_as_failed() {
+  void taking_over_a_node_id_after_a_restart_is_refused_if_the_node_is_already_marked_as_failed() {
     cluster.member("n3");
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);

@@ -58,7 +58,7 @@ class BadDataTest {
   }
 
   @Test
-  void a_join_with_a_different_votes_setting_fails_and_reports_both_values() throws Exception {
+  void a_join_fails_and_reports_both_values_if_the_required_failure_votes_differ_from_the_cluster_setting() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     MembershipConfig odd = LONG_LEASE.withSuccessors(4).withVotes(3);
     ClusterMember n2 = checks.start(plainMember(cluster, "n2").config(odd));
@@ -101,7 +101,7 @@ class BadDataTest {
     cluster.awaitSettled();
     nodes.get(2).crash();
     put(keys.heartbeat(NodeId.of("n3")), GARBAGE);
-    // Eight heartbeats take longer than the failure timeout.
+    // Wait for eight heartbeats, so that more than the failure timeout passes.
     awaitHeartbeats(cluster, "n1", 8);
     awaitHeartbeats(cluster, "n2", 2);
     Await.result(nodes.get(0).member().leave());

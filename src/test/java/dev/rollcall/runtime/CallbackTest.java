@@ -49,7 +49,7 @@ class CallbackTest {
   }
 
   @Test
-  void actors_still_run_if_the_worker_executor_is_full() throws Exception {
+  void actors_still_run_if_the_executor_for_application_requests_is_saturated() throws Exception {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Await.latch(full));

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * after one with a newer number shows that two processes were owners at once. Not thread-safe.
  */
 final class Claims {
-  /** The number of terms kept per subject. A claim to an older term is still compared with the kept ones. */
+  /** How many recent terms are kept per role, actor or lock. Claims to older terms are still checked against these. */
   private static final int MAX_TERMS = 64;
 
   private final Map<String, NavigableMap<Long, Claim>> claims = new HashMap<>();

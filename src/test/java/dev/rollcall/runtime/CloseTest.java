@@ -216,7 +216,7 @@ class CloseTest {
   }
 
   @Test
-  void a_listener_that_closes_its_member_gets_the_final_callbacks_after_it_returns() throws Exception {
+  void if_a_callback_closes_the_member_the_final_callbacks_are_delivered_after_that_callback_returns() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
     listener.onEvent(event -> {
       if (event.equals("activated b 1")) {

@@ -28,7 +28,7 @@ class EndOfEventsTest {
   }
 
   @Test
-  void closing_reports_the_loss_of_actors_lease_and_primary() {
+  void closing_a_member_invokes_the_callbacks_for_deactivated_actors_and_lost_lease_and_lost_primary() {
     n1.driver().close();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     assertThat(n1.countedEvents()).endsWith("deactivated", "leaseLost", "primaryLost");

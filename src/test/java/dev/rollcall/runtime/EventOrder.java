@@ -91,7 +91,10 @@ final class EventOrder implements MembershipListener, ActorListener {
     end();
   }
 
-  /** Ends the incarnation. The next one starts without a view, and may gain or lose a lease without a callback. */
+  /**
+   * Resets the checker when the member's incarnation ends. The next incarnation starts without a view, and may gain or
+   * lose a lease without a callback.
+   */
   private void end() {
     require(pendingJoins.isEmpty() && pendingDepartures.isEmpty(), "its own departure before all changes of a view",
         pendingJoins, pendingDepartures);

@@ -96,7 +96,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void elections_and_handovers_proceed_while_the_worker_executor_is_stuck() throws Exception {
+  void elections_and_actor_handovers_proceed_while_the_executor_for_application_requests_is_stuck() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.workers(task -> {}))).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.hostsActors(true))).member();
     ClusterMember n3 =
@@ -114,7 +114,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
-  void requests_complete_in_a_callback_that_has_closed_its_member() throws Exception {
+  void requests_made_by_a_callback_after_it_has_closed_its_member_complete_instead_of_hanging() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(VERY_LONG_LEASE));
     CompletableFuture<Long> earlier = n1.election("bills").campaign();
     CompletableFuture<List<Boolean>> failed = new CompletableFuture<>();

@@ -49,7 +49,7 @@ class HealthTest {
   }
 
   @Test
-  void a_closed_store_is_reported_as_a_failed_step() throws Exception {
+  void health_reports_a_failed_protocol_step_if_the_store_has_been_closed() throws Exception {
     ClusterMember n1 = joined();
     link.onCall(call -> {
       throw new IllegalStateException("the store is closed");

@@ -108,7 +108,7 @@ public final class HookedLink extends ForwardingStore {
     return new InterceptedTransaction(transaction);
   }
 
-  /** Declines to speculate, so that each attempt of a step is exactly one transaction. */
+  /** Disables speculative transactions (at a cached read version), so that each step attempt is one transaction. */
   @Override
   public Optional<Transaction> beginSpeculative(Duration timeout) {
     return Optional.empty();

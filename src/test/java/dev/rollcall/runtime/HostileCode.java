@@ -59,7 +59,7 @@ final class HostileCode {
   private final EventOrder order;
   /** Checks actor callbacks, which are not ordered with other events if they have their own executor. */
   private final EventOrder orderOfActors;
-  /** The actors, or the node, for which a callback is running. */
+  /** The ids for which a callback is running now: actor ids, or the id of the node itself. */
   private final Set<Object> inside = ConcurrentHashMap.newKeySet();
   private volatile TortureMember member;
 

@@ -16,7 +16,7 @@ class IdleMemberTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void an_idle_member_only_sends_heartbeats_and_polls_once_after_each() {
+  void the_only_transactions_of_an_idle_member_are_its_heartbeats_and_one_poll_after_each_heartbeat() {
     HookedLink link = new HookedLink(new MemoryStore());
     ManualMember[] members = Stream.of("n1", "n2", "n3")
         .map(id -> new ManualMember(id, link, MemberSettings.of(ManualMember.CONFIG))).toArray(ManualMember[]::new);

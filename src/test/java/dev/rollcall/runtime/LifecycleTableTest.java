@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Every call of a member in every state of its lifecycle. A call succeeds, fails without waiting for the state to end,
- * or waits for the event that ends the state.
+ * Tests every API call of a member in every lifecycle state. A call either succeeds, fails promptly, or waits until the
+ * member moves to another state.
  */
 class LifecycleTableTest {
   private static final String TABLE = """
@@ -74,7 +74,7 @@ class LifecycleTableTest {
 
   @ParameterizedTest(name = "{0} in {1}: {2}")
   @MethodSource("cells")
-  void each_call_succeeds_fails_at_once_or_waits_for_the_end_of_the_state(String call, State state, String expected) {
+  void each_api_call_succeeds_or_fails_or_waits_as_specified_for_each_lifecycle_state_of_the_member(String call, State state, String expected) {
     ManualMember.join(peer);
     Runnable endOfState = enter(state);
 
@@ -86,7 +86,7 @@ class LifecycleTableTest {
     if (!result.isDone()) {
       endOfState.run();
       if (call.equals("campaign")) {
-        // A candidacy outlasts a leave.
+        // A campaign stays pending after the member leaves, so rejoin to let it complete.
         driver.join();
       }
       pass(LEASE.multipliedBy(2));
@@ -135,7 +135,7 @@ class LifecycleTableTest {
     return end;
   }
 
-  /** The blocking forms of a lock's calls wait for these futures. */
+  /** Makes the named API call asynchronously. This also covers blocking lock calls, which wait for these futures. */
   private CompletableFuture<?> invoke(String call) {
     Actors actors = driver.actors();
     Election election = driver.election("reports");

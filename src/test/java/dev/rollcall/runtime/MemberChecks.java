@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Checks throughout a test that no two members are primary at once, and that the callbacks of a member never overlap.
- * Pass it to {@link TestCluster} as the application. Members that the kit cannot provide (not yet joined, twins, on a
- * {@link HookedLink} or another store) are started from their builders. Close it before the cluster.
+ * Pass this object to {@link TestCluster} as the application, and close it before the cluster. It can also start
+ * members from their builders, for cases that the test cluster does not support: members that have not joined, share a
+ * node id, or use a {@link HookedLink} or another store.
  */
 public final class MemberChecks implements TestCluster.Application, AutoCloseable {
   private final Map<ClusterMember, RecordingListener> listeners = new ConcurrentHashMap<>();

@@ -55,7 +55,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_new_primary_is_reported_after_the_loss_of_the_previous_one() {
+  void the_listener_is_notified_of_the_loss_of_the_old_primary_before_the_election_of_the_new_one() {
     PrimaryRecord before = registry().primary();
     assertThat(before.holder().orElseThrow().node()).isEqualTo(N1);
     PrimaryRecord.Holder next = new PrimaryRecord.Holder(n2.context().self(), n2.driver().process().incarnation(), 2);
@@ -67,7 +67,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_that_keeps_pausing_replaces_a_silent_primary_but_waits_twice_as_long_to_fail_it() {
+  void a_member_that_keeps_pausing_replaces_a_dead_primary_but_marks_it_failed_after_two_failure_timeouts() {
     Duration timeout = ManualMember.CONFIG.failureTimeout();
     Duration pause = LEASE.multipliedBy(11).dividedBy(20);
     long began = n2.context().clock().getAsLong();
@@ -148,7 +148,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_superseded_member_does_not_rejoin() {
+  void a_member_does_not_rejoin_after_another_process_has_taken_over_its_node_id() {
     ManualMember twin = joined("n1", store);
     Duration enough = ManualMember.CONFIG.failureTimeout().multipliedBy(3);
     ManualMember.advance(enough, n2, twin);
@@ -159,7 +159,7 @@ class MemberDriverTest {
         .doesNotContain("failed n1", "leaseRegained");
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
     assertThat(twin.listener().events()).doesNotContain("superseded", "leaseLost");
-    // The superseded process does not rejoin even after its twin has stopped.
+    // The superseded process does not rejoin, even after the process that took over its node id has stopped.
     ManualMember.advance(enough, n1, n2);
     assertThat(n1.driver().process().isRunning()).isFalse();
     assertThat(registry().record(N1).state()).isEqualTo(NodeState.FAILED);
@@ -445,13 +445,13 @@ class MemberDriverTest {
         .isLessThan(Duration.ofMillis(10));
   }
 
-  /** Signals to the member that actors have arrived, so that it polls and sets a new watch. */
+  /** Signals that actors were moved to the member, so that it polls for them and sets a new store watch. */
   private void signalArrivals(ManualMember member) {
     StoreFixture.commit(store, t -> t.add(KEYS.actors().arrived(member.context().self()), 1));
   }
 
   @Test
-  void an_outage_found_by_another_task_triggers_an_early_heartbeat() {
+  void a_member_sends_its_heartbeat_early_when_one_of_its_reads_finds_the_store_unavailable() {
     HookedLink link = new HookedLink(store);
     ManualMember n3 = joined("n3", link);
     ManualMember.advance(LEASE, n1, n2, n3);

@@ -100,7 +100,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void a_primary_paused_beyond_the_failure_timeout_is_failed_and_rejoins() throws Exception {
+  void a_primary_paused_beyond_the_failure_timeout_is_marked_as_failed_and_then_rejoins() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember paused = awaitPrimaryAmong(members);
     String id = paused.node().toString();
@@ -119,7 +119,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
-  void a_primary_that_resumes_before_the_failure_timeout_loses_only_its_role() throws Exception {
+  void a_paused_primary_that_resumes_before_the_failure_timeout_loses_its_role_but_stays_a_member() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE.withFailureTimeout(Duration.ofMinutes(5)));
     ClusterMember paused = awaitPrimaryAmong(members);
     String id = paused.node().toString();

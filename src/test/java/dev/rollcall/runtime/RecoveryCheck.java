@@ -27,7 +27,7 @@ final class RecoveryCheck {
   private final Store store;
   private final Keys keys;
 
-  /** Creates the check on a store that must be free of faults. */
+  /** Creates the recovery checker. The given store must not inject faults. */
   RecoveryCheck(List<TortureMember> members, List<ActorId> actors, Store store, Keys keys) {
     this.members = members;
     this.actors = actors;

@@ -50,7 +50,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void a_member_has_no_view_lease_or_role_before_it_joins() {
+  void a_member_has_no_view_and_no_lease_and_no_role_before_it_joins() {
     assertThat(n1.cluster()).isEqualTo("c");
     assertThat(n1.node()).isEqualTo(N1);
     assertThat(n1.config()).isEqualTo(MembershipConfig.DEFAULT);
@@ -61,7 +61,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void an_active_member_reports_its_view_lease_role_and_details() throws Exception {
+  void an_active_member_exposes_its_view_and_its_lease_and_its_role_and_its_node_details() throws Exception {
     assertThat(Await.result(n1.join())).isEqualTo(n1.view());
     Await.until("it is primary", n1::isPrimary);
     assertThat(n1.state()).isEqualTo(NodeState.ACTIVE);
@@ -97,7 +97,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void a_member_that_has_left_stays_left_when_it_is_closed() throws Exception {
+  void closing_a_member_after_it_has_left_the_cluster_does_not_change_its_node_state() throws Exception {
     Await.result(n1.join());
     Await.until("it is primary", n1::isPrimary);
     var fence = n1.fence().orElseThrow();
@@ -132,7 +132,7 @@ class RunningMemberTest {
   }
 
   @Test
-  void a_joining_node_is_not_listed_in_the_details_but_can_be_looked_up() throws Exception {
+  void a_joining_node_is_missing_from_the_list_of_member_details_but_can_be_looked_up_by_id() throws Exception {
     Await.result(n1.join());
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, new Keys("c")).putRecord(N2,
         new NodeRecord(NodeState.JOINING, 9, "host:2")));

@@ -92,7 +92,7 @@ class StoredDataTest {
       WITHOUT_TAGS + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
       WITH_JOURNAL + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
       WITH_ELECTIONS + "; [(gw, ACTIVE), (n1, ACTIVE), (n2, ACTIVE), (n4, ACTIVE)]"})
-  void a_cluster_stored_by_an_earlier_build_is_readable_and_has_no_defects(String name,
+  void cluster_data_stored_by_an_earlier_build_is_readable_and_passes_the_consistency_check(String name,
       String nodes) throws IOException {
     MemoryStore store = open(name);
     ClusterStatus status = status(store);
@@ -141,7 +141,7 @@ class StoredDataTest {
   }
 
   @Test
-  void a_member_takes_over_the_workers_and_lock_terms_of_an_earlier_build() throws IOException {
+  void a_member_takes_over_the_actors_and_continues_the_lock_terms_stored_by_an_earlier_build() throws IOException {
     MemoryStore store = open(WITH_LOCKS);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
     List<ActorId> opened = new ArrayList<>();

@@ -41,7 +41,7 @@ class SupervisionTest {
     return IntStream.range(0, count).mapToObj(i -> ActorId.of("shard" + i)).toList();
   }
 
-  /** Starts a member that runs the code in one kind of callback, or in all, and makes it invoke them. */
+  /** Starts a member whose callbacks of the given kind (or "all") run the given code, and triggers the callbacks. */
   private static void invokeCallbacks(TestCluster cluster, String kind, Runnable code, Runnable afterStart) {
     Consumer<String> in = name -> {
       if (kind.equals(name) || kind.equals("all")) {
@@ -81,7 +81,7 @@ class SupervisionTest {
   }
 
   @Test
-  void each_callback_begins_with_a_clear_interrupt_flag_and_the_context_of_the_starting_thread() {
+  void callbacks_begin_uninterrupted_and_with_the_context_of_the_thread_that_started_the_member() {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     List<String> seen = new CopyOnWriteArrayList<>();
     TENANT.set("starter");
@@ -115,7 +115,7 @@ class SupervisionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"close", "observer"})
-  void other_exceptions_of_callbacks_can_be_inspected_and_do_not_fail_the_test(String kind) {
+  void the_test_cluster_records_callback_exceptions_other_than_assertion_errors_without_failing_the_test(String kind) {
     RuntimeException failure = new IllegalStateException("injected");
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
       invokeCallbacks(cluster, kind, () -> {
@@ -127,7 +127,7 @@ class SupervisionTest {
   }
 
   @Test
-  void an_interrupted_job_counts_as_failed_only_during_its_term() {
+  void an_interrupted_leader_job_is_recorded_as_a_failure_only_if_its_member_is_still_the_leader() {
     InterruptedException early = new InterruptedException("injected");
     AtomicBoolean isRunning = new AtomicBoolean();
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
@@ -183,7 +183,7 @@ class SupervisionTest {
   }
 
   @Test
-  void handlers_that_have_waited_for_a_worker_can_wait_for_requests() {
+  void a_dependent_stage_of_the_future_for_an_actor_worker_can_block_on_another_request_without_deadlock() {
     CountDownLatch mayOpen = new CountDownLatch(1);
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
       Actors actors = cluster.start("n1", (builder, store) -> builder.actorFactory((shard, fence) -> {
@@ -204,7 +204,7 @@ class SupervisionTest {
   }
 
   @Test
-  void entering_the_owner_from_within_a_change_fails() {
+  void the_lock_that_guards_ownership_state_is_not_reentrant_and_throws_on_nested_use() {
     Owner owner = new Owner(() -> new ClockReading(0, 0), () -> {}, null, failure -> {});
 
     assertThatThrownBy(() -> owner.change(() -> owner.change(() -> {}))).hasMessageContaining("not reentrant");

@@ -264,7 +264,8 @@ final class Torture implements AutoCloseable {
     members.forEach(member -> member.elections().resign());
     long began = System.nanoTime();
     await(() -> {
-      // This includes a member that learns only now that a twin, since closed, has superseded it.
+      // Rejoin all members that are out of the cluster. One may learn only now that it was superseded by another
+      // process with its node id, which has since been closed.
       members.stream().filter(TortureMember::isOut)
           .forEach(member -> member.track("join", member.member().join()));
       return recoveryCheck.missing();

@@ -34,7 +34,7 @@ class TortureControlTest {
   private static final PrimaryInfo SECOND = new PrimaryInfo(OTHER, 2, 2, Instant.EPOCH);
 
   @Test
-  void excessive_clock_drift_is_detected_as_two_primaries_and_duplicate_actors() {
+  void the_torture_test_detects_the_two_primaries_and_duplicate_actors_caused_by_excessive_clock_drift() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(4);
       assertThat(torture.log().findings()).isEmpty();
@@ -48,7 +48,7 @@ class TortureControlTest {
   }
 
   @Test
-  void an_unknown_outcome_is_accepted_only_for_requests_that_change_an_actor() {
+  void the_torture_test_reports_an_unknown_outcome_as_a_violation_unless_the_request_changes_an_actor() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(1);
       CompletableFuture<Void> unknown = CompletableFuture.failedFuture(new OutcomeUnknownException("not known yet"));
@@ -60,7 +60,7 @@ class TortureControlTest {
   }
 
   @Test
-  void a_leaked_lock_or_queue_entry_is_detected() {
+  void the_torture_test_detects_a_lock_or_wait_queue_entry_that_was_never_released() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(3);
       assertThat(torture.locksInUse()).isEmpty();
@@ -74,7 +74,7 @@ class TortureControlTest {
   @ParameterizedTest
   @CsvSource({"t1, 2, two unclosed holders", "t2, 2, 1 of the lock a: claimed by t1", "t2, 1, but claimed by t2",
       "t2, 2, held after it was closed"})
-  void a_lock_that_always_claims_to_be_held_is_detected(String second, long term, String finding) {
+  void the_torture_test_detects_a_faulty_lock_that_tells_every_caller_that_it_holds_the_lock(String second, long term, String finding) {
     TortureLog log = new TortureLog();
     try (TortureLocks locks = new TortureLocks(List.of(), log)) {
       locks.hold("t1", "a", alwaysHeld(1), () -> locks.hold(second, "a", alwaysHeld(term), () -> {}));
@@ -94,7 +94,7 @@ class TortureControlTest {
   }
 
   @Test
-  void a_claim_to_an_older_term_is_a_violation_only_after_a_newer_claim() {
+  void the_checker_reports_a_claim_to_an_older_term_only_if_it_was_made_after_a_claim_to_a_newer_term() {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 2, "t2#2", 20, 30)).isEmpty();
     assertThat(claims.add("primary", 1, "t1#1", 10, 40)).as("may have been before").isEmpty();
@@ -103,7 +103,7 @@ class TortureControlTest {
   }
 
   @Test
-  void two_claimants_of_one_term_are_always_a_violation() {
+  void the_checker_always_reports_a_violation_if_two_processes_claim_the_same_term() {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 1, "t1#1", 10, 20)).isEmpty();
     assertThat(claims.add("primary", 1, "t2#2", 10, 20)).isNotEmpty();
@@ -123,7 +123,7 @@ class TortureControlTest {
   }
 
   @Test
-  void two_writers_in_one_term_are_found() {
+  void the_fenced_write_checker_detects_two_writers_in_the_same_term() {
     FencedWrites writes = new FencedWrites();
     assertThat(writes.add(new Write("primary", 1, "t1#1"))).isEmpty();
     assertThat(writes.add(new Write("primary", 1, "t2#2"))).isNotEmpty();
@@ -191,7 +191,7 @@ class TortureControlTest {
 
   @ParameterizedTest
   @EnumSource
-  void events_out_of_order_are_found(Forged forged) {
+  void the_event_order_checker_detects_illegal_sequences_of_callbacks(Forged forged) {
     List<String> violations = new ArrayList<>();
     EventOrder order = new EventOrder(SELF, violations::add);
     order.viewChanged(MembershipView.NONE, ALONE);
@@ -202,7 +202,7 @@ class TortureControlTest {
   }
 
   @Test
-  void a_violation_is_reported_with_the_latest_events_of_the_nodes_it_names() {
+  void a_violation_report_includes_the_latest_events_of_the_nodes_that_the_violation_mentions() {
     TortureLog log = new TortureLog();
     log.event("t1", "t1/1 leaves");
     log.event("t11", "t11/2 joins");

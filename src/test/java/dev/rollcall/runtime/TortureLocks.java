@@ -59,7 +59,7 @@ final class TortureLocks implements AutoCloseable {
   private void contend(Random random) {
     while (!stopped) {
       List<TortureMember> running = List.copyOf(members);
-      // Prefer the first members, so that threads also contend within one member.
+      // Bias the choice towards the first members in the list, so that threads also contend within one member.
       TortureMember process = running.get(random.nextInt(1 + random.nextInt(running.size())));
       String name = NAMES.get(random.nextInt(NAMES.size()));
       try {

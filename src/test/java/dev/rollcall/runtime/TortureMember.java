@@ -114,7 +114,7 @@ final class TortureMember {
   }
 
   private static boolean isExpected(Throwable failure) {
-    // This includes CancellationException, a subclass of IllegalStateException.
+    // The check for IllegalStateException also matches its subclass CancellationException.
     return failure instanceof IllegalStateException || failure instanceof StoreUnavailableException;
   }
 

@@ -43,7 +43,7 @@ class WallClockTest {
     members.forEach(m -> assertThat(checks.listener(m).events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));
     assertThat(readings.get()).as("readings of the clock").isPositive();
-    // Failover must still work with these clocks.
+    // Failover must still work while the wall clocks jump.
     Await.result(primary.leave());
     assertThat(cluster.awaitPrimary().member()).isNotSameAs(primary);
   }

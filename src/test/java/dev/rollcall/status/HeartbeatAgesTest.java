@@ -30,13 +30,13 @@ class HeartbeatAgesTest {
   }
 
   @Test
-  void the_minimum_heartbeat_age_runs_from_the_end_of_the_first_poll_to_the_start_of_the_last() {
+  void an_unchanged_heartbeat_is_at_least_as_old_as_the_gap_between_the_first_and_last_polls_that_saw_it() {
     HeartbeatAges ages = HeartbeatAges.NONE.poll(100, 110, at(7)).poll(200, 210, at(7)).poll(300, 310, at(7));
     assertThat(ages.age(N)).contains(new Age(Duration.ofNanos(300 - 110), Optional.empty()));
   }
 
   @Test
-  void the_maximum_age_of_a_new_heartbeat_runs_from_the_start_of_the_previous_poll() {
+  void a_newly_seen_heartbeat_is_at_most_as_old_as_the_time_since_the_previous_poll_started() {
     HeartbeatAges ages = HeartbeatAges.NONE.poll(100, 110, at(7)).poll(200, 210, at(7)).poll(300, 310, at(8));
     assertThat(ages.age(N)).contains(age(0, 310 - 200));
     assertThat(ages.poll(400, 410, at(8)).age(N)).contains(age(400 - 310, 410 - 200));
@@ -50,7 +50,7 @@ class HeartbeatAgesTest {
   }
 
   @Test
-  void the_same_counter_in_a_new_incarnation_is_a_new_heartbeat() {
+  void an_unchanged_heartbeat_counter_with_a_new_incarnation_counts_as_a_new_heartbeat() {
     HeartbeatAges ages = HeartbeatAges.NONE.poll(100, 110, at(1)).poll(200, 210, Map.of(N, new HeartbeatStatus(2, 1)));
     assertThat(ages.hasBeaten(N)).isTrue();
   }

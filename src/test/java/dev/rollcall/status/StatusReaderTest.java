@@ -72,7 +72,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void actors_on_an_inactive_host_are_due_to_move() {
+  void the_status_reports_actors_on_an_inactive_host_as_waiting_to_be_moved() {
     threeNodes();
     ActorHost at = new ActorHost(A, 1);
     ActorHost earlier = new ActorHost(NodeId.of("gone"), 4);
@@ -115,7 +115,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_vote_counts_only_for_the_current_heartbeat_and_a_current_voter_incarnation() {
+  void a_failure_vote_counts_only_if_the_heartbeat_of_the_suspect_and_the_voter_incarnation_are_current() {
     threeNodes();
     Suspicion now = new Suspicion(1, new Heartbeat(2, 20));
     Suspicion old = new Suspicion(1, new Heartbeat(2, 19));
@@ -185,7 +185,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void node_records_without_a_format_key_are_reported_as_damage() {
+  void the_status_reader_reports_damaged_data_if_node_records_exist_but_the_format_version_key_is_missing() {
     threeNodes();
     StoreFixture.commit(store, transaction -> transaction.clear(keys.format()));
     assertThatExceptionOfType(DamagedValueException.class).isThrownBy(reader::read)
@@ -210,7 +210,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_malformed_suspicion_key_is_reported_as_damage() {
+  void the_status_reader_reports_a_malformed_suspicion_key_as_damaged_data() {
     threeNodes();
     for (String rest : List.of("", "\u0002a", "\u0002a\u0000", "\u0002a/\u0000\u0002b\u0000",
         "\u0002a\u0000\u0002b\u0000\u0002c\u0000")) {
@@ -223,7 +223,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void listing_clusters_reports_a_malformed_key_as_damage() {
+  void listing_clusters_reports_a_malformed_key_as_damaged_data() {
     Bytes stray = keys.format().slice(0, "?cluster?".length()).concat(Bytes.of((byte) 9));
     set(stray, Bytes.EMPTY);
     assertThatExceptionOfType(DamagedValueException.class).isThrownBy(() -> reader.clusters(3))

@@ -15,7 +15,7 @@ class BackoffTest {
   private final Backoff backoff = new Backoff(FIRST, LONGEST, () -> 0.5);
 
   @Test
-  void the_delay_doubles_up_to_the_maximum() {
+  void the_backoff_delay_doubles_up_to_the_maximum() {
     assertThat(backoff.next()).isEqualTo(FIRST.dividedBy(2));
     assertThat(backoff.next()).isEqualTo(FIRST);
     for (int i = 0; i < 2_000; i++) {
@@ -25,7 +25,7 @@ class BackoffTest {
   }
 
   @Test
-  void a_reset_restores_the_initial_delay() {
+  void resetting_a_backoff_restores_its_initial_delay() {
     for (int i = 0; i < 5; i++) {
       backoff.next();
     }
@@ -34,7 +34,7 @@ class BackoffTest {
   }
 
   @Property(tries = 100)
-  void no_delay_exceeds_the_maximum(@ForAll @DoubleRange(min = 0, max = 0.99) double random) {
+  void no_backoff_delay_exceeds_the_maximum(@ForAll @DoubleRange(min = 0, max = 0.99) double random) {
     Backoff any = new Backoff(LONGEST.multipliedBy(2), LONGEST, () -> random);
     assertThat(any.next()).isBetween(Duration.ZERO, LONGEST);
   }

@@ -191,7 +191,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void a_range_read_still_conflicts_on_keys_that_the_transaction_did_not_write() {
+  default void a_range_read_over_own_writes_still_conflicts_on_the_keys_that_the_transaction_did_not_write() {
     assertThat(commitsDespite(t -> {
       t.set(B, TWO);
       t.getRange(KeyRange.ALL);

@@ -37,7 +37,7 @@ public interface LimitsContract extends StoreFixture {
         Thread.sleep(50);
       }
     } catch (StoreUnavailableException e) {
-      // The younger transaction has expired, so all older ones have too.
+      // The transaction that this method began has expired, so all earlier transactions have too.
     }
   }
 

@@ -14,7 +14,7 @@ public final class Seeds {
     return given != null ? LongStream.of(given) : LongStream.of(1, ThreadLocalRandom.current().nextInt(1 << 30));
   }
 
-  /** Prints how to repeat a run with {@code seed}, and returns that for failure messages. */
+  /** Prints how to repeat a run with {@code seed}, and returns the same text for use in failure messages. */
   public static String announce(String test, long seed) {
     String line = test + ": seed " + seed + ", repeat with -Drollcall.seed=" + seed;
     System.out.println(line);

@@ -13,12 +13,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests that prefetching and speculative transactions, which save round trips, do not change any result. */
+/**
+ * Tests that prefetching and speculative transactions (those that reuse a cached read version), which both save round
+ * trips, do not change any result.
+ */
 public interface SpeculationContract extends StoreFixture {
   Duration TIMEOUT = Duration.ofSeconds(5);
   KeyRange FROM_B = new KeyRange(B, Bytes.utf8("d"));
 
-  /** Returns whether the store supports speculative transactions. If not, the tests use ordinary transactions. */
+  /** Returns whether the store can begin transactions at a cached read version. If not, the tests use ordinary ones. */
   default boolean speculates() {
     return false;
   }
@@ -68,7 +71,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_read_after_a_prefetch_adds_its_own_conflict() {
+  default void reading_a_prefetched_key_still_adds_a_read_conflict() {
     assertThat(commitsAfterPrefetch(t -> t.get(A), A)).isFalse();
     assertThat(commitsAfterPrefetch(t -> t.get(B), B)).isFalse();
     assertThat(commitsAfterPrefetch(t -> t.getAll(List.of(A)), A)).isFalse();
@@ -97,14 +100,14 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void no_speculative_transaction_is_available_before_the_store_has_seen_a_version() {
+  default void a_store_offers_no_transaction_at_a_cached_read_version_before_it_has_seen_any_version() {
     try (Store store = newStore()) {
       assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
     }
   }
 
   @Test
-  default void a_speculative_transaction_sees_the_commits_of_its_client() {
+  default void a_transaction_at_a_cached_read_version_sees_the_earlier_commits_of_the_same_client() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, Bytes.littleEndian(0)));
       for (long count = 0; count < 3; count++) {
@@ -118,7 +121,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_speculative_transaction_sees_what_its_client_has_read() {
+  default void a_transaction_at_a_cached_read_version_sees_data_that_the_same_client_has_already_read() {
     withTwoClients((store, other) -> {
       commit(store, t -> t.set(A, ONE));
       commit(other, t -> t.set(A, TWO));
@@ -130,7 +133,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_speculative_transaction_commits_only_if_its_reads_were_current() {
+  default void a_transaction_at_a_cached_read_version_commits_only_if_the_values_it_read_are_still_current() {
     withTwoClients((store, other) -> {
       commit(store, t -> t.set(A, ONE));
       commit(other, t -> t.set(A, TWO));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests store links with latency. A delay of one day reveals which calls are subject to it. */
+/** Tests store connections with simulated latency. A latency of one day makes it obvious which calls are delayed. */
 class LatencyTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes OTHER = Bytes.utf8("other");
@@ -27,7 +27,7 @@ class LatencyTest {
   }
 
   @Test
-  void speculation_needs_no_read_version_and_prefetched_keys_need_no_round_trip() {
+  void a_speculative_begin_and_reads_of_prefetched_keys_are_not_delayed_by_store_latency() {
     // The store's clock is stopped, so that a stall of the machine cannot expire a transaction.
     try (Store shared = new MemoryStore(MemorySnapshot.EMPTY, () -> 0); StoreLink link = new StoreLink(shared)) {
       link.setLatency(SMALL);
@@ -49,7 +49,7 @@ class LatencyTest {
   }
 
   @Test
-  void latency_applies_to_later_nodes_and_outlasts_healing_and_restarts() {
+  void store_latency_also_applies_to_nodes_started_later_and_persists_when_a_node_is_healed_or_restarted() {
     try (TestCluster cluster = new TestCluster()) {
       cluster.start(1);
       cluster.setLatency(SMALL);

@@ -73,7 +73,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void cutting_off_a_link_fails_open_transactions_and_discards_their_writes() {
+  void cutting_a_store_connection_fails_its_open_transactions_and_discards_their_writes() {
     try (Transaction open = link.begin()) {
       ReadView snapshot = open.snapshot();
       open.set(KEY, VALUE);
@@ -102,7 +102,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_call_on_a_hung_link_survives_an_interrupt_and_completes_after_the_link_heals() throws Exception {
+  void a_call_on_a_hung_store_connection_keeps_waiting_if_interrupted_and_completes_after_healing() throws Exception {
     link.hang();
     WaitingWrite write = new WaitingWrite();
     write.thread.interrupt();
@@ -115,7 +115,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_timeout_on_a_hung_link_fails_a_begin_and_gives_a_commit_an_unknown_outcome() {
+  void on_a_hung_store_connection_begin_times_out_with_an_error_and_commit_with_an_unknown_outcome() {
     try (Transaction open = link.begin(SHORT)) {
       open.set(KEY, VALUE);
       link.hang();
@@ -128,7 +128,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_call_from_the_thread_that_hung_the_link_throws_instead_of_blocking_forever() {
+  void a_store_call_from_the_thread_that_made_the_connection_hang_throws_instead_of_blocking_forever() {
     link.hang();
     assertThatIllegalStateException().isThrownBy(link::begin).withMessageContaining("would wait forever");
     link.pause();
@@ -148,7 +148,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void closing_a_link_fails_its_calls_and_watches_but_leaves_the_shared_store_open() {
+  void closing_a_store_connection_fails_its_calls_and_watches_but_leaves_the_shared_store_open() {
     CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
     link.hang();
     WaitingWrite write = new WaitingWrite();

@@ -61,7 +61,10 @@ class TestClusterTest {
         .filter(name -> name.startsWith("rollcall-" + cluster.name() + "-")).toList();
   }
 
-  /** Retries until a timeout message contains all parts, because a busy machine can change the reasons briefly. */
+  /**
+   * Waits repeatedly for the cluster to settle, until the timeout message contains all given strings. On a busy machine
+   * the message can briefly list other reasons.
+   */
   private void assertUnsettledBecause(String... parts) {
     cluster.setTimeout(SHORT);
     Await.until(() -> "a timeout names " + List.of(parts) + ": " + cluster, () -> {
@@ -76,7 +79,7 @@ class TestClusterTest {
   }
 
   @Test
-  void the_cluster_settles_only_after_pending_place_requests_have_completed() {
+  void the_test_cluster_settles_only_after_pending_actor_placement_requests_have_completed() {
     try (TestCluster stable = new TestCluster(TestNodeTest.LONG_LEASE)) {
       TestNode host = stable.start("a", (builder, store) -> builder.hostsActors(true).start());
       IntStream.range(0, 50).forEach(i -> host.member().actors().place(ActorId.of("shard-" + i)));
@@ -100,7 +103,7 @@ class TestClusterTest {
   }
 
   @Test
-  void the_cluster_settles_without_members_that_have_left_or_are_closed() {
+  void once_the_test_cluster_has_settled_its_view_excludes_members_that_have_left_or_were_closed() {
     List<TestNode> nodes = cluster.start(3);
     nodes.get(0).member().leave();
     cluster.awaitSettled();
@@ -146,7 +149,7 @@ class TestClusterTest {
   }
 
   @Test
-  void the_cluster_does_not_settle_while_the_only_candidate_is_blocked_opening_its_service() {
+  void the_test_cluster_does_not_settle_while_the_only_election_candidate_blocks_in_its_leader_callback() {
     Election election = cluster.start(1).get(0).member().election("job");
     election.openWhileLeading(() -> {
       stuckInApplication();
@@ -167,7 +170,7 @@ class TestClusterTest {
   }
 
   @Test
-  void an_interrupt_fails_a_wait_but_does_not_prevent_closing_the_cluster() {
+  void an_interrupt_aborts_waiting_for_a_condition_but_does_not_prevent_closing_the_test_cluster() {
     cluster.start(1);
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> cluster.await("never", () -> false)).isInstanceOf(AssertionError.class)
@@ -188,7 +191,7 @@ class TestClusterTest {
     List<TestNode> others = cluster.start(2);
     others.get(0).hang();
     others.get(1).pause();
-    // A paused node sends no heartbeats, so start a store call explicitly.
+    // The test needs a hanging store call, and a paused node sends no heartbeats, so start a call explicitly.
     others.get(1).member().actors().locate(CART);
     cluster.observe().link().hang();
     Await.until("calls hang", () -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));

@@ -77,7 +77,7 @@ class TestNodeTest {
   }
 
   @Test
-  void a_crash_moves_a_nodes_actor_and_a_restart_runs_its_application_again() {
+  void crashing_a_node_moves_its_actor_elsewhere_and_restarting_the_node_reruns_its_application_setup() {
     List<Store> stores = new CopyOnWriteArrayList<>();
     TestNode node = cluster.start("a", (builder, store) -> {
       stores.add(store);
@@ -138,7 +138,7 @@ class TestNodeTest {
     assertThat(old.member().leaseLeft()).isGreaterThanOrEqualTo(lease);
     assertThat(old.member().view().size()).isPositive();
     AtomicLong term = new AtomicLong();
-    // A stall can expire the successor's lease before its term is read.
+    // Retry, because a stall of the machine can expire the new primary's lease before its term is read.
     cluster.await("the successor's term is known", () -> {
       cluster.awaitPrimary().member().fence().ifPresent(fence -> term.set(fence.token()));
       return term.get() > 0;

@@ -65,7 +65,7 @@ public final class OwnClass {
         () -> new Semaphore(permits));
   }
 
-  /** Exits with 1 if the semaphore does not conform, or if one with a permit too many does. */
+  /** Exits with 1 if the correct semaphore fails verification, or if a faulty one with an extra permit passes it. */
   public static void main(String[] args) {
     LOG.info("two permits: {} steps", verify(2).performed());
     try {

@@ -80,7 +80,10 @@ public final class Service implements AutoCloseable {
     server.createContext(path, exchange -> respond(exchange, condition.getAsBoolean() ? 200 : 503, text.get()));
   }
 
-  /** Answers from the shard's worker, and waits if it is still opening. After a 503, the client tries another host. */
+  /**
+   * Serves an HTTP request from the shard's worker, and waits for the worker if it is still starting. A client that
+   * gets a 503 should try another host.
+   */
   private void serveShard(HttpExchange exchange, ActorId shard) throws IOException {
     try {
       Shard worker = member.actors().worker(shard, Shard.class).orTimeout(5, TimeUnit.SECONDS).join();

@@ -78,7 +78,10 @@ final class Shard implements ActorWorker {
     return loop;
   }
 
-  /** Waits and writes only in a handover. Otherwise the store may be unavailable, or the worker's state invalid. */
+  /**
+   * Waits for the work loop and writes a final checkpoint only in a graceful handover. In the other cases the store may
+   * be unavailable, or the worker's state may be invalid.
+   */
   @Override
   public void close(CloseReason reason) {
     closed = true;

@@ -52,7 +52,7 @@ class ServiceTest {
     String first = report(store);
     members.remove(leader).close();
     awaitLeader(members.keySet());
-    // Shards write checkpoints, and the leader reports, only once a second.
+    // Poll, because the shards' checkpoints and the leader's report are written only once a second.
     for (long began = System.nanoTime(); !isLater(report(store), first); Thread.sleep(100)) {
       assertTrue(System.nanoTime() - began < MINUTE, "after a minute, the report is: " + report(store));
     }
@@ -64,7 +64,7 @@ class ServiceTest {
     return report == null ? "0 rounds, says leader 0" : report.toUtf8();
   }
 
-  /** Returns whether a report counts more rounds than another, and comes from a later leader. */
+  /** Returns whether the first report shows more completed work than the second, and was written by a later leader. */
   private static boolean isLater(String report, String other) {
     String[] words = report.split(" ");
     String[] others = other.split(" ");

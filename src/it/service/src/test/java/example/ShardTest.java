@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks how a shard's worker ends. The test opens and closes the worker itself, with the fence of a real member. */
+/**
+ * Tests how a shard's worker shuts down. The test creates and closes the worker directly, but uses the fencing token of
+ * a real member.
+ */
 @Timeout(60)
 class ShardTest {
   private static final ActorId ID = Shard.ALL.get(0);
@@ -42,20 +45,20 @@ class ShardTest {
   }
 
   @Test
-  void a_handover_saves_every_round() {
+  void a_shard_that_is_handed_over_saves_all_its_completed_work_in_a_final_checkpoint() {
     shard.close(CloseReason.HANDOVER);
     assertEquals(shard.rounds(), checkpoint());
   }
 
   @Test
-  void a_lost_shard_stops_without_a_final_checkpoint() throws Exception {
+  void a_shard_whose_host_has_lost_ownership_stops_without_a_final_checkpoint() throws Exception {
     shard.close(CloseReason.LOST);
     shard.completion().toCompletableFuture().get();
     assertEquals(shard.rounds() / 10 * 10, checkpoint());
   }
 
   @Test
-  void an_exception_in_the_loop_is_reported() {
+  void an_exception_in_the_work_loop_of_a_shard_fails_its_completion_future() {
     node.member().actors().deactivate(ID).join(); // Makes the fence of the next checkpoint fail.
     ExecutionException failure = assertThrows(ExecutionException.class, shard.completion().toCompletableFuture()::get);
     assertInstanceOf(StaleFenceException.class, failure.getCause());

@@ -54,7 +54,10 @@ public final class Journal {
     return new Journal(retention);
   }
 
-  /** Returns an enabled journal if the store has events, otherwise {@link #OFF}. Expiry is left to the members. */
+  /**
+   * Returns an enabled journal if the store already has journal events, otherwise {@link #OFF}. The returned journal
+   * has the maximum retention, which leaves the deletion of old events to the cluster's members.
+   */
   public static Journal keptIn(Store store, Keys keys) {
     try (Transaction transaction = store.begin()) {
       boolean kept = !transaction.snapshot().getRange(keys.journalRange(), 1, false).isEmpty();
@@ -62,7 +65,7 @@ public final class Journal {
     }
   }
 
-  /** Declares the range that {@link #append} reads. An append reads more only if many events have expired. */
+  /** Lists for prefetching the range that {@link #append} reads. It reads further only if many events have expired. */
   public void declareReads(Keys keys, ReadSet reads) {
     if (this != OFF) {
       reads.range(keys.journalRange(), EXPIRY_SAMPLE);

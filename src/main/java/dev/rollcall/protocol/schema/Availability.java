@@ -4,8 +4,9 @@ import dev.rollcall.store.Bytes;
 import java.util.List;
 
 /**
- * A process's advertised ability to accept actors. It is only a hint for placement: no protocol step reads it. The
- * value outlives the process, and then only shows that the cluster once had a host. Immutable.
+ * A process's advertised ability to accept actors. It only guides the choice of hosts: no protocol step reads it. The
+ * value stays in the store after the process is gone, as evidence that the cluster once had a node that hosts actors.
+ * Immutable.
  *
  * <p>TLA+: none; any Active node is a legal target.
  *
@@ -22,15 +23,23 @@ public record Availability(long incarnation, State state, boolean isHost) {
     OPEN,
     /** Accepts no actors, because the node is leaving. */
     LEAVING,
-    /** Accepts only actors that are not running. Written only by earlier releases. */
+    /** The node accepts only actors that are not running elsewhere. Only older Rollcall versions write this state. */
     UNCERTAIN,
-    /** Accepts no actors, because starts fail or hang on the node. */
+    /** The node accepts no actors, because actors fail or hang when they start on it. */
     FAILING,
-    /** Like {@link #TRIAL_OVERDUE}, but only for an actor that is not running. Written only by earlier releases. */
+    /**
+     * Like {@link #TRIAL_OVERDUE}, but the one actor accepted as a test must not be running elsewhere. Only older
+     * Rollcall versions write this state.
+     */
     TRIAL,
-    /** The node is failing, but tests for recovery by accepting one actor, which may be running elsewhere. */
+    /**
+     * The node has been failing to start actors, but accepts one to test whether it has recovered. That actor may be
+     * taken from a node where it is running.
+     */
     TRIAL_OVERDUE,
-    /** Accepts actors except for rebalancing, because a start has just failed or its outcome is awaited. */
+    /**
+     * The node accepts actors, but not for rebalancing, because an actor has just failed to start or is still starting.
+     */
     STARTING;
 
     public boolean isFailing() {

@@ -7,16 +7,16 @@ import java.util.Optional;
 /** One change to a cluster's shared state, as recorded in the journal. Values use their store encoding. Immutable. */
 public sealed interface Change {
   /**
-   * The new record of a node. TLA+: {@code registry} and, by its incarnation, {@code owner}.
+   * The new record of a node. TLA+: {@code registry}; the record's incarnation corresponds to {@code owner}.
    *
-   * @param record empty if the node became Left
+   * @param record empty if the record was deleted, which puts the node in the Left state
    */
   record OfRecord(NodeId node, Optional<NodeRecord> record) implements Change {}
 
   /**
    * The new heartbeat of a node. TLA+: {@code Renew} and {@code Withdraw}.
    *
-   * @param heartbeat empty if it was removed together with all suspicions of it
+   * @param heartbeat empty if the heartbeat was deleted, along with all failure votes against the node
    */
   record OfHeartbeat(NodeId node, Optional<Heartbeat> heartbeat) implements Change {}
 
@@ -24,7 +24,7 @@ public sealed interface Change {
   @SuppressWarnings("InvalidParam") // The name of the variable in the specification.
   record OfSuspicion(NodeId target, NodeId voter, Suspicion suspicion) implements Change {}
 
-  /** The number of the new view; its members are in the records. TLA+: {@code viewNumber}. */
+  /** The number of the new membership view. Its members follow from the node records. TLA+: {@code viewNumber}. */
   record OfView(long number) implements Change {}
 
   /** The new primary record. TLA+: {@code term} and {@code primary}. */

@@ -51,7 +51,7 @@ public final class ChangeLog {
     });
   }
 
-  /** Declares reads of the current view number and of the changes after view {@code from}. */
+  /** Lists the keys to prefetch: the current view number, and the membership changes after view {@code from}. */
   public static void declareReads(Keys keys, long from, ReadSet reads) {
     reads.key(keys.viewNumber());
     if (from > 0 && from < Long.MAX_VALUE) {

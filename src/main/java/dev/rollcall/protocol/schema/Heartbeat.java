@@ -5,7 +5,8 @@ import dev.rollcall.store.Bytes;
 /**
  * The heartbeat of a node. It has no timestamp: other nodes measure how long it stays unchanged. Immutable.
  *
- * <p>TLA+: {@code heartbeat}, {@code suspicions} and {@code silent} say how counters compare.
+ * <p>TLA+: {@code heartbeat}, {@code suspicions} and {@code silent} model the results of comparing counters, not their
+ * values.
  *
  * @param counter rises with each heartbeat of the incarnation
  */

@@ -16,7 +16,10 @@ public enum Hosting {
     this.word = word;
   }
 
-  /** Appends this value to the settings tag. Returns the tags unchanged if that tag is absent or there is no room. */
+  /**
+   * Appends this hosting mode to the node tag that holds Rollcall's own settings. Returns the tags unchanged if that
+   * tag is absent, or if they would exceed their size limit.
+   */
   public Tags in(Tags tags) {
     String value = SharedSettings.stated(tags) + " " + word;
     return this == ANY || SharedSettings.from(tags).isEmpty() || tags.bytes() + 1 + word.length() > Tags.MAX_BYTES

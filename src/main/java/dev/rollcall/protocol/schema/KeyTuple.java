@@ -21,7 +21,7 @@ final class KeyTuple {
 
   private static final byte END = 0;
 
-  /** The type code of the integer 0. The codes of longer integers follow. */
+  /** The tuple type code of the integer 0. An integer of n bytes has this code plus n. */
   private static final byte ZERO = 20;
 
   /** The type code of a versionstamp. Its 12 bytes follow. */
@@ -49,9 +49,9 @@ final class KeyTuple {
   }
 
   /**
-   * Returns the encoded number, for use before or after other elements.
+   * Encodes a number as a tuple element, which can be concatenated with other encoded elements.
    *
-   * @throws IllegalArgumentException if it is negative
+   * @throws IllegalArgumentException if the number is negative
    */
   static Bytes of(long number) {
     if (number < 0) {
@@ -92,7 +92,7 @@ final class KeyTuple {
     return elements.stream().takeWhile(String.class::isInstance).map(String.class::cast).toList();
   }
 
-  /** Reads the elements at the beginning of the key, and returns where they end. */
+  /** Decodes the key's leading tuple elements into the list, and returns the offset after the last one. */
   private static int read(Bytes key, List<Object> elements) {
     int begin = 0;
     int end = begin;
@@ -104,7 +104,7 @@ final class KeyTuple {
     return begin;
   }
 
-  /** Returns the end of the element that begins here; returns {@code begin} if there is no element. */
+  /** Returns the end offset of the tuple element at {@code begin}, or that same offset if no element starts there. */
   private static int endOfElement(Bytes key, int begin) {
     int code = key.get(begin);
     int end = begin + 1;
@@ -130,7 +130,7 @@ final class KeyTuple {
     return number;
   }
 
-  /** Returns the key in readable form: its names as a path, or its bytes if it does not consist of names. */
+  /** Returns the key in readable form: its tuple elements joined by slashes, or its raw bytes if it is not a tuple. */
   static String describe(Bytes key) {
     List<Object> elements = new ArrayList<>();
     int end = read(key, elements);

@@ -12,7 +12,7 @@ import java.util.UUID;
 public record Receipt(UUID token) {
   private static final int VERSION = 1;
 
-  /** Returns a receipt derived from a heartbeat. It cannot collide with a random token. */
+  /** Returns a commit receipt whose token is derived from a heartbeat, and never equals a randomly generated token. */
   public static Receipt of(Heartbeat heartbeat) {
     return new Receipt(new UUID(heartbeat.incarnation(), heartbeat.counter()));
   }

@@ -16,8 +16,9 @@ public final class StoredKey {
   private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP }
 
   /**
-   * The kinds of keys, each with its name and the elements that follow the name. Elections use the same kinds as actors
-   * except for arrivals, and add kinds for vacancies and wait queues.
+   * The kinds of store keys, each with its name and the tuple elements that follow the name. Elections use the same
+   * kinds as actors, except those that notify a host of incoming actors. They also have kinds for wait queues and for
+   * counters that signal the loss of a leader.
    */
   public enum Kind {
     FORMAT("format"),
@@ -112,7 +113,10 @@ public final class StoredKey {
     }
   }
 
-  /** Returns false if an index entry contradicts the placement. Throws if the value cannot be decoded. */
+  /**
+   * Decodes the value, and throws if that fails. Returns false for an index entry that contradicts its actor's
+   * placement.
+   */
   private boolean decodes(ReadView reads, Bytes value) {
     Registry registry = new Registry(reads, keys);
     Placements placements = new Placements(reads, keys);
@@ -216,7 +220,7 @@ public final class StoredKey {
     return new ActorHost(node(), (Long) part(Part.INCARNATION));
   }
 
-  /** Returns the election group in a {@link Kind#GROUP_VACANCIES} key. */
+  /** Returns the number of the hash bucket of elections that a {@link Kind#GROUP_VACANCIES} key refers to. */
   public int group() {
     return ((Long) parts.get(0)).intValue();
   }

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the suspicions of a {@link Registry} and determines which are valid. Not thread-safe. */
 final class Suspicions {
-  /** The number of records to prefetch for {@link Registry#failureVotes}; enough for a small vote threshold. */
+  /**
+   * How many node records to prefetch for {@link Registry#failureVotes}. This suffices if few votes are required to
+   * mark a node as failed.
+   */
   private static final int FIRST_RECORDS = 16;
 
   private final Registry registry;
@@ -50,7 +53,10 @@ final class Suspicions {
     snapshotHeartbeats.changed(node, heartbeat);
   }
 
-  /** Returns whether any suspicion names its target's current heartbeat. Reads all suspicions but no records. */
+  /**
+   * Returns whether any node has sent no heartbeat since a failure vote against it. Reads all failure votes, but no
+   * node records.
+   */
   boolean mayCount() {
     return all().entrySet().stream().anyMatch(
         votes -> votes.getValue().values().stream().anyMatch(suspicion -> isCurrent(votes.getKey(), suspicion.seen())));

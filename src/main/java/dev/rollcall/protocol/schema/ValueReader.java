@@ -101,7 +101,7 @@ final class ValueReader {
   String readText() {
     Bytes utf8 = readValue();
     String text = utf8.toUtf8();
-    // Invalid UTF-8 becomes a replacement character, which encodes to other bytes unless the text really contained one.
+    // Decoding turns invalid UTF-8 into U+FFFD. Re-encode the text to tell that case from a genuine U+FFFD.
     if (text.indexOf('\uFFFD') >= 0 && !Bytes.utf8(text).equals(utf8)) {
       throw Damage.of(key, "its text is not UTF-8");
     }

@@ -42,7 +42,10 @@ public final class WritablePlacements extends Placements {
     this.loads = loads;
   }
 
-  /** Returns an instance for the transaction's next step, with shared reservations and an empty change list. */
+  /**
+   * Returns an instance for the next step in the same transaction. It shares this instance's capacity reservations, but
+   * records its own changes.
+   */
   public WritablePlacements forNextStep() {
     return new WritablePlacements(transaction, allKeys, loads);
   }
@@ -52,13 +55,16 @@ public final class WritablePlacements extends Placements {
     put(actor, latest(actor).placedAt(host), false);
   }
 
-  /** Returns the actor's placement, or a vacant one at the epoch floor if it has none. TLA+: {@code Latest}. */
+  /**
+   * Returns the actor's placement. If it has none, returns a placement without a host, whose epoch is the highest of
+   * any deleted placement. TLA+: {@code Latest}.
+   */
   private PlacementRecord latest(ActorId actor) {
     PlacementRecord latest = placement(actor);
     return latest.equals(PlacementRecord.NONE) ? new PlacementRecord(epochFloor(), Optional.empty()) : latest;
   }
 
-  /** Like {@link #place}, but also records an arrival to notify the new host. */
+  /** Like {@link #place}, but also adds the actor to the new host's list of incoming actors, to notify that host. */
   public void move(ActorId actor, ActorHost to) {
     placement(actor).host().ifPresent(from -> transaction.clear(keys().arrival(from, actor)));
     put(actor, latest(actor).placedAt(to), true);
@@ -71,13 +77,14 @@ public final class WritablePlacements extends Placements {
    * commits only if concurrent reservations have left enough capacity.
    *
    * <p>A read conflict on the load counter would let every activation and deactivation abort the transaction. Instead,
-   * the transaction declares an upper bound on the resulting load, as a write conflict on a valueless key that encodes
-   * the bound. It conflicts with concurrent transactions that declared too high a bound. So the preceding commit is
-   * either included in the load that was read, or has left room below this transaction's bound.
+   * each transaction declares an upper bound on the host's resulting load, by adding a write conflict on a key that
+   * encodes the bound. It also adds a read conflict on the keys of all bounds that would leave no room for its actors
+   * within its own bound. So if it commits, the preceding reservation was either included in the load that it read, or
+   * left enough room.
    *
    * @param more how many actors this step adds, at least 1
-   * @param hasPriority whether to declare the limit as the bound, instead of the resulting load. Few prior commits then
-   *     abort this transaction, and its commit aborts all reservations in flight
+   * @param hasPriority whether to declare the host's actor limit as the bound, instead of the resulting load. Few
+   *     concurrent commits can then abort this transaction, and its own commit aborts all reservations in flight
    */
   public boolean reserve(ActorHost host, long more, long limit, boolean hasPriority) {
     Load load =
@@ -118,7 +125,7 @@ public final class WritablePlacements extends Placements {
     }
   }
 
-  /** Deletes vacant placements, and raises the epoch floor to the highest of their epochs. */
+  /** Deletes the placements of actors without a host, and updates the stored highest epoch of any deleted placement. */
   public void forget(List<ActorId> actors) {
     long before = epochFloor();
     long floor = actors.stream().mapToLong(actor -> placement(actor).epoch()).reduce(before, Math::max);
@@ -155,7 +162,9 @@ public final class WritablePlacements extends Placements {
     changes.add(keys().areOfElections() ? new Change.OfElection(change) : change);
   }
 
-  /** Updates the counters, each with one write. Call this once, before the commit. */
+  /**
+   * Applies the accumulated changes to the hosts' actor counters, one write each. Call this once, before the commit.
+   */
   public void count() {
     loadDeltas.forEach((host, delta) -> {
       transaction.add(keys().host(host), delta);
@@ -164,7 +173,7 @@ public final class WritablePlacements extends Placements {
     arrivedDeltas.forEach((node, delta) -> transaction.add(keys().arrived(node), delta));
   }
 
-  /** Removes the counter of a process without actors. */
+  /** Deletes the load counter of a process that has no actors. */
   public void forget(ActorHost host) {
     transaction.clear(keys().host(host));
   }

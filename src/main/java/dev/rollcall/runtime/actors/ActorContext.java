@@ -41,7 +41,8 @@ public final class ActorContext {
   /**
    * The hosts that a placement strategy has chosen.
    *
-   * @param limits the actor limits that the transactions enforce: of the chosen nodes, or of all if none was chosen
+   * @param limits the maximum number of actors per node, which the placement transactions enforce. Covers the chosen
+   *     nodes, or all nodes if none was chosen
    */
   record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
     static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);

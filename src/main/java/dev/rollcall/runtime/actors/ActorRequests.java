@@ -30,20 +30,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Queues the application's requests per actor, and passes them to the ownership machine one at a time, in order. */
+/**
+ * Queues the application's requests per actor, and passes them in order, one at a time, to the state machine that
+ * tracks the actor's ownership.
+ */
 @UnderOwner
 final class ActorRequests {
   private final MemberContext member;
   private final ActorContext context;
   private final Owner owner;
   private final OwnershipTable table;
-  /** The first request of each queue is the current one. */
+  /** The pending requests of each actor. The head of each queue is the request being processed. */
   private final Map<ActorId, Deque<Request<?>>> queues = new HashMap<>();
-  /** The number of placements in flight for each actor. Placements bypass the ownership machine. */
+  /** The number of placement requests in flight per actor. They do not go through the ownership state machine. */
   private final Map<ActorId, Integer> placing = new HashMap<>();
-  /** Prevents recursion, because each step that {@link #advance} takes calls it again. */
+  /** Prevents recursion, because each state change made by {@link #advance} triggers another call of that method. */
   private boolean isAdvancing;
-  /** Whether the current change runs on a worker thread, which may run a future's dependent stages inline. */
+  /** Whether the current state update runs on a worker thread, which may run a future's dependent stages inline. */
   private boolean isOnWorker;
 
   ActorRequests(MemberContext member, OwnershipTable table, ActorContext context) {
@@ -78,13 +81,16 @@ final class ActorRequests {
     /** Starts the request. Implementations must either set {@link #isBegun} or dequeue the request. */
     abstract void begin();
 
-    /** Returns the value of the future when the machine has granted the request. */
+    /** Returns the value with which the caller's future completes when the request succeeds. */
     @Nullable
     T granted(OwnershipTable.@Nullable Result cause) {
       return null;
     }
 
-    /** Reads from the store on a worker thread, and continues under the lock. Later requests wait meanwhile. */
+    /**
+     * Reads from the store on a worker thread, and handles the result while holding the ownership lock. Later requests
+     * for the actor wait meanwhile.
+     */
     final <R> void prepare(Supplier<R> read, @UnderOwner Consumer<R> then, @UnderOwner Consumer<Throwable> otherwise) {
       isBegun = true;
       owner.later(() -> context.dispatcher.workers.add(() -> {
@@ -130,7 +136,10 @@ final class ActorRequests {
       end(open -> open.completeExceptionally(failure));
     }
 
-    /** Completes the request. A closed member cancels the future now, because a final callback may wait for it. */
+    /**
+     * Completes the request. If the member is closed, cancels the future right away, because one of the listener's
+     * final callbacks may be waiting for it.
+     */
     final void end(Consumer<CompletableFuture<T>> completion) {
       dequeue();
       if (answer != null) {
@@ -238,7 +247,7 @@ final class ActorRequests {
   }
 
   private final class Deactivation extends Request<Void> {
-    /** Whether the actor was waiting for a restart, and is adopted only to be removed. */
+    /** Whether the actor was awaiting a restart, and this member takes ownership of it only to deactivate it. */
     private boolean discards;
 
     Deactivation(ActorId actor, CompletableFuture<Void> answer) {
@@ -280,14 +289,14 @@ final class ActorRequests {
     add(new Deactivation(actor, answer));
   }
 
-  /** Returns whether the current request removes an actor that need not be started first. */
+  /** Returns whether the actor's current request is a deactivation that removes the actor without starting it. */
   boolean isDiscarding(ActorId actor) {
     return current(actor) instanceof Deactivation deactivation && deactivation.discards;
   }
 
   /**
-   * Stops an actor and releases it for the primary to move, if it still runs in this epoch. TLA+: a {@code Move} that
-   * is {@code Denied}, because it has no target.
+   * If the actor still runs in this epoch, stops and releases it, so that the primary moves it. TLA+: modelled as a
+   * {@code Move} without a target node, whose result is {@code Denied}.
    */
   void abandon(ActorId actor, long epoch) {
     add(new Request<Void>(actor, null) {
@@ -303,7 +312,7 @@ final class ActorRequests {
     });
   }
 
-  /** @param recordTarget records the target, just before the request is passed to the ownership machine */
+  /** @param recordTarget records the target node; called just before the move begins */
   void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, @UnderOwner Runnable recordTarget) {
     add(new Request<>(actor, answer) {
       /** Checks the target first, because an actor that cannot move must keep running. */
@@ -335,8 +344,9 @@ final class ActorRequests {
   }
 
   /**
-   * Queues a placement behind the actor's earlier requests, and behind the first attempt of any pending release. Later
-   * requests, except for other placements, wait until {@link #placed} is called.
+   * Queues a placement request behind the actor's earlier requests. If the actor is being released, the request also
+   * waits for the first attempt of that release. Later requests, except for other placements, wait until
+   * {@link #placed} is called.
    */
   void place(ActorId actor, Runnable placement) {
     add(new Request<Void>(actor, null) {
@@ -374,7 +384,7 @@ final class ActorRequests {
     Objects.requireNonNull(current(actor), "no request").answer(verdict, cause);
   }
 
-  /** Begins the next requests for the actor, until one has to wait. */
+  /** Starts the actor's queued requests in order, until one of them has to wait. */
   void advance(ActorId actor) {
     if (isAdvancing) {
       return;
@@ -389,7 +399,7 @@ final class ActorRequests {
     }
   }
 
-  /** Runs a change from a worker thread, which then completes the affected futures itself. */
+  /** Applies a state change from a worker thread, and completes the affected requests' futures on that thread. */
   @UnderOwner(false)
   void onWorker(@UnderOwner Runnable change) {
     owner.change(() -> {

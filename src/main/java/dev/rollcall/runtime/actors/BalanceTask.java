@@ -40,8 +40,8 @@ public final class BalanceTask extends MemberTask {
   private static final int MAX_MOVES = 100;
 
   /**
-   * The size of the random sample of nodes to compare. Before actors move, all nodes are compared, because a zone with
-   * few nodes in the sample would look empty to the strategy.
+   * How many random nodes to sample when checking for a load imbalance. Before actors move, the check is repeated with
+   * all nodes, because a zone with few sampled nodes would look empty to the placement strategy.
    */
   private static final int MAX_SAMPLED_NODES = 64;
 
@@ -63,10 +63,10 @@ public final class BalanceTask extends MemberTask {
   private final HostChurn churn;
   /** Whether a sample of nodes has shown an imbalance, so that the next comparison includes all nodes. */
   private boolean comparesAll;
-  /** Whether the latest comparison left out a host that may soon accept actors again. */
+  /** Whether the latest comparison of node loads left out a host that may soon accept actors again. */
   private boolean awaitsHost;
   private @Nullable StrategyQuery query;
-  /** The nodes that were sent their first actor, and have not yet become available for more. */
+  /** The empty nodes to which rebalancing has sent one actor, and which have not yet become available for more. */
   private final Set<NodeId> tried = new HashSet<>();
   /** The deadline until which rebalancing waits for new hosts to start their first actor. */
   private final Deadline triedUntil = clock.deadline();
@@ -98,7 +98,7 @@ public final class BalanceTask extends MemberTask {
     }
     MembershipView view = member.process().view();
     if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
-      // A member without actors has none to hand over, and so need not read who has joined.
+      // A member without actors has nothing to rebalance, so it need not read the records of new members.
       churn.skipTo(view);
       beginAgainIn(pause());
     } else if (!churn.knows(view)) {
@@ -139,7 +139,7 @@ public final class BalanceTask extends MemberTask {
     return lease.multipliedBy(2).plus(clock.upTo(lease));
   }
 
-  /** Returns the time until the next comparison, when there is nothing to move. */
+  /** Returns the delay before the node loads are compared again, when no actor needs to move. */
   private Duration idleDelay() {
     return awaitsHost ? member.config.leaseDuration() : pause().multipliedBy(2);
   }
@@ -159,7 +159,7 @@ public final class BalanceTask extends MemberTask {
       deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
       return;
     }
-    // This host is missing from the loads if its data is unreadable. That must not cause its actors to move.
+    // If this host's data is unreadable, the map of node loads omits it. That must not cause its actors to move.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
@@ -187,7 +187,7 @@ public final class BalanceTask extends MemberTask {
     return loads;
   }
 
-  /** Returns this node and a random sample of the other live, established members. */
+  /** Returns this node and a random sample of the other members, except those that are new or may be dead. */
   private List<NodeId> nodes() {
     List<NodeId> others = new ArrayList<>(member.process().view().members());
     others.remove(member.self);
@@ -199,7 +199,7 @@ public final class BalanceTask extends MemberTask {
     return sample;
   }
 
-  /** Moves a single actor to a failing node that offers a trial, if the strategy has chosen one. */
+  /** If the placement strategy chose a failing node that is due for a retry, moves one actor there as a trial. */
   private boolean beginsTrial(StrategyQuery asked, Map<ActorId, NodeId> moves) {
     Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
         .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
@@ -210,14 +210,14 @@ public final class BalanceTask extends MemberTask {
     return trial.isPresent();
   }
 
-  /** Moves actors if the strategy would place enough of the sample on other nodes. */
+  /** Moves actors if the placement strategy has assigned enough of the sampled actors to other nodes. */
   private void applyChoice(StrategyQuery asked) {
     Map<ActorId, NodeId> moves = DueActors.moves(asked.actors, asked.loads, placement.answer().orElse(Map.of()));
     moves.values().removeIf(member.self::equals);
     if (beginsTrial(asked, moves)) {
       return;
     }
-    // Members of a larger cluster compare all nodes less often, to bound the total read load.
+    // The larger the cluster, the less often each member reads the loads of all nodes, to bound the total reads.
     int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);
     if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < asked.actors.size()) {
       comparesAll = false;
@@ -232,7 +232,7 @@ public final class BalanceTask extends MemberTask {
     int limit = Math.max(1, actors.table().count() / MOVE_DIVISOR);
     Map<ActorId, NodeId> now = new TreeMap<>();
     moves.forEach((actor, node) -> {
-      // A node with few actors may be unable to start any, so a round at most doubles their number.
+      // A node with few actors may be unable to start actors, so one round at most doubles a node's actor count.
       long load = Objects.requireNonNull(asked.loads.get(node)).actors();
       if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
         now.put(actor, node);

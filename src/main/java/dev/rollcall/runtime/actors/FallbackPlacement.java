@@ -15,16 +15,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps any strategy from sending actors where they will probably not start. A node on trial gets one actor, and none
- * that has failed before. No actor goes to a node that has just failed to start it, if the strategy accepts another.
- * For such actors the strategy is asked again, without those nodes. Stateless.
+ * Overrides a placement strategy's choices of nodes on which an actor will probably not start. A node that is on trial
+ * after repeated start failures gets only one actor, which must not have failed before. An actor does not go to a node
+ * that has just failed to start it, if the strategy accepts another node. For the affected actors, the strategy is
+ * called again without those nodes. Stateless.
  */
 final class FallbackPlacement {
   private FallbackPlacement() {}
 
   static Map<ActorId, NodeId> choose(
       PlacementStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    // Copy the map, because its methods are application code too.
+    // Copy the strategy's result, because the returned map may itself be implemented by application code.
     Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
     Set<NodeId> onTrial = loads.stream().filter(NodeLoad::onTrial).map(NodeLoad::node).collect(Collectors.toSet());
     if (onTrial.size() == loads.size()) {

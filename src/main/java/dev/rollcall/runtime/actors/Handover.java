@@ -38,11 +38,11 @@ public final class Handover {
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable HandoverBatch batch;
   /**
-   * The cursor of the final scan of the store, which finds actors that have arrived but not started. There is only one
-   * scan, because two leaving members could otherwise keep handing actors to each other.
+   * The cursor of the handover's final store scan, which finds actors that were moved here but have not started. The
+   * scan runs only once, because two leaving members could otherwise keep handing actors to each other.
    */
   private @Nullable ActorId after;
-  /** The stopped actors of the current batch, until it has succeeded. */
+  /** The stopped actors in the current batch, which are kept here until the batch has been handed over. */
   private List<ActorId> stopped = List.of();
   private int failures;
   private boolean done;
@@ -121,7 +121,8 @@ public final class Handover {
         after = stopped.isEmpty() ? chosen.last() : after;
         stopped = List.of();
       } else {
-        // NOT_PLACED_HERE means that a commit with an unknown outcome moved actors. The final scan finds the rest.
+        // NOT_PLACED_HERE means that an earlier commit with an unknown outcome did move actors of this batch. Drop the
+        // batch; the handover's final store scan finds any that remain.
         stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
         done = ++failures == MAX_FAILURES;
       }

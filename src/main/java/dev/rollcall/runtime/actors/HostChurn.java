@@ -20,14 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how long rebalancing waits while hosts join and leave. Each change restarts a delay, up to a total limit. The
- * limit restarts when a host leaves that was already a member at the first departure. So rebalancing waits for a
- * rolling restart however long it takes, but a flapping host counts only once. Not thread-safe.
+ * Decides how long to postpone rebalancing while hosts join and leave. Each join or leave restarts a short delay, but
+ * an overall deadline caps the total wait. That deadline is extended whenever one of the original host processes
+ * leaves: those that were members when the first host left. So rebalancing waits for a whole rolling restart, but a
+ * flapping host extends the deadline only once. Not thread-safe.
  */
 final class HostChurn {
-  /** Consecutive changes postpone rebalancing by at most this many lease durations, plus one delay. */
+  /** A series of joins and leaves postpones rebalancing by at most this many lease durations more than one does. */
   private static final int MAX_DELAY_LEASES = 7;
-  /** A wait ends once no host has joined or left for this many lease durations. */
+  /** A period of membership churn ends once no host has joined or left for this many lease durations. */
   private static final int STABLE_LEASES = 10;
   /** A new node receives no actors for this many lease durations, because it may leave again soon. */
   private static final int NEW_LEASES = 2;
@@ -37,15 +38,15 @@ final class HostChurn {
   private final MemberContext member;
   private final Duration lease;
   private final Deadline limit;
-  /** The end of the current period of churn. Cleared once the actors are balanced. */
+  /** When the current period of host joins and leaves counts as over. Cleared once the actors are balanced. */
   private final Deadline waiting;
   /** Whether each member hosts actors, for the members whose records have been read. */
   private final Map<NodeId, Boolean> hosts = new HashMap<>();
-  /** When the new members were first seen. */
+  /** The time at which each recently joined member was first seen. */
   private final Map<NodeId, Long> joinedNanos = new HashMap<>();
 
   private MembershipView view = MembershipView.NONE;
-  /** The view before the first departure of a host in this period of churn; empty until then. */
+  /** The membership view just before the first host left in the current series of changes; empty if none has left. */
   private MembershipView first = MembershipView.NONE;
 
   HostChurn(MemberContext member) {
@@ -59,7 +60,7 @@ final class HostChurn {
     return next.number() == view.number();
   }
 
-  /** Adopts a view without examining its changes or reading the store. */
+  /** Sets the current membership view, without examining who joined or left and without reading the store. */
   void skipTo(MembershipView next) {
     view = next;
     hosts.clear();
@@ -103,7 +104,7 @@ final class HostChurn {
     return limit.isDue() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.min(pause.toNanos(), limit.left())));
   }
 
-  /** Ends the period of churn, because no actor needs to move. */
+  /** Records that no actor needs to move, so the next join or leave begins a new period of membership churn. */
   void balanced() {
     waiting.off();
   }

@@ -12,32 +12,42 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides whether this host should receive actors, from the outcomes of its starts. A pure state machine: no store, no
- * clock, no thread. Times are monotonic nanoseconds. Not thread-safe.
+ * A circuit breaker that decides from the outcomes of actor starts whether this host should receive actors. A pure
+ * state machine that uses no store, clock or thread. Times are monotonic nanoseconds. Not thread-safe.
  *
- * <p>Two different actors that fail without a successful start in between eject the host, for one lease at first and
- * twice as long each time. Then it gets one actor as a trial. A start that throws counts once its actor runs on another
- * host, so an actor that fails there too counts against neither. Starts hang if none has ended for a lease, and count
- * while they do. Any successful start readmits the host, unless a worker dies within a lease of it.
+ * <p>If two different actors fail without a successful start in between, the host is ejected: it receives no actors.
+ * The first ejection lasts one lease duration, and each further one doubles that time. Afterwards, the host receives
+ * one actor as a trial.
+ *
+ * <p>A start that throws counts as a failure of the host only once the actor runs on another host, so an actor that
+ * fails on both counts against neither. If no start has ended for a lease duration, the pending starts are considered
+ * hung, and count as failures for as long as they hang. Any successful start readmits the host, unless an actor's
+ * worker dies within a lease duration of that start.
  */
 @UnderOwner
 final class HostHealth {
   static final int FAILURES_TO_EJECT = 2;
-  /** The longest ejection is 2^5 = 32 leases. */
+  /** A failing host is excluded from actor placement for at most 2^5 = 32 lease durations at a time. */
   static final int MAX_DOUBLINGS = 5;
-  /** How many lease durations to watch for a failed actor to run elsewhere. It may pass other failing hosts first. */
+  /**
+   * How many lease durations to keep checking whether an actor that failed here runs on another host. The actor may
+   * first be tried on other failing hosts.
+   */
   private static final int LEASES_TO_FOLLOW = 3;
   private static final int MAX_FOLLOWED = 64;
   private static final int MAX_REMEMBERED = 10_000;
 
   private final long lease;
-  /** The actors whose starts are queued or running and do not count as hung, in order. */
+  /** The actors whose start is queued or running and is not yet considered hung, oldest first. */
   private final Set<ActorId> pending = new LinkedHashSet<>();
   private final Set<ActorId> hung = new HashSet<>();
   private final Map<ActorId, Failure> failures = new TreeMap<>();
-  /** The actors that have failed here and are not known to run anywhere. Their retries do not pause rebalancing. */
+  /**
+   * The actors that have failed on this host and are not known to run anywhere. If they fail here again, rebalancing to
+   * this host is not paused.
+   */
   private final Set<ActorId> knownToFail = new HashSet<>();
-  /** The failures that were last cleared by a successful start, in case its worker dies at once. */
+  /** The failures last cleared by a successful actor start. They are restored if a worker dies soon afterwards. */
   private Map<ActorId, Failure> cleared = Map.of();
   private long clearedAt;
   private State state = State.UNPROVEN;
@@ -46,20 +56,25 @@ final class HostHealth {
   private int ejections;
 
   enum State {
-    /** No start has succeeded yet, or since the latest failure. Rebalancing waits for the outcome of each start. */
+    /**
+     * No actor has started successfully here, either ever or since the latest failure. Rebalancing waits for the
+     * outcome of each start before it sends more actors.
+     */
     UNPROVEN,
     /** The latest start of an actor has succeeded. */
     HEALTHY,
-    /** An actor has just failed for the first time. Rebalancing pauses for a lease. */
+    /** An actor has just failed here for the first time. Rebalancing to this host pauses for one lease duration. */
     SUSPECT,
     /** The host receives no actors. */
     EJECTED,
-    /** The host receives one actor, whose start either readmits the host or ejects it again. */
+    /**
+     * The host receives one actor as a trial. If the actor starts, the host is readmitted; if not, it is ejected again.
+     */
     TRIAL
   }
 
   private static final class Failure {
-    /** How long the actor must stay on another host to count as running, because a start can fail slowly. */
+    /** How long the actor must stay on another host to count as running, because a start may take a while to fail. */
     private long settleNanos;
     private long expires;
     /** The epoch in which another host has activated the actor, or 0. */
@@ -80,7 +95,7 @@ final class HostHealth {
     return state == State.EJECTED || state == State.TRIAL;
   }
 
-  /** Returns the availability to publish to the other members. */
+  /** Returns the status that tells other members whether this host accepts actors. */
   Availability.State availability() {
     return switch (state) {
       case HEALTHY -> Availability.State.OPEN;
@@ -91,7 +106,7 @@ final class HostHealth {
     };
   }
 
-  /** Records a new start. One of {@link #succeeded}, {@link #failed} and {@link #cancelled} follows. */
+  /** Records a queued actor start. A call of {@link #succeeded}, {@link #failed} or {@link #cancelled} follows. */
   void queued(ActorId actor, long now) {
     lastProgress = pending.isEmpty() ? now : lastProgress;
     pending.add(actor);
@@ -103,7 +118,7 @@ final class HostHealth {
   }
 
   void succeeded(ActorId actor, long now) {
-    // If an earlier start hangs although this one has succeeded, the host is not the cause.
+    // Stop tracking earlier actor starts: this one has succeeded, so the host is not at fault if they hang.
     while (pending.contains(actor)) {
       pending.remove(pending.iterator().next());
     }
@@ -115,12 +130,12 @@ final class HostHealth {
     }
     knownToFail.remove(actor);
     lastProgress = now;
-    // A successful trial alone does not shorten the next ejection.
+    // Reduce the backoff only if the host was already healthy; one successful start after an ejection is not enough.
     ejections = state == State.HEALTHY ? Math.max(0, ejections - 1) : ejections;
     state = State.HEALTHY;
   }
 
-  /** Records a start that has thrown, or was given up, after running for this long. */
+  /** Records an actor start that threw or was abandoned after running for the given time. */
   void failed(ActorId actor, long tookNanos, long now) {
     pending.remove(actor);
     lastProgress = now;
@@ -138,7 +153,7 @@ final class HostHealth {
     degrade(knownToFail.add(actor), now);
   }
 
-  /** Records a worker that has failed after its start. */
+  /** Records that an actor's worker has failed after starting successfully. */
   void died(ActorId actor, long now) {
     if (now - clearedAt < lease) {
       cleared.forEach(failures::putIfAbsent);
@@ -159,7 +174,10 @@ final class HostHealth {
     }
   }
 
-  /** Returns the failed actors that do not count against this host yet, to be checked with {@link #observed}. */
+  /**
+   * Returns the actors that failed here but have not yet been seen running elsewhere, so that their failures do not
+   * count against this host yet. The caller looks them up and calls {@link #observed}.
+   */
   List<ActorId> undecided() {
     return failures.entrySet().stream().filter(each -> !each.getValue().counts).map(Map.Entry::getKey).toList();
   }

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * MigrateActors}.
  */
 public final class MigrationTask extends MemberTask {
-  /** The number of batches to read per poll interval while all their actors are in restart backoff. */
+  /** How many batches of actors to read per poll interval, as long as every actor read is in restart backoff. */
   private static final int WAITING_BATCHES = 16;
 
-  /** The largest cluster in which the failure detector's poll reads all node records for this task. */
+  /** The maximum cluster size at which this task reads all node records in the failure detector's transaction. */
   private static final int MAX_NODES_IN_SHARED_POLL = 100;
 
   private final ActorContext context;
@@ -45,7 +45,7 @@ public final class MigrationTask extends MemberTask {
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable DueActors due;
   private long term;
-  /** The size of the view at the latest run. */
+  /** The number of cluster members when this task last ran. */
   private int members;
   /** Whether the latest poll found nothing to do. */
   private boolean isIdle;
@@ -195,7 +195,7 @@ public final class MigrationTask extends MemberTask {
     String result = batch.refusal().map(refusal -> refusal.name().toLowerCase(Locale.ROOT)).orElse("performed");
     logBatch(batch, result);
     if (batch.moved() > 0) {
-      // The deadline stays due, so the next batch follows at once.
+      // Leave the task's deadline in the past, so that the next batch runs at once.
       backoff.reset();
     } else if (tried.isEmpty() && !isLast && batch.refusal().isEmpty()) {
       // All actors of this batch are in restart backoff, and the following ones probably are too.
@@ -207,7 +207,10 @@ public final class MigrationTask extends MemberTask {
     }
   }
 
-  /** Logs a batch that moved nothing only if the reason is new, because such a batch is repeated. */
+  /**
+   * Logs the result of a migration batch. A batch that moved no actors is retried, so it is logged only if the reason
+   * has changed.
+   */
   private void logBatch(MigrationProgress made, String result) {
     String now = made.results().isEmpty() && made.refusal().isEmpty() ? "" : result;
     if (made.moved() > 0 || !now.isEmpty() && !now.equals(logged)) {

@@ -85,7 +85,7 @@ final class PlaceRequests {
     /** The placement that an attempt with an unknown outcome may have written, or null. */
     @Nullable
     PlacementRecord ifApplied;
-    /** The loads at the latest attempt if its target had an actor limit, and otherwise null. */
+    /** The node loads read for the latest placement attempt; null unless the chosen node had an actor limit. */
     @Nullable
     Map<NodeId, NodeLoad> contested;
 
@@ -104,7 +104,7 @@ final class PlaceRequests {
     }
   }
 
-  /** @param answer completes on any thread, and also if the member is closed meanwhile */
+  /** @param answer receives the result on an arbitrary thread; it is completed even if the member is closed first */
   void place(ActorId actor, CompletableFuture<Placement> answer) {
     owner.change(() -> add(new Request(actor, answer)));
   }
@@ -176,7 +176,8 @@ final class PlaceRequests {
     for (Request request : batch) {
       NodeId target = targets.get(request.actor);
       if (request.contested != null && !request.contested.equals(read.loads())) {
-        // Other placements have succeeded, so losing the race for capacity does not count as a failed attempt.
+        // The request only lost a race for a node's capacity to other placements, so reset its count of failed
+        // attempts.
         request.tries = 0;
       }
       request.contested = target != null && choice.limits().covers(target) ? read.loads() : null;
@@ -199,7 +200,7 @@ final class PlaceRequests {
   }
 
   private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps, List<List<Request>> groups) {
-    // Placements at a node with a limit conflict with each other, so each transaction waits for the one before it.
+    // Transactions that place actors on the same node conflict if it has an actor limit, so run them in sequence.
     Map<Object, CompletableFuture<?>> latest = new HashMap<>();
     for (List<Request> group : groups) {
       List<StepGroup.Step> ofGroup = group.stream().map(steps::get).toList();
@@ -253,7 +254,10 @@ final class PlaceRequests {
     }
   }
 
-  /** Treats an actor that has reached the epoch of an earlier attempt as placed, even if it now has no host. */
+  /**
+   * Returns the actor's placement. If an earlier attempt had an unknown outcome and the stored epoch has reached that
+   * attempt's epoch, the actor counts as placed even if it has no host now.
+   */
   private static Optional<Placement> placement(PlacementRecord found, @Nullable PlacementRecord ifApplied) {
     return ifApplied == null || found.epoch() < ifApplied.epoch() ? found.placement()
         : found.placement().or(ifApplied::placement);

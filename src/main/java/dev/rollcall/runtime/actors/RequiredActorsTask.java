@@ -69,7 +69,7 @@ public final class RequiredActorsTask extends MemberTask {
     }
     missing.forEach(actor -> requests.put(actor, actors.place(actor)));
     for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
-      // A placement would wait for an actor that is stopping here, and hold up the next batch.
+      // Skip actors that this member owns: if one is stopping, placing it would wait and delay the next batch.
       if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
         requests.computeIfAbsent(required.get(next), actors::place);
       }

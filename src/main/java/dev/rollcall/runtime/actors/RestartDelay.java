@@ -41,12 +41,12 @@ final class RestartDelay {
   /**
    * The backoff state of an actor that failed to start.
    *
-   * @param failedAt the nodes on which it has failed since all nodes were last tried
+   * @param failedAt the nodes on which the actor has failed; reset once it has failed on all nodes
    * @param failures the number of consecutive failures
-   * @param atNanos the earliest time at which it may be moved
-   * @param seenNanos when it was last seen waiting for a host, or moved
-   * @param hosts the eligible hosts that were not on trial when it was last seen waiting
-   * @param movedEpoch the epoch of its move since the latest failure, or 0 if it has not moved
+   * @param atNanos the earliest time at which the actor may be moved
+   * @param seenNanos when the actor was last moved or seen waiting for a host
+   * @param hosts the healthy, eligible hosts at the time when the actor was last seen waiting
+   * @param movedEpoch the epoch in which the actor was moved after its latest failure, or 0 if it has not moved
    */
   private record Restart(
       Set<NodeId> failedAt, int failures, long atNanos, long seenNanos, Set<NodeId> hosts, long movedEpoch) {}
@@ -62,7 +62,7 @@ final class RestartDelay {
     forgetStarted(due.candidates());
     Set<NodeId> healthy = due.loads().values().stream().filter(load -> !load.onTrial()).map(NodeLoad::node)
         .collect(Collectors.toUnmodifiableSet());
-    // If all hosts are failing, all of them are eligible.
+    // If no host is healthy, fall back to treating the failing hosts as eligible.
     Set<NodeId> hosts = healthy.isEmpty() ? Set.copyOf(due.loads().keySet()) : healthy;
     List<MigrationCandidate> ready = new ArrayList<>();
     for (MigrationCandidate candidate : due.candidates()) {
@@ -101,7 +101,7 @@ final class RestartDelay {
   private Restart found(NodeId node, Set<NodeId> hosts, @Nullable Restart before) {
     long now = member.clock.now();
     if (!hosts.isEmpty() && !hosts.contains(node)) {
-      // The node is failing or gone, so the failure says little about the actor.
+      // The node on which the start failed is itself failing or gone, so reset the actor's backoff.
       return new Restart(Set.of(node), 1, now, now, hosts, 0);
     } else if (before != null && before.movedEpoch == 0 && before.failedAt.contains(node)) {
       long at = before.hosts.containsAll(hosts) ? before.atNanos : now;
@@ -137,7 +137,10 @@ final class RestartDelay {
         (a, r) -> new Restart(r.failedAt, r.failures, r.atNanos, member.clock.now(), r.hosts, epoch));
   }
 
-  /** Expires old entries and updates the health issue, after a full scan of the actors that need a host. */
+  /**
+   * Drops old backoff entries and updates the health issue about failed actor starts. Called after each full scan of
+   * the actors that need a host.
+   */
   void scanCompleted() {
     restarts.values().removeIf(restart -> !isWithin(MAX_BACKOFF.multipliedBy(2), restart));
     Map.Entry<ActorId, Restart> worst = null;

@@ -1,4 +1,7 @@
-/** Places, starts, stops and moves actors. Start with {@code ActorPolicy}, which serves the ownership machine. */
+/**
+ * Places, starts, stops and moves actors. Start reading at {@code ActorPolicy}, which runs the transactions and
+ * callbacks that the ownership state machine requests.
+ */
 @NullMarked
 package dev.rollcall.runtime.actors;
 

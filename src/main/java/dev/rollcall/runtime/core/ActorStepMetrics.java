@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActorStepMetrics implements ActorStepListener {
   /** The maximum number of queued reports. Further reports are dropped. */
   private static final int CAPACITY = 1 << 16;
-  /** How many steps one run of the member reports, so that a backlog does not delay the heartbeat. */
+  /** The maximum number of steps reported to the metrics at a time, so that a backlog does not delay the heartbeat. */
   static final int BATCH = 100;
 
   private final MemberBasics member;

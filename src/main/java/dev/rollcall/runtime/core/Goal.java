@@ -20,7 +20,7 @@ public sealed interface Goal {
   /** The member should join the cluster, and rejoin after a failure. */
   record Member() implements Goal {}
 
-  /** @param why why the member will be in a terminal state afterwards; empty if it will not */
+  /** @param why the reason why the member enters a terminal state after leaving; empty for an ordinary leave */
   record Leave(Optional<Complaint> why, LeaveStage stage) implements Goal {}
 
   /** The member was forced out of the cluster, and stays out until the application asks it to join again. */
@@ -35,7 +35,7 @@ public sealed interface Goal {
     return new Leave(terminal(), stage());
   }
 
-  /** The member was evicted, or has given up a join that had begun. */
+  /** Begins a forced leave, because the member was evicted or has abandoned a join partway through. */
   default Goal mustLeave(Complaint why) {
     return transition(this, new Leave(Optional.of(why), stage()), Member.class, Leave.class);
   }
@@ -49,12 +49,12 @@ public sealed interface Goal {
     return this instanceof Left || this instanceof Terminal ? LeaveStage.LEFT : LeaveStage.SERVING;
   }
 
-  /** Enters the terminal state, for a process that has no incarnation and may not rejoin. */
+  /** Enters the terminal state, for a process that is out of the cluster and is not allowed to rejoin. */
   default Goal mustStayOut(Complaint why) {
     return transition(this, new Terminal(why), Member.class, Terminal.class);
   }
 
-  /** @param joinsAgain whether the application has asked to join meanwhile */
+  /** @param joinsAgain whether the application asked to rejoin while the member was leaving */
   default Goal left(boolean joinsAgain) {
     Goal next = joinsAgain ? new Member() : terminal().<Goal>map(Terminal::new).orElseGet(Left::new);
     return transition(this, next, Leave.class);

@@ -1,6 +1,6 @@
 package dev.rollcall.runtime.core;
 
-/** The three state machines of a member at one instant. Immutable, so any thread may read it. */
+/** A snapshot of a member's lifecycle state, desired state and role. Immutable, so any thread may read it. */
 public record MemberState(Lifecycle lifecycle, Goal goal, Role role) {
   static final MemberState INITIAL = new MemberState(new Lifecycle.Out(), new Goal.None(), new Role.Follower());
 

@@ -10,18 +10,18 @@ import static dev.rollcall.runtime.core.MemberState.transition;
 public sealed interface Role {
   record Follower() implements Role {}
 
-  /** The member has found no live primary, and campaigns whenever its turn comes. */
+  /** The member has found no live primary, and tries to get elected at its turn in the order of succession. */
   record Candidate() implements Role {}
 
-  /** A candidate that probes all Active nodes, and counts only those that have answered. */
+  /** A candidate that probes all Active nodes, and counts only those that have answered towards its quorum. */
   record Probing() implements Role {}
 
   record Primary() implements Role {}
 
   /**
-   * The member was asked to resign, and is primary or does not know the outcome of its latest step.
+   * The member was asked to resign while it is primary, or while the outcome of its latest protocol step is unknown.
    *
-   * @param next its role after the resignation; a candidate remains a candidate
+   * @param next the member's role after the resignation; a candidate remains a candidate
    */
   record Resigning(Role next) implements Role {}
 
@@ -33,7 +33,10 @@ public sealed interface Role {
     return transition(this, new Probing(), Candidate.class);
   }
 
-  /** Becomes primary from any state, because a cluster's first node and a first successor skip the candidacy. */
+  /**
+   * Becomes primary. Legal from any state, because a cluster's first node and the node that is first in line to succeed
+   * the primary are elected without becoming candidates.
+   */
   default Role leads() {
     return this instanceof Resigning ? new Resigning(new Follower()) : new Primary();
   }

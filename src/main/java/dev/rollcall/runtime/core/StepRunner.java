@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the protocol steps of one process, one at a time. The caller decides whether to retry a refused step. An unknown
- * outcome is resolved before the next step; until then, the process claims only what holds either way.
+ * commit outcome is resolved before the next step. Until then, the process claims only the lease and role that it has
+ * whether or not the step committed.
  *
  * <p>Not thread-safe, except for {@link #published} and {@link #complaint}.
  */
@@ -41,7 +42,7 @@ public final class StepRunner {
   private ProcessState process = ProcessState.NEW;
   private volatile ProcessState published = ProcessState.NEW;
   private volatile @Nullable Pending pending;
-  /** The problem with the latest step, or with a later read; null if the store answered. */
+  /** The health issue caused by the latest protocol step or store read; null if the store answered. */
   private volatile @Nullable Complaint storeIssue;
   /** The monotonic time at which the current store access began, or {@link #IDLE}. */
   private volatile long workingSince = IDLE;
@@ -61,14 +62,14 @@ public final class StepRunner {
     return process;
   }
 
-  /** Returns the process state for other threads, which is valid whether or not the step in flight commits. */
+  /** Returns a process state that other threads can rely on, whether or not the running protocol step commits. */
   public ProcessState published() {
     return published;
   }
 
   /**
-   * Returns the latest lease of the process. While the outcome of a step is unknown, this is the lease from before the
-   * step. It is never longer than the lease under which the process may act.
+   * Returns the latest lease of the process, or the lease from before the current step if that step's commit outcome is
+   * unknown. The result never overstates how long the process may act.
    */
   public Lease lease() {
     Pending unsettled = pending;
@@ -107,7 +108,7 @@ public final class StepRunner {
     storeIssue = is ? null : new Complaint(Code.STORE_UNREACHABLE, "the store did not answer");
   }
 
-  /** Changes the state of the process without a step, after its failure detector polled. */
+  /** Applies the result of a failure detector poll to the local process state, without running a protocol step. */
   public void observe(UnaryOperator<ProcessState> change) {
     process = change.apply(process);
   }
@@ -130,8 +131,9 @@ public final class StepRunner {
   }
 
   /**
-   * Runs a step. If it throws, its outcome is unknown, so the process keeps only the claims that hold either way.
-   * Damaged or unsupported data is an exception, because it is detected before any write.
+   * Runs a protocol step. If the step throws, its outcome is unknown, so the process keeps only the lease and role that
+   * it has whether or not the step committed. This does not apply to errors for damaged or unsupported data, which are
+   * thrown before any write.
    */
   private StepOutcome attempt(ProtocolAction action, Supplier<StepOutcome> tried) {
     workBegins();
@@ -141,7 +143,7 @@ public final class StepRunner {
       storeAnswered(true);
       if (e instanceof DamagedValueException damaged
           && damaged.key().equals(context.keys().heartbeat(context.self()))) {
-        // Repairing the damaged heartbeat key gives it a new counter.
+        // A repair of the damaged heartbeat key will change its counter, so accept any counter next time.
         expectAnyHeartbeat();
       }
       published = process;
@@ -152,12 +154,12 @@ public final class StepRunner {
       storeIssue = new Complaint(Code.STEP_FAILED, action.name() + " ended with " + e);
       throw e;
     } finally {
-      // Restart the timer, because the calling task may access the store again.
+      // Restart the timer that detects hung store calls, because the calling task may access the store again.
       workBegins();
     }
   }
 
-  /** Accepts the next heartbeat found in the store as this process's own, whatever its counter. */
+  /** Makes the process accept the next stored heartbeat of its node as its own, even if the counter is unexpected. */
   private void expectAnyHeartbeat() {
     process = process.withAnyHeartbeat();
     Pending unsettled = pending;
@@ -171,7 +173,7 @@ public final class StepRunner {
   public long settle() {
     Pending unsettled = pending;
     if (unsettled != null && settleAt.isDue()) {
-      // Schedule the retry first, in case the resolution throws.
+      // Schedule the retry first, in case this attempt to resolve the unknown commit outcome throws.
       settleAt.in(context.config().stepTimeout());
       long began = context.clock().getAsLong();
       StepOutcome outcome = attempt(unsettled.action,

@@ -29,9 +29,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Performs the transactions that the ownership machine asks for. Thread-safe; {@link #perform} waits for the store. */
+/**
+ * Runs the transactions that acquire, move and release actors and elections for the ownership state machine.
+ * Thread-safe; {@link #perform} blocks on the store.
+ */
 public final class Transactions {
-  /** Checked before the lease guard, so that a member without a lease still learns that it is not the host. */
+  /**
+   * Requires that the actor is placed on this member. Checked before the lease, so that a member without a lease still
+   * learns that it is not the actor's host.
+   */
   private static final Guard<ActorAttempt> PLACED_HERE =
       new Guard<>("here", Refusal.NOT_PLACED_HERE, attempt -> attempt.placement().isAt(attempt.host()));
   private static final OwnershipTable.Result OF_OTHER_INCARNATION =
@@ -42,7 +48,7 @@ public final class Transactions {
   private final ActorActions actions;
   private final ActivateActor adopt;
 
-  /** @param node the context of the actions, with the key space of either actors or elections */
+  /** @param node the node context, whose key space decides whether the transactions act on actors or elections */
   public Transactions(MemberContext member, NodeContext node, ActorActions actions) {
     this.member = member;
     this.node = node;
@@ -53,7 +59,7 @@ public final class Transactions {
     this.adopt = GuardedAction.withGuards(activate, guards);
   }
 
-  /** Returns the protocol step for any attempt other than a move. */
+  /** Returns the protocol step that an acquire or release transaction runs. Actor moves are not supported. */
   public StepGroup.Step step(OwnershipTable.TxnAttempt attempt) {
     Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();
@@ -76,7 +82,7 @@ public final class Transactions {
     return node.keys().actors().areOfElections();
   }
 
-  /** Performs the steps as one group and returns their results; empty if the group must be split. */
+  /** Runs the steps in one transaction and returns their results; empty if the batch must be split and retried. */
   public Optional<Map<OwnershipTable.TxnAttempt, OwnershipTable.Result>> perform(
       Map<OwnershipTable.TxnAttempt, StepGroup.Step> steps) {
     ProcessState process = member.steps.published();
@@ -102,12 +108,12 @@ public final class Transactions {
     return Optional.of(results);
   }
 
-  /** Returns the fence of a name that runs here now. Reads nothing from the store. */
+  /** Returns the fence of an actor or election that this member holds now. Reads nothing from the store. */
   public Optional<Fence> fence(OwnershipTable table, ActorId name) {
     return table.held(name).map(held -> fence(name, held));
   }
 
-  /** Returns the fence of a claim. Reads nothing from the store. */
+  /** Returns the fence for an actor or election that is held in the given epoch. Reads nothing from the store. */
   public Fence fence(ActorId name, OwnershipTable.Held held) {
     return new ActorFence(node.keys(), name, new ActorHost(member.self, held.incarnation()), held.epoch());
   }

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A store wrapper that avoids throttled read versions for a member's own work. On a saturated FoundationDB, speculative
- * heartbeats would keep the lease alive while all polls time out, so no dead node would be replaced. After the store
- * was slow, a transaction therefore takes its version from an empty commit, which follows all earlier commits.
- * Thread-safe.
+ * A store wrapper that lets a member's own transactions bypass the throttling of read version requests. On a saturated
+ * FoundationDB, heartbeats, which use a cached read version, would keep the lease alive while all polls time out, so no
+ * dead node would be replaced. So after the store was slow, each transaction first makes an empty commit and reads at
+ * its version, which is later than all earlier commits. Thread-safe.
  */
 public final class UnthrottledStore extends ForwardingStore {
   /** The number of successful heartbeats after which ordinary read versions are used again. */
@@ -52,7 +52,7 @@ public final class UnthrottledStore extends ForwardingStore {
 
   private boolean commitsEmpty(Transaction transaction) {
     try (transaction) {
-      // No step reads this key, so the commit causes no conflicts.
+      // No protocol step reads this key, so a write conflict range on it aborts no other transaction.
       transaction.addWriteConflict(node.keys().receipts().begin());
       return transaction.tryCommit() instanceof CommitOutcome.Committed;
     }

@@ -64,7 +64,10 @@ public final class HeartbeatWatch {
   private long incarnation;
   private long polledNanos;
   private boolean widened;
-  /** The number of successors in a widened window, excluding suspected nodes and those with enough failure votes. */
+  /**
+   * How many of the next nodes on the ring to monitor while monitoring is temporarily extended. Suspected nodes and
+   * nodes with enough failure votes do not count towards this number.
+   */
   private int wideWindow = MemberSettings.MANY_WATCHED;
   private Map<NodeId, Heartbeat> compared = Map.of();
   private Set<NodeId> alsoWatched = Set.of();
@@ -76,7 +79,7 @@ public final class HeartbeatWatch {
     this.wideUntil = member.clock.deadline();
     this.nextComparison = member.clock.deadline();
     this.recent = member.config.failureTimeout().plus(member.settings.pollInterval().multipliedBy(2));
-    // Widen the window early enough that each dead node is monitored by as many live nodes as votes are needed.
+    // Start monitoring more nodes early enough that each dead node keeps enough live monitors to be voted out.
     int successors = member.config.successors();
     this.deathsToWiden = Math.max(1, Math.min(successors / 2, successors - member.config.votes() + 1));
     nextComparison.now();
@@ -99,11 +102,11 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Polls in a shared transaction. A failed poll leaves the history unchanged, because monitoring counts as continuous
-   * for as long as the member renews its lease in time.
+   * Polls the heartbeats in a transaction that is shared with other tasks. A failed poll does not reset the history of
+   * observed heartbeats, because monitoring counts as uninterrupted while this member renews its lease in time.
    *
    * @param began the clock reading from before the transaction began
-   * @param more declares the reads of the transaction's other users
+   * @param more declares the reads of the other tasks
    */
   Set<NodeId> poll(ClockReading began, ReadView snapshot, Consumer<ReadSet> more) {
     polledNanos = began.nanos();
@@ -123,7 +126,7 @@ public final class HeartbeatWatch {
     suspected = Set.of();
   }
 
-  /** Returns whether the window of monitored nodes is widened, which makes polls expensive. */
+  /** Returns whether this member is temporarily monitoring more nodes than usual, which makes polls expensive. */
   boolean isWide() {
     return wideUntil.isAhead();
   }
@@ -139,7 +142,8 @@ public final class HeartbeatWatch {
 
   /**
    * Returns the delay from the start of the latest poll to the next: a poll interval, or less if a node times out
-   * sooner. After the window widens, returns zero, but only once, so that failing polls do not spin.
+   * sooner. Returns zero when the set of monitored nodes has just grown, but only once, so that failing polls do not
+   * cause a busy loop.
    */
   public Duration nextPoll(long beganNanos) {
     if (widened) {
@@ -230,7 +234,7 @@ public final class HeartbeatWatch {
   }
 
   private Map<NodeId, Heartbeat> readWideWindow(Registry registry) {
-    // Also read the nodes with enough failure votes, because those votes lapse if the voters die.
+    // Keep monitoring nodes that already have enough failure votes, because a vote becomes invalid if its voter dies.
     int settled = doomed.size() + suspected.size();
     Map<NodeId, Heartbeat> read = registry.successors(member.self, wideWindow + settled);
     if (nextComparison.isDue()) {
@@ -245,13 +249,16 @@ public final class HeartbeatWatch {
     return read;
   }
 
-  /** Returns whether at most a quarter of the heartbeats have advanced. Among live nodes, at least half would have. */
+  /**
+   * Returns whether over three quarters of the heartbeats are unchanged since the previous comparison. If the nodes
+   * were alive, at least half of the heartbeats would have advanced.
+   */
   private boolean areMostUnchanged(Map<NodeId, Heartbeat> read) {
     long still = read.entrySet().stream().filter(beat -> beat.getValue().equals(compared.get(beat.getKey()))).count();
     return still * 4 > read.size() * 3L;
   }
 
-  /** Widens the window if too many nodes have died recently, whichever process detected them. */
+  /** Records dead nodes, whoever detected them, and temporarily monitors more nodes if too many have died recently. */
   private void found(Set<NodeId> dead) {
     long now = member.clock.now();
     boolean more = false;
@@ -270,7 +277,7 @@ public final class HeartbeatWatch {
     alsoWatched = nodes.stream().sorted().limit(MAX_ALSO_WATCHED).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Temporarily widens the window of monitored nodes, starting with the next poll. */
+  /** Temporarily monitors the heartbeats of more nodes, starting with the next poll. */
   public void widen() {
     wideUntil.in(recent);
   }

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the reads of a recurring poll of the ring in one round trip. A small cluster is read in full. In a large one,
- * reads depend on each other but seldom change, so each poll prefetches the keys of the previous one, even if that
- * timed out. Not thread-safe.
+ * Fetches the data for a periodic poll of the monitored nodes in one round trip. In a small cluster, it reads the data
+ * of all nodes. In a large one, the keys to read depend on earlier reads but seldom change. So each poll prefetches the
+ * keys that the previous poll read, even if that poll timed out. Not thread-safe.
  */
 final class PollReads {
   private final MemberContext member;

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the probes this process's incarnation and the peers to probe: the monitored nodes, or all Active nodes for a
- * primary or candidate. All nodes probe the primary, but it must probe them too, to learn whether they receive its
- * answers. During a store outage, the set of peers stays unchanged.
+ * Configures peer probing with this process's incarnation and the peers to probe. A primary or candidate probes all
+ * Active nodes; other members probe the nodes that they monitor. Although all nodes probe the primary, the primary must
+ * probe them too, to learn whether they receive its answers. During a store outage, the set of peers stays unchanged.
  */
 public final class ProbeTask extends MemberTask {
   private final PeerProbes probes;

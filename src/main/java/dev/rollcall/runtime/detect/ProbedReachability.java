@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe and did not report
- * missing answers. An unprobed peer is reachable until its heartbeats stop, but never for a probing candidate. Not
- * thread-safe.
+ * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe and did not report that
+ * its own probes of this node go unanswered. An unprobed peer is reachable until its heartbeats stop. While this member
+ * probes all nodes as a candidate for primary, however, unprobed peers count as unreachable. Not thread-safe.
  *
  * <p>TLA+: {@code Reaches}.
  */

@@ -25,11 +25,17 @@ public final class OpenFutures {
 
   /** Runs on a thread that is about to wait for a future. */
   public interface Waiter {
-    /** May do work that the future needs, within the timeout. Throws if waiting would deadlock. */
+    /**
+     * Called before a thread blocks on the future. May run work that the future depends on, within the timeout. Throws
+     * if waiting would deadlock.
+     */
     void beforeWaiting(CompletableFuture<?> future, long nanos) throws InterruptedException;
   }
 
-  /** Returns a future that throws, instead of deadlocking, if a thread waits for it while {@code caller} is true. */
+  /**
+   * Returns a future whose blocking methods throw if {@code caller} returns true, which means that the calling thread
+   * would deadlock by waiting.
+   */
   public <T> CompletableFuture<T> completedAfter(BooleanSupplier caller) {
     return servedBy((future, nanos) -> {
       if (caller.getAsBoolean()) {

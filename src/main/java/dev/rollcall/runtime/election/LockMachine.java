@@ -11,8 +11,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers of one lock at one member, as a pure machine: no store, no clock, no thread. Each method named after an
- * action of {@code Locks.tla} returns whether its guards held, and changes nothing if not. Not thread-safe.
+ * A pure state machine that tracks the holder and waiters of one lock within one member. It uses no store, clock or
+ * thread. Each method named after an action of {@code Locks.tla} returns whether the action was enabled, and changes
+ * nothing if it was not. Not thread-safe.
  *
  * @param <C> identifies a caller, which has at most one request
  */
@@ -29,11 +30,11 @@ public final class LockMachine<C> {
   /** The events of a lock request. All except {@link #GRANTED} and {@link #LOST} end the request. */
   public enum Effect {
     GRANTED, BUSY, UNAVAILABLE, STOPPED, WITHDRAWN, LOST,
-    /** The holder has closed the lock. The term must end, so that no other caller gets the same fence. */
+    /** The holder has released the lock. The member must end its term, so that the next holder gets a new fence. */
     CLOSED
   }
 
-  /** @param effects must not call this machine */
+  /** @param effects receives the events of each caller's request; must not call back into this state machine */
   public LockMachine(@UnderOwner BiConsumer<C, Effect> effects) {
     this.effects = effects;
   }
@@ -60,7 +61,9 @@ public final class LockMachine<C> {
     return remove(trying, Effect.UNAVAILABLE);
   }
 
-  /** Grants the lock to the first waiter. Requires a term that no earlier holder has used. */
+  /**
+   * Grants the lock to the first waiter. The member must hold a term (fencing token) that no earlier holder has used.
+   */
   public boolean grant() {
     if (holder != null || queue.isEmpty()) {
       return false;
@@ -126,12 +129,12 @@ public final class LockMachine<C> {
     return Collections.unmodifiableSet(queue);
   }
 
-  /** Returns the {@code tryAcquire} callers, which wait for only one decision of the store. */
+  /** Returns the pending {@code tryAcquire} callers, which wait only for the result of one acquisition attempt. */
   public Set<C> trying() {
     return Collections.unmodifiableSet(trying);
   }
 
-  /** Returns the {@code tryAcquire} callers whose result the latest transaction decides. */
+  /** Returns the {@code tryAcquire} callers that wait for the result of the latest store transaction. */
   public Set<C> asked() {
     return Collections.unmodifiableSet(asked);
   }

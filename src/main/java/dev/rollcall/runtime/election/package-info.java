@@ -1,4 +1,7 @@
-/** Named elections and locks. Start with {@code ElectionPolicy}, which serves the ownership machine. */
+/**
+ * Named elections and locks. Start with {@code ElectionPolicy}, which performs the side effects of the ownership state
+ * machine for elections.
+ */
 @NullMarked
 package dev.rollcall.runtime.election;
 

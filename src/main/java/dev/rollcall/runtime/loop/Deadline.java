@@ -3,7 +3,7 @@ package dev.rollcall.runtime.loop;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** The time of the next run, on the process's monotonic clock. Not thread-safe. */
+/** The time at which a task must next run, on the process's monotonic clock. Not thread-safe. */
 public final class Deadline {
   /** An infinite delay: the time left on an unset deadline, or for a task that waits only for events. */
   public static final long NEVER = Long.MAX_VALUE;

@@ -20,7 +20,7 @@ public class MemberBasics {
   public final FailureLog failures;
   public final MemberMetrics metrics;
   public final Supervisor supervisor;
-  /** Requests a run of the member's driver soon. */
+  /** Wakes the member's event loop, so that its tasks run soon. */
   public final Runnable wake;
   private final String logId;
 
@@ -51,7 +51,7 @@ public class MemberBasics {
     this.wake = other.wake;
   }
 
-  /** Returns the cluster and the node, which follow the event in each line that a member logs. */
+  /** Returns the cluster name and node id, as they appear after the event name in each of the member's log lines. */
   public final String logId() {
     return logId;
   }
@@ -60,7 +60,10 @@ public class MemberBasics {
     return "cluster=" + node.keys().cluster() + " node=" + node.self();
   }
 
-  /** Calls the application's metrics. Their exceptions must not keep the member from recording a step. */
+  /**
+   * Wraps the application's metrics callbacks, so that their exceptions cannot keep the member from recording the
+   * result of a protocol step.
+   */
   record GuardedMetrics(MemberMetrics metrics, FailureLog failures, Supervisor supervisor) implements MemberMetrics {
     @Override
     public void step(String action, String result, Duration took) {
@@ -117,7 +120,7 @@ public class MemberBasics {
       guarded(metrics::closed);
     }
 
-    /** Leaves the interrupt flag alone, because this may run on a thread of the application or in a job. */
+    /** Does not change the interrupt flag, because this may run on an application thread or in a leader's job. */
     private void guarded(Runnable call) {
       try {
         call.run();

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Triggers a task's poll when a store watch fires. A watch may fire spuriously, or fail at once if the client has too
  * many, so polls that find nothing new back off exponentially, up to a poll interval.
  *
- * <p>Only the driver of a member or an observer uses this class, except for the thread-safe methods.
+ * <p>Confined to the event loop of a member or an observer, except for the thread-safe methods.
  */
 public final class WatchSignal {
   private final MemberClock clock;
@@ -29,8 +29,8 @@ public final class WatchSignal {
   }
 
   /**
-   * @param longestPause the longest pause after polls that found nothing new
-   * @param wake requests a run of the driver soon
+   * @param longestPause the maximum backoff after polls that found nothing new
+   * @param wake wakes the event loop
    */
   public WatchSignal(MemberClock clock, Duration longestPause, Runnable wake) {
     this.clock = clock;
@@ -44,7 +44,7 @@ public final class WatchSignal {
     wake.run();
   }
 
-  /** Schedules a poll if there has been none yet, or if a change was signalled. Returns whether one was. */
+  /** Schedules a poll if there has been none yet or a change was signalled. Returns true in the latter case. */
   public boolean set(Deadline deadline) {
     if (!deadline.isSet()) {
       deadline.now();

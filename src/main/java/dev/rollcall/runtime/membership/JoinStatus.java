@@ -84,7 +84,7 @@ final class JoinStatus {
     lastSeen = heartbeat;
     lastWatched = watched;
     String process = describe(other, isAlive ? " lives: " : ": ");
-    // Only a change of the process is logged. Comparing the times would log each of its heartbeats.
+    // Log again only if the blocking process changes. Comparing the timestamps too would log each of its heartbeats.
     String heartbeatText = isAlive
         ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
             + "without another heartbeat"
@@ -93,7 +93,7 @@ final class JoinStatus {
         process + heartbeatText + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }
 
-  /** Records that the other process has a record but no heartbeat key, which means that the data is damaged. */
+  /** Records that the process blocking the join has a node record but no heartbeat key, so the data is damaged. */
   void waitsForUnwatchable(NodeRecord other) {
     String process = describe(other, ": ");
     waits(Kind.OTHER_PROCESS, process, process + "; it has no heartbeat, so it is never taken over. Run the doctor");

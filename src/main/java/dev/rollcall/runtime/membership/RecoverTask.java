@@ -35,8 +35,8 @@ public final class RecoverTask extends MemberTask {
   /**
    * The node's data in the store.
    *
-   * @param record null if it is Left
-   * @param cloned whether a clone of this process has sent a heartbeat
+   * @param record the node record; null if the node is in the Left state
+   * @param cloned whether a copy of this process, as on a cloned machine, has sent a heartbeat
    * @param evicted whether this process was asked to leave
    */
   private record Own(@Nullable NodeRecord record, boolean cloned, boolean evicted) {}
@@ -60,7 +60,7 @@ public final class RecoverTask extends MemberTask {
       NodeRecord record = own.record;
       boolean isAlive = record != null && record.incarnation() == incarnation && record.state().isAlive();
       if (record != null && isAlive && !own.cloned) {
-        // The record still belongs to this process, but its state differs from the assumed one.
+        // The node record still belongs to this process, but the stored state differs from the local one.
         member.changeLifecycle(lifecycle -> lifecycle.corrected(record.state()));
         viewSync.pollAgain();
         return 0;

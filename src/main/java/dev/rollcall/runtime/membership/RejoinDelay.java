@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the next join of a node that fails repeatedly. Otherwise a process that crashes soon after each start would
- * constantly change the view, move actors and cause elections. The store counts the failures, because a different
- * process of the node notices each one. A node does not wait if the cluster may need it: if no primary sends
- * heartbeats, or if more nodes fail repeatedly than are Active, as after several power cycles.
+ * constantly change the view, move actors and cause elections. The failure count is kept in the store, because it must
+ * survive restarts. A node does not wait if the cluster may need it: if no primary sends heartbeats, or if repeatedly
+ * failing nodes outnumber the Active ones, as after several power cycles.
  *
- * <p>Wall clocks only affect how long a node waits, and never beyond {@link MemberSettings#rejoinDelay}.
+ * <p>Wall clocks only affect how long a node waits, and the wait never exceeds {@link MemberSettings#rejoinDelay}.
  */
 public final class RejoinDelay {
   /** The number of consecutive failures after which a node may still rejoin without a delay. */
@@ -133,7 +133,7 @@ public final class RejoinDelay {
     return nowMillis - failures.atMillis() <= resetAfter().toMillis();
   }
 
-  /** Returns the time without a failure after which the count starts again at 1. */
+  /** Returns how long a node must go without a failure for its failure count to be reset. */
   private Duration resetAfter() {
     return maxDelay.multipliedBy(2);
   }

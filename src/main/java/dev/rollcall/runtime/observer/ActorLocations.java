@@ -26,18 +26,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Finds actors, or leaders, for an observer, and caches where they are. Thread-safe; a cache hit takes no lock.
+ * Looks up and caches the locations of actors, or of election leaders, for an observer. Thread-safe; a cache hit takes
+ * no lock.
  *
- * <p>A location is read again when its watch has fired, when its process has ended, when a caller did not find the
- * actor there, and after {@link ObserverDriver#REFRESH}. Nothing removes an entry for these reasons: each entry has the
- * watch and the view number of its own transaction, and each hit checks them. So a change during a read cannot leave a
- * stale entry, and the last answer remains for an outage of the store.
+ * <p>A location is read again when its watch has fired, when its host process has ended, when a caller did not find the
+ * actor there, and after {@link ObserverDriver#REFRESH}. These events do not remove the entry. Instead, each entry
+ * keeps the watch and the view number of the transaction that read it, and each hit validates them. So a change during
+ * a read is not missed, and the last known location remains available during a store outage.
  */
 final class ActorLocations {
   static final int CAPACITY = 1 << 16;
-  /** How long a caller waits for the store if there is a last known location to answer with. */
+  /** How long a lookup waits for the store before it falls back to the last known location, if there is one. */
   private static final Duration FALLBACK_TIMEOUT = Duration.ofMillis(250);
-  /** How long watches are ignored after a read found no change. They may fire spuriously, or for another election. */
+  /**
+   * How long a fired watch is ignored after a read found no change. A watch may fire spuriously, or for another
+   * election that shares it.
+   */
   static final Duration QUIET = Duration.ofMillis(100);
 
   private final Store store;
@@ -80,7 +84,8 @@ final class ActorLocations {
     } else if (isTrusted(last, epoch)) {
       return last.location;
     } else if (driver.outage().isOngoing()) {
-      // Probe the store from here too, because the driver backs off and its listener may block.
+      // Lookups also test whether the store is back, because the observer's thread backs off and its listener may
+      // block.
       if (driver.outage().claimTrial()) {
         CompletableFuture<Found> trial = new CompletableFuture<>();
         if (reads.putIfAbsent(actor, trial) == null) {
@@ -96,7 +101,7 @@ final class ActorLocations {
     }
   }
 
-  /** An empty result is never trusted: the next host or leader may come at any time, and no view shows it. */
+  /** A cached "no host" is always read again: a host or leader may appear at any time without a view change. */
   private boolean isTrusted(Found found, long epoch) {
     return found.location.isPresent() && found.location.get().epoch() > epoch && isHostAlive(found)
         && !watches.isExpired(found.watch)
@@ -111,20 +116,20 @@ final class ActorLocations {
     Known now = driver.known();
     MemberInfo host = found.location.orElseThrow().host();
     MemberInfo member = now.members().get(host.node());
-    // The location may name a member that is newer than the observer's view.
+    // The host may have joined after the observer last read the view.
     return found.viewNumber > now.view().number() || (member != null && member.incarnation() == host.incarnation());
   }
 
   /**
-   * Reads a location, or joins a read that is in flight. A joined read began before this call and may be stale, so if
-   * its result is not trusted, the next read is used.
+   * Reads a location, or shares a read that is already in flight. A shared read began before this call and may be
+   * stale, so if its result fails the cache's validity check, the next read is used.
    */
   private Found fetch(ActorId actor, long epoch, boolean mayGiveUp) {
     for (boolean isFirst = true;; isFirst = false) {
       CompletableFuture<Found> own = new CompletableFuture<>();
       AtomicBoolean isOwn = new AtomicBoolean();
       CompletableFuture<Found> read = reads.computeIfAbsent(actor, any -> {
-        // A read may have ended since the caller missed the cache.
+        // Check again: another thread's read may have filled the cache since this caller's miss.
         Found cached = cache.get(actor);
         if (cached != null && isTrusted(cached, epoch)) {
           own.complete(cached);

@@ -38,7 +38,7 @@ final class BoundedCache<K, V> {
     if (slot == null) {
       return null;
     }
-    // A write on each hit would make the readers of a popular key contend.
+    // Set the flag only if it is clear, because a write on each hit would cause contention on popular keys.
     if (!slot.wasRead) {
       slot.wasRead = true;
     }
@@ -60,7 +60,7 @@ final class BoundedCache<K, V> {
 
   @GuardedBy("this")
   private void evict() {
-    // At most one round, because readers may mark entries as fast as this clears them.
+    // Scan each entry at most once, because readers may set the reference bits as fast as this loop clears them.
     for (int spared = 0; spared < capacity; spared++) {
       Slot<V> oldest = Objects.requireNonNull(slots.get(order.element()));
       if (!oldest.wasRead) {

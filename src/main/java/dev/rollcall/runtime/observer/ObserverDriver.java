@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ObserverDriver implements AutoCloseable {
   private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
-  /** How long a lost watch may hide a change, and how long the location of an actor is trusted. */
+  /** The interval of the fallback poll for changes that a watch missed, and the lifetime of a cached location. */
   static final Duration REFRESH = SETTINGS.refreshInterval();
   static final Duration TIMEOUT = MembershipConfig.DEFAULT.stepTimeout();
 
@@ -123,7 +123,7 @@ public final class ObserverDriver implements AutoCloseable {
       try {
         read();
       } catch (UnsupportedFormatException e) {
-        // The health issue already reports this. Keep retrying, because a restore may bring back a known format.
+        // The unsupported format is already a health issue. Keep retrying, as a restore may bring back a known format.
       }
       deliverEvents();
     }
@@ -177,7 +177,7 @@ public final class ObserverDriver implements AutoCloseable {
     damaged = found;
   }
 
-  /** Reads what changed, or everything if the store no longer has the changes, and watches for the next change. */
+  /** Reads the new change log entries, or the full state if they are gone, and watches for the next change. */
   private void advance(Map<Bytes, DamagedValueException> found) {
     stopWatching();
     Known before = known;

@@ -14,10 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches that report when a cached location has changed. A watch of the placement itself reports every change, by
- * members of any release. But a client of the store has few watches, so at most {@link #MAX_WATCHES} names get one. Further
- * elections share a watch of their group's vacancy counter, which reports resignations; further actors have none. Both
- * kinds of watches come from a {@link Budget}. Thread-safe.
+ * The watches that report when a cached location has changed. A watch on a placement key reports every change,
+ * whichever Rollcall version makes it. But a store client has a limited number of watches, so at most
+ * {@link #MAX_WATCHES} actors or elections get their own. Further actors get none. Further elections are hashed into
+ * groups, each of which shares one watch on a counter that resignations increment. Both kinds of watches come from a
+ * {@link Budget}. Thread-safe.
  */
 final class PlacementWatches {
   static final int MAX_WATCHES = 256;
@@ -30,20 +31,23 @@ final class PlacementWatches {
   private final Map<Integer, Watch> ofGroups = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  /** @param sinceNanos when the watch's transaction began. A watch may be lost, so it expires */
+  /** @param sinceNanos when the watch's transaction began. Watches expire with age, because one may never fire */
   record Watch(CompletableFuture<Void> future, long sinceNanos) {
     /** Returns a watch that never fires. */
     static Watch none(long sinceNanos) {
       return new Watch(new CompletableFuture<>(), sinceNanos);
     }
 
-    /** A failed watch does not count as fired, or a store that has run out of watches would be read on every call. */
+    /** A failed watch does not count as fired. Otherwise every lookup would read the store once watches run out. */
     boolean hasFired() {
       return future.isDone() && !future.isCompletedExceptionally();
     }
   }
 
-  /** Divides watches equally among the users that hold any. A user above its share cannot renew them. Thread-safe. */
+  /**
+   * Divides a limited number of watches equally among the users that hold at least one. A user that exceeds its share
+   * gets no replacements for watches that end. Thread-safe.
+   */
   static final class Budget {
     /** Observers may use half of a FoundationDB client's watches. The rest are for members and the application. */
     static final Budget OF_PROCESS = new Budget(5_000);
@@ -56,7 +60,7 @@ final class PlacementWatches {
       this.size = size;
     }
 
-    /** Always grants a user's first watch, so that a newcomer makes the other shares shrink. */
+    /** Takes a watch from the budget. A user's first watch is always granted, which reduces the other users' shares. */
     synchronized boolean tryTake(Object user) {
       int own = held.getOrDefault(user, 0);
       int total = held.values().stream().mapToInt(Integer::intValue).sum();
@@ -79,8 +83,8 @@ final class PlacementWatches {
   }
 
   /**
-   * Returns the open watch of an election's group; null if there is none. Call this before the read begins, because a
-   * later watch would miss a change in between.
+   * Returns the active watch that the election shares with the others of its hash group; null if there is none. Call
+   * this before reading the leader, because a watch set after the read would miss a change in between.
    */
   @Nullable
   Watch shared(ActorId name) {
@@ -89,11 +93,11 @@ final class PlacementWatches {
   }
 
   /**
-   * Replaces the name's watch with one that starts when this transaction commits.
+   * Replaces the watch of an actor or election with one that starts when this transaction commits.
    *
    * @param shared the result of {@link #shared}
    * @return the watch. If the budget is exhausted, an actor gets one that never fires, and an election gets one that
-   *     has already fired, so that it is polled
+   *     has already fired, so that the election is polled
    */
   Watch add(Transaction transaction, ActorId name, long beganNanos, @Nullable Watch shared) {
     Watch earlier = ofNames.get(name);
@@ -113,7 +117,7 @@ final class PlacementWatches {
         : new Watch(CompletableFuture.completedFuture(null), beganNanos);
   }
 
-  /** Opens a watch that {@code kind} has taken from the budget, and releases it when it ends. */
+  /** Opens a watch that is already charged to the budget of {@code kind}, and refunds it when the watch ends. */
   private <K> Watch open(Map<K, Watch> kind, K key, Supplier<CompletableFuture<Void>> watching, long beganNanos) {
     Watch watch;
     try {
@@ -139,7 +143,7 @@ final class PlacementWatches {
     return clock.getAsLong() - watch.sinceNanos > ObserverDriver.REFRESH.toNanos();
   }
 
-  /** Cancels the expired watches, to free the budget for names that are in use. */
+  /** Cancels the expired watches, to free the watch budget for actors and elections that are still looked up. */
   void cancelExpired() {
     open.stream().filter(this::isExpired).forEach(watch -> watch.future.cancel(true));
   }

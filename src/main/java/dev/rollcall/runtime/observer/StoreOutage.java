@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the latest read of an observer, by its driver or by a lookup, found the store unavailable. Thread-safe. */
+/** Tracks whether an observer's latest read, by a poll or a lookup, found the store unavailable. Thread-safe. */
 final class StoreOutage {
-  /** How often lookups of known names try the store during an outage. */
+  /** The interval at which lookups of cached locations retry the store during an outage. */
   static final Duration TRIAL_INTERVAL = Duration.ofSeconds(1);
 
   private final LongSupplier clock;
@@ -41,7 +41,7 @@ final class StoreOutage {
     return Optional.ofNullable(complaint);
   }
 
-  /** Returns true to one caller in each {@link #TRIAL_INTERVAL}. */
+  /** Returns whether the caller may retry the store, which only one caller may per {@link #TRIAL_INTERVAL}. */
   boolean claimTrial() {
     long now = clock.getAsLong();
     long tried = triedNanos.get();

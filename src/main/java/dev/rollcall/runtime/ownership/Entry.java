@@ -2,40 +2,41 @@ package dev.rollcall.runtime.ownership;
 
 /**
  * The ownership state of one actor or election at one member. Immutable. Each component is the variable of the same
- * name in {@code Ownership.tla}, except that {@code intent} is {@code wish} and {@code startedEpoch} is {@code told}.
+ * name in {@code Ownership.tla}, except that {@code intent} is called {@code wish} there, and {@code startedEpoch} is
+ * called {@code told}.
  *
  * @param txn the transaction in flight; {@code NONE} during an acquisition or release means that a retry is pending
  * @param doubt whether an earlier attempt of this acquisition or release may have been applied
- * @param held the epoch of the claim, or 0 if there is none
- * @param ending how the claim will end, regardless of later requests
+ * @param held the epoch in which the member owns the actor or election, or 0 if it does not
+ * @param ending how the ownership will end, regardless of later requests
  * @param intent the operation that the application requested last
- * @param startedEpoch the epoch that was passed to the start callback, or 0 once the work is idle again
+ * @param startedEpoch the epoch that was passed to the start callback, or 0 once the application's work has stopped
  */
 public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending ending, Intent intent, Request request,
     Work work, long startedEpoch) {
-  /** The entry of a name for which the member has no claim, request or work. */
+  /** The state of an actor or election that the member does not own, has not requested and is not running. */
   public static final Entry NONE =
       new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
 
-  /** Whether the member owns the name in the store. */
+  /** Whether the member owns the actor or election in the store. */
   public enum Claim { FREE, ACQUIRING, HELD, RELEASING }
 
-  /** The kinds of transactions that acquire or release a name. */
+  /** The kinds of transactions that acquire or release an actor or election. */
   public enum Txn {
     NONE,
-    /** Acquires the name if it is available. */
+    /** Acquires the actor or election if it is available. */
     ACQUIRE,
-    /** Acquires the name only if it is already placed on this member. */
+    /** Acquires ownership only if the store already lists this member as the host. */
     ADOPT,
-    /** Removes the placement, so that the name has no host. */
+    /** Removes the placement, so that the actor or election has no host. */
     VACATE,
-    /** Releases the actor for the primary to move. */
+    /** Releases the actor, and leaves it to the primary to assign a new host. */
     ABANDON,
     /** Hands the actor over to another member. */
     MOVE
   }
 
-  /** How a claim ends: with the {@link Txn} of the same name, or in a handover batch of a leaving member. */
+  /** How ownership ends: by the {@link Txn} of the same name, or in the batched handover of a leaving member. */
   public enum Ending {
     NONE, VACATE, ABANDON, MOVE, LEAVE
   }
@@ -47,7 +48,7 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   public enum Request {
     NONE,
     WAITING,
-    /** A transaction that began after the request will decide the request's outcome. */
+    /** The request awaits the result of a transaction that began after the request was made. */
     SENT,
     GRANTED,
     REFUSED,
@@ -64,7 +65,10 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
     STOPPING
   }
 
-  /** Returns whether the application may work on this name, given a valid lease. TLA+: {@code MayWork}. */
+  /**
+   * Returns whether the application may run this actor or lead this election, provided that the lease is valid. TLA+:
+   * {@code MayWork}.
+   */
   public boolean mayWork() {
     return claim == Claim.HELD && ending == Ending.NONE;
   }
@@ -74,12 +78,12 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
     return (claim == Claim.ACQUIRING || claim == Claim.RELEASING) && txn == Txn.NONE;
   }
 
-  /** Returns whether the release of the name is waiting for the application to stop its work. */
+  /** Returns whether the release of the actor or election is waiting for the application to stop its work. */
   public boolean isDraining() {
     return claim == Claim.HELD && ending != Ending.NONE && work != Work.IDLE;
   }
 
-  /** Returns whether the member has neither a claim nor running work for the name. */
+  /** Returns whether the member neither claims the actor or election nor runs application code for it. */
   public boolean isIdle() {
     return claim == Claim.FREE && work == Work.IDLE;
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
 
 /** The ownership state machine of one actor or election, as pure functions. TLA+: {@code Ownership}. */
 public final class Machine {
-  /** Transitions that need no event. SCHEDULE precedes MARK, so that an actor starts before it is released. */
+  /**
+   * The transitions that need no event, in priority order. SCHEDULE (queue the start callback) precedes MARK (mark for
+   * release), so that an actor starts before it is released.
+   */
   private static final List<OwnershipAction> AUTOMATIC = List.of(
       OwnershipAction.ANSWER, OwnershipAction.GRANT, OwnershipAction.REFUSE,
       OwnershipAction.CANCEL, OwnershipAction.SCHEDULE, OwnershipAction.MARK,
@@ -22,25 +25,25 @@ public final class Machine {
 
   /** A side effect that the caller must perform after a step. */
   public enum Effect {
-    /** Run the entry's transaction, and report its result. */
+    /** Run the acquire or release transaction that the entry specifies, and report its result. */
     TRANSACT,
     /** Set the timer for {@link OwnershipAction#RETRY}. */
     PAUSE,
     /** Set the timer for {@link OwnershipAction#DRAIN_TIMEOUT}. */
     DRAIN,
-    /** Have an executor take {@link OwnershipAction#BEGIN} and invoke the start callback. */
+    /** On an executor, apply the transition {@link OwnershipAction#BEGIN} and invoke the start callback. */
     START,
     /** Invoke the stop callback. */
     STOP,
-    /** Interrupt the jobs, without waiting for a callback to return. */
+    /** Interrupt the application's running jobs, without waiting for a callback to return. */
     INTERRUPT,
     /** Hand a stopped actor of a leaving member over to another member. */
     HAND_OVER,
     /** Complete the request's future. */
     GRANT,
-    /** Fail the request's future: it had no effect. */
+    /** Fail the request's future, reporting that the request had no effect. */
     REFUSE,
-    /** Fail the request's future: its outcome is unknown. */
+    /** Fail the request's future, reporting that the outcome of the request is unknown. */
     DOUBT
   }
 
@@ -94,7 +97,7 @@ public final class Machine {
     return true;
   }
 
-  /** Derives the effects from the state change, so that no transition can omit one. */
+  /** Derives the side effects by comparing the old and the new state, so that no transition can omit one. */
   private static Entry take(OwnershipAction transition, Variables variables, Entry before, List<Effect> effects) {
     transition.effect(variables);
     Entry after = variables.entry();

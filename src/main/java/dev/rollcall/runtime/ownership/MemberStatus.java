@@ -1,23 +1,28 @@
 package dev.rollcall.runtime.ownership;
 
 /**
- * The member-wide state that all entries of an ownership table share. Immutable. TLA+: {@code phase}, {@code lease},
- * and the constants.
+ * The member-wide state that all entries of an ownership table share. Immutable. TLA+: the variables {@code phase} and
+ * {@code lease}, and the specification's constants.
  *
  * @param lease whether the member's lease is valid
  */
 public record MemberStatus(Kind kind, Phase phase, boolean lease) {
-  /** The kinds of names, which differ in how they react when the lease expires. */
+  /** The kinds of things that a member can own. They differ in what happens when the lease expires. */
   public enum Kind {
-    /** An actor that keeps its claim and gets no stop callback when the lease expires. */
+    /** An actor that stays owned by the member, and gets no stop callback, when the lease expires. */
     ACTOR,
-    /** An actor whose worker is closed when the lease expires, and reopened later. TLA+: {@code HasFactory}. */
+    /**
+     * An actor whose instance comes from the application's factory. The instance is closed when the lease expires, and
+     * a new one is created later. TLA+: {@code HasFactory}.
+     */
     FACTORY_ACTOR,
-    /** An election, which loses its work and its claim when the lease expires. TLA+: {@code IsElection}. */
+    /**
+     * An election. When the lease expires, the leader's work stops and leadership is lost. TLA+: {@code IsElection}.
+     */
     ELECTION
   }
 
-  /** The member's lifecycle phase, as the ownership machine sees it. */
+  /** The member's lifecycle phase, as the ownership state machine sees it. */
   public enum Phase {
     /** The member has no incarnation that may hold actors or elections. */
     OUT,

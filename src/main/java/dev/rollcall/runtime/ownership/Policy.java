@@ -15,7 +15,7 @@ public interface Policy {
   /** Schedules a task that {@linkplain OwnershipTable.Call#begin begins} and invokes the callback. */
   void call(OwnershipTable.Call call);
 
-  /** Interrupts the application's work for a name that this member may no longer run. */
+  /** Interrupts the application's work for an actor or election that this member may no longer run. */
   default void interrupt(ActorId name) {}
 
   /** Finds another host for the stopped actor of a member that leaves. */
@@ -29,9 +29,12 @@ public interface Policy {
    */
   void answer(ActorId name, Machine.Effect answer, OwnershipTable.@Nullable Result cause);
 
-  /** Called after each step and its effects. May fire further transitions for this name. */
+  /** Called after each transition and its side effects. May fire further transitions for this actor or election. */
   void changed(ActorId name, Entry before, Entry after, OwnershipTable.@Nullable Result cause);
 
-  /** Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, after the table's phase has. */
+  /**
+   * Called when {@link Owner#stage} or {@link Owner#terminal} may have changed. The ownership table's phase has already
+   * been updated.
+   */
   void stageChanged(LeaveStage before);
 }

@@ -19,6 +19,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.SOURCE)
 @Target({ElementType.TYPE, ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})
 public @interface UnderOwner {
-  /** Set to false to exempt a thread-safe member of an annotated class. */
+  /** Set to false to exempt a thread-safe field, method or nested class from its enclosing class's annotation. */
   boolean value() default true;
 }

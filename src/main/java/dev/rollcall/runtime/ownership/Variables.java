@@ -16,7 +16,7 @@ import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 public final class Variables {
   final Kind kind;
   final boolean isElection;
-  /** The parameter of {@link OwnershipAction#ACQUIRED}. */
+  /** The acquired epoch, which is the parameter of {@link OwnershipAction#ACQUIRED}. */
   final long epoch;
   Phase phase;
   boolean lease;

@@ -23,7 +23,7 @@ final class FrameCodec {
 
   private static final int FIXED_BYTES = HEADER_BYTES + 3 * Long.BYTES + MAC_BYTES;
 
-  /** The maximum frame size, reached when all three names have the maximum length. */
+  /** The maximum frame size, reached when the cluster name and both node ids have the maximum length. */
   static final int MAX_BYTES = FIXED_BYTES + 3 * (1 + MAX_NAME_BYTES);
 
   private static final int MIN_BYTES = FIXED_BYTES + 3 * (1 + 1);
@@ -34,7 +34,10 @@ final class FrameCodec {
     this.mac = secret.newMac();
   }
 
-  /** Encodes and signs a frame. Its names are already validated, so the result never exceeds {@link #MAX_BYTES}. */
+  /**
+   * Encodes and signs a frame. The cluster name and node ids are already validated, so the result never exceeds
+   * {@link #MAX_BYTES}.
+   */
   byte[] encode(ProbeFrame frame) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
     bytes.putInt(MAGIC).put((byte) VERSION).put((byte) frame.kind().code()).putShort((short) 0);

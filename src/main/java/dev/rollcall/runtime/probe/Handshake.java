@@ -7,10 +7,10 @@ import java.util.random.RandomGenerator;
 
 /**
  * Creates probe requests and answers, and validates those of peers, without sockets or a clock. Confined to one thread,
- * but other threads may change the results of the two callbacks.
+ * although the two callbacks may read state that other threads change.
  *
  * @param incarnation returns the current incarnation of this process; 0 if it has not joined
- * @param unanswered tests whether this process probes a node and its latest probe got no answer at all
+ * @param unanswered tests whether this process probes the given node and got no answer at all to its latest probe
  */
 record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicate<NodeId> unanswered, FrameCodec codec,
     RandomGenerator nonces) {

@@ -13,7 +13,7 @@ final class Peer {
   enum Result {
     /** The peer answered and reported no connectivity problem. */
     MUTUAL,
-    /** The peer answered, but its own probes of this process go unanswered. */
+    /** The peer answered, but reported that the probes it sends to this process get no answer. */
     ONE_WAY,
     UNANSWERED
   }

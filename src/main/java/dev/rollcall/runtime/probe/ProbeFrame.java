@@ -16,8 +16,8 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
     PROBE(1),
     ANSWER(2),
     /**
-     * An answer which also says that the answering node's own probes get no answers from the prober. Earlier releases
-     * do not know it and treat it as no answer.
+     * An answer that reports one-way connectivity: the answering node's own probes of the requester get no answer.
+     * Older Rollcall versions do not know this message type and treat it as no answer.
      */
     ONE_WAY_ANSWER(3);
 
@@ -35,7 +35,7 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
   /** An unpredictable 128-bit value that is used for only one probe. */
   record Nonce(long high, long low) {}
 
-  /** Returns the answer to this request from the given incarnation of the probed node. */
+  /** Creates the answer to this request, as sent by the given incarnation of the probed node. */
   ProbeFrame answer(long answering) {
     return answer(Kind.ANSWER, answering);
   }

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  */
 record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
   private static final long JITTER_DIVISOR = 4;
-  /** Limits a member to 667 probes a second, which take a tenth of a processor. */
+  /** The minimum probe interval per probed peer. It limits a member to 667 probes a second, or 10% of a CPU core. */
   static final long NANOS_PER_PEER = 2_000_000;
 
   /** Returns this schedule, slowed down if probing the given number of peers would exceed the rate limit. */
@@ -28,7 +28,10 @@ record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
     return intervalNanos - jitter.nextLong(intervalNanos / JITTER_DIVISOR + 1);
   }
 
-  /** Returns the delay before confirming a one-way result, which gives the peer time to probe this process again. */
+  /**
+   * Returns the delay before the probe that confirms a peer's report of one-way connectivity. The delay gives the peer
+   * time to probe this process again.
+   */
   long recheckPauseNanos() {
     return intervalNanos / 2;
   }

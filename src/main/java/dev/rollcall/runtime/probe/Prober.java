@@ -51,7 +51,7 @@ final class Prober {
         added.add(probing);
       }
     }
-    // The schedule depends on the number of peers.
+    // Start probing only after all peers are added, because the probe delays depend on the number of peers.
     added.forEach(Probing::start);
   }
 
@@ -192,7 +192,7 @@ final class Prober {
       }
     }
 
-    /** Requests a new lookup after an unanswered probe, because the name may have another address now. */
+    /** Requests a new DNS lookup after an unanswered probe, because the host name may have another address now. */
     void markStale() {
       stale = address.isPresent() && address.get().literal().isEmpty();
     }

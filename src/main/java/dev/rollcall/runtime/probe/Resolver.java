@@ -68,7 +68,7 @@ final class Resolver implements AutoCloseable {
     }
   }
 
-  /** Returns a health issue if the last lookup was rejected or all resolver threads are stalled. */
+  /** Returns a health issue if the last DNS lookup was rejected or all resolver threads are stalled. */
   Optional<String> complaint() {
     long now = clock.getAsLong();
     long late = begunNanos.values().stream().filter(begun -> now - begun > timeout.toNanos()).count();

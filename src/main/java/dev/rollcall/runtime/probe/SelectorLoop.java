@@ -43,7 +43,10 @@ final class SelectorLoop implements AutoCloseable {
     void failed();
   }
 
-  /** @param recover called on the loop's thread after a failure, until it succeeds, because tasks may have been lost */
+  /**
+   * @param recover restores any tasks that a failure of the loop has lost; retried on the loop's thread until it
+   *     succeeds
+   */
   SelectorLoop(String name, LongSupplier clock, Runnable recover, FailureLog failures) throws IOException {
     this.selector = Selector.open();
     this.clock = clock;
@@ -106,7 +109,7 @@ final class SelectorLoop implements AutoCloseable {
     }
   }
 
-  /** Runs one loop iteration, after recovering from the previous failure, if any. Returns its own failure, or null. */
+  /** Recovers from the previous failure, if any, and runs one loop iteration. Returns what was thrown, or null. */
   private @Nullable Throwable iterate(@Nullable Throwable before) {
     try {
       if (before != null) {
@@ -131,7 +134,7 @@ final class SelectorLoop implements AutoCloseable {
       for (SelectionKey key : selector.keys()) {
         key.channel().close();
       }
-      // Channels keep their ports until their selector releases them.
+      // A closed channel keeps its port bound until the selector deregisters it, so close the selector too.
       selector.close();
     } catch (IOException e) {
       throw new UncheckedIOException("the channels of " + thread.getName() + " cannot be closed", e);

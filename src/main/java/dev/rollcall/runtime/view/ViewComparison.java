@@ -18,10 +18,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Derives the membership changes between two views when the store no longer has them. Valid for one transaction.
+ * Derives the membership changes between two views when the stored change log no longer has them. Valid for one
+ * transaction.
  *
- * @param recentMillis the wall-clock time before which a node's recorded failure is ignored
- * @param withDetails whether to include the addresses and tags of joined nodes, which may need all records
+ * @param recentMillis failures recorded before this wall-clock time are ignored
+ * @param withDetails whether to include the addresses and tags of joined nodes, which may require reading all node
+ *     records
  */
 public record ViewComparison(Registry registry, long recentMillis, boolean withDetails) {
   /** The maximum number of records to read individually rather than with a range read. */
@@ -45,8 +47,8 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns the nodes whose process has ended between two views, and whether it failed. The node may have joined again
-   * in between.
+   * Returns the nodes whose process has ended between two views, each with whether it failed or left gracefully.
+   * Includes nodes that have joined again in between.
    */
   private List<MembershipChange> ended(MembershipView before, MembershipView after, SortedSet<NodeId> ended) {
     SortedSet<NodeId> unclear = new TreeSet<>(ended);
@@ -62,8 +64,9 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns whether the node has a recent failure count, which its next process writes before removing the Failed
-   * record. Old counts are ignored, because earlier releases do not record a graceful leave.
+   * Returns whether the node's failure count was updated recently. A restarted node updates it before removing its
+   * Failed record. Old counts are ignored, because the node may since have left gracefully, which older Rollcall
+   * versions do not record.
    */
   private boolean hasCountedFailure(NodeId node) {
     Optional<Failures> count = registry.readable(() -> registry.failures(node), Optional.empty());

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A FoundationDB connection that stores share. It tracks all outstanding futures in order to fail them at shutdown,
  * because a stopped client never completes them. Thread-safe.
  *
- * <p>All transactions are created here, so that none depends on the executor of a borrowed database. The client
- * delivers even a timeout through a transaction's executor, and the application's may be saturated or shut down.
+ * <p>All transactions are created here, so that none depends on the executor of a database that the application
+ * supplied. The client delivers even a timeout through a transaction's executor, and the application's executor may be
+ * saturated or shut down.
  */
 final class Connection {
   /** FoundationDB's error code {@code broken_promise}: a future will never complete. */
@@ -71,7 +72,7 @@ final class Connection {
     Transaction transaction = database.createTransaction(ON_NETWORK_THREAD);
     transaction.options().setTimeout(timeout.toMillis());
     if (borrowed) {
-      // Overrides the defaults of the database that contradict the store's contract.
+      // Overrides the database's default transaction options where they would violate the store's contract.
       transaction.options().setSnapshotRywEnable();
       transaction.options().setSizeLimit(StoreLimits.TRANSACTION_BYTES);
     }
@@ -90,7 +91,10 @@ final class Connection {
     users++;
   }
 
-  /** Decrements the reference count and returns whether it reached zero. A stopped client has nothing left to free. */
+  /**
+   * Decrements the reference count and returns whether it reached zero. At zero, closes the database, unless the
+   * application owns it or the FoundationDB client has already stopped.
+   */
   boolean release() {
     users--;
     if (users == 0 && !stopped && !borrowed) {
@@ -152,8 +156,8 @@ final class Connection {
   }
 
   /**
-   * Returns whether a request is outstanding or was made since the last call. A borrowed database always counts as in
-   * use, because the application's transactions bypass this class.
+   * Returns whether a request is outstanding or was made since the last call. A database that the application supplied
+   * always counts as in use, because the application's transactions bypass this class.
    */
   boolean takeUsed() {
     boolean since = used;

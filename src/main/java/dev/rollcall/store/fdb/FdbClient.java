@@ -22,7 +22,10 @@ final class FdbClient {
   private static final Logger LOG = LoggerFactory.getLogger(FdbStore.class);
   private static final int LOADED_TWICE = 2201;
 
-  /** Open connections, keyed by cluster file or borrowed database. Only the shutdown hook reads this without a lock. */
+  /**
+   * Open connections, keyed by cluster file or by the application's database. Only the shutdown hook reads this without
+   * a lock.
+   */
   private static final Map<Object, Connection> CONNECTIONS = new ConcurrentHashMap<>();
 
   private static @Nullable FdbNetwork started;
@@ -110,7 +113,10 @@ final class FdbClient {
     }
   }
 
-  /** Disables the client's own shutdown hook, which would stop it while members are still leaving in other hooks. */
+  /**
+   * Disables the FoundationDB client's shutdown hook, which would stop the client while other shutdown hooks still need
+   * it to leave the cluster.
+   */
   private static void keepRunningAtShutdown(FDB fdb) {
     fdb.disableShutdownHook();
   }

@@ -25,11 +25,11 @@ enum FdbErrors {
   NOT_COMMITTED(1020, UNAPPLIED, CONFLICT),
   /** The client has ensured, with a conflicting transaction of its own, that the commit is no longer in flight. */
   COMMIT_UNKNOWN_RESULT(1021, UNAPPLIED, UNKNOWN),
-  /** Occurs only with the client's idempotency ids, which this store does not use. It means the same as 1021. */
+  /** Equivalent to commit_unknown_result (1021). Occurs only with idempotency ids, which this store does not use. */
   COMMIT_UNKNOWN_RESULT_FATAL(1022, UNAPPLIED, UNKNOWN),
 
   // The client abandoned the request, so a commit that it has sent may still arrive.
-  /** The timeout of {@code begin} has elapsed. */
+  /** The transaction timeout that was passed to {@code begin} has elapsed. */
   TRANSACTION_TIMED_OUT(1031, UNAPPLIED, IN_FLIGHT),
   /** An internal operation of the client timed out. */
   TIMED_OUT(1004, UNAPPLIED, IN_FLIGHT),
@@ -37,12 +37,12 @@ enum FdbErrors {
   TRANSACTION_CANCELLED(1025, UNAPPLIED, IN_FLIGHT),
   /** The client cancelled the operation internally. */
   OPERATION_CANCELLED(1101, UNAPPLIED, IN_FLIGHT),
-  /** The client switched to another library because the servers were upgraded; the old library had sent the commit. */
+  /** A server upgrade made the multi-version client switch libraries after the old library had sent the commit. */
   CLUSTER_VERSION_CHANGED(1039, UNAPPLIED, IN_FLIGHT),
   /** The request may have been delivered, and the client has not converted this into {@code commit_unknown_result}. */
   REQUEST_MAYBE_DELIVERED(1030, UNAPPLIED, IN_FLIGHT),
 
-  // The servers cannot serve this version of the data.
+  // The servers cannot serve data at the transaction's read version.
   /** The transaction is older than five seconds, so the servers can neither serve its reads nor check its conflicts. */
   TRANSACTION_TOO_OLD(1007, UNAPPLIED, CONFLICT),
   /** The server is behind the read version; the client has already waited for it. */
@@ -72,7 +72,7 @@ enum FdbErrors {
   TENANT_REMOVED(2142, UNAPPLIED, UNAPPLIED),
   TENANT_LOCKED(2144, UNAPPLIED, UNAPPLIED),
 
-  // Errors of the caller, thrown as the store interface specifies.
+  // Errors caused by the caller. They are thrown as the exceptions that the store interface specifies.
   KEY_OUTSIDE_LEGAL_RANGE(2004, BAD_ARGUMENT, BAD_ARGUMENT),
   INVERTED_RANGE(2005, BAD_ARGUMENT, BAD_ARGUMENT),
   RANGE_LIMITS_INVALID(2012, BAD_ARGUMENT, BAD_ARGUMENT),
@@ -84,11 +84,11 @@ enum FdbErrors {
   ACCESSED_UNREADABLE(1036, MISUSE, MISUSE),
   USED_DURING_COMMIT(2017, MISUSE, MISUSE);
 
-  /** The meaning of a failed call for the transaction. */
+  /** What a failed call implies about whether the transaction was applied. */
   enum Meaning {
     /** Nothing was applied, and a new transaction may succeed. */
     UNAPPLIED,
-    /** Nothing was applied, because of another transaction. */
+    /** Nothing was applied, because of a conflict with another transaction. */
     CONFLICT,
     /** The transaction may or may not have been applied, and the commit is no longer in flight. */
     UNKNOWN,
@@ -96,7 +96,7 @@ enum FdbErrors {
     IN_FLIGHT,
     /** Nothing was or will be applied: an argument is wrong. */
     BAD_ARGUMENT,
-    /** Nothing was or will be applied: the call is not allowed here. */
+    /** Nothing was or will be applied: the call is not allowed in the transaction's current state. */
     MISUSE
   }
 

@@ -60,7 +60,10 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
     }
   }
 
-  /** Reports settings made after the network started. Most only warn, as the application may have set them already. */
+  /**
+   * Reports network settings that come too late, because the client's network has started. Most cause only a warning,
+   * since the application may have applied the same settings itself.
+   */
   private void reportLate(FdbNetwork network) {
     String late = "the application has already started FoundationDB's network, so ";
     String advice = ". Set that with FDB.options() before the first FDB.open(), or open the store first";
@@ -91,8 +94,8 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
   private Map<String, String> knobs(FdbNetwork network) {
     Map<String, String> knobs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (owned && !SETS_RETRY_DELAY.matcher(environment.getOrDefault("FDB_NETWORK_OPTION_KNOB", "")).find()) {
-      // A server reports a change before its commit completes, and the client fires the watch only after this retry
-      // delay. The default of 10 ms would be a quarter of a handover's duration.
+      // A server reports a watched change before the commit completes, so the client waits for this retry delay before
+      // it fires the watch. The default of 10 ms would account for a quarter of the time that a handover takes.
       knobs.put(RETRY_DELAY, "0.002");
     }
     knobs.putAll(network.knobs());

@@ -21,7 +21,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>FoundationDB's client does the same before it reports an unknown commit result, but not after a timeout.
  */
 final class PendingCommits {
-  /** The first byte of a commit's conflict key, after the store's prefix. Such keys never hold data. */
+  /**
+   * The first byte, after the store's prefix, of the conflict key that is unique to each commit. Such keys hold no
+   * data.
+   */
   private static final byte RESERVED = (byte) 0xfe;
 
   private static final int MARK_LENGTH = 1 + 2 * Long.BYTES + Long.BYTES;
@@ -52,10 +55,11 @@ final class PendingCommits {
   }
 
   /**
-   * Ensures that no pending commit can still be applied.
+   * Ensures that no commit with an unknown outcome can still be applied.
    *
    * @return the remaining timeout, at least a millisecond
-   * @throws dev.rollcall.store.StoreUnavailableException if the barrier was not committed in time
+   * @throws dev.rollcall.store.StoreUnavailableException if the barrier transaction that aborts such commits was not
+   *     committed in time
    */
   Duration settle(Duration timeout) {
     return pending.isEmpty() ? timeout : commitBarrier(timeout);
@@ -65,11 +69,11 @@ final class PendingCommits {
   Duration commitBarrier(Duration timeout) {
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // A transaction without reads is never too old, so a fixed read version works and avoids throttling.
+    // A transaction without reads cannot be too old, so use a constant read version: requesting one may be throttled.
     try (Transaction barrier = connection.begin(timeout, 1)) {
-      // Stop the client from adding its own read conflict, which only protects commits that are not idempotent.
+      // Stop the client from making the transaction self-conflicting, which only non-idempotent commits need.
       barrier.options().setCausalWriteRisky();
-      // The barrier needs at least one write conflict, or the client would not send it.
+      // The barrier transaction needs at least one write conflict key, or the client would not send its commit.
       (marksToSettle.isEmpty() ? List.of(newMark()) : marksToSettle).forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
       latest.saw(barrier.getCommittedVersion(), began);

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Stops a client that Rollcall started at JVM shutdown, as FoundationDB requires. It replaces the client's own hook,
- * which does not wait for concurrent hooks that still need the client, for example to leave a cluster.
+ * A JVM shutdown hook that stops the FoundationDB client, as FoundationDB requires, if Rollcall started it. It replaces
+ * the client's own hook, which does not wait for concurrent hooks that still need the client, for example to leave a
+ * cluster.
  *
  * <p>The client stops when the last store is closed, or after a short period in which all stores are idle. This hook
  * does not wait for a busy store, whose member may never be closed. Such a process exits with the client running.

@@ -24,7 +24,7 @@ final class KeySet {
 
   private Bytes[] begins = NONE;
 
-  /** The exclusive ends; null if the entry is the single key {@code begins[i]}. */
+  /** The exclusive end key of each range; null if the entry is the single key {@code begins[i]}. */
   private @Nullable Bytes[] ends = NONE;
 
   private int size;
@@ -105,7 +105,7 @@ final class KeySet {
     return a.compareTo(b) >= 0 ? a : b;
   }
 
-  /** Calls the action for each entry. The end of a single key is null. */
+  /** Calls the action with the begin and end key of each range. For a single key, the end is null. */
   void forEach(BiConsumer<Bytes, @Nullable Bytes> action) {
     for (int i = 0; i < size; i++) {
       action.accept(begins[i], ends[i]);

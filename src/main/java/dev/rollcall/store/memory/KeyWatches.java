@@ -22,7 +22,7 @@ final class KeyWatches {
 
   private final NavigableMap<Bytes, OfKey> armed = new TreeMap<>();
 
-  /** The watches of one key. Completed ones are removed whenever the list has doubled. */
+  /** The watches of one key. Completed watches are purged whenever the list has doubled since the last purge. */
   private static final class OfKey {
     private static final int MIN_SWEEP_SIZE = 8;
 
@@ -37,7 +37,10 @@ final class KeyWatches {
       watches.add(watch);
     }
 
-    /** Moves the watches that saw a different value to {@code changed}, and returns whether no watch remains. */
+    /**
+     * Moves the watches whose last seen value differs from the given value to {@code changed}. Returns true if the key
+     * has no watches left.
+     */
     boolean takeChanged(@Nullable Bytes value, List<Watch> changed) {
       watches.removeIf(watch -> {
         boolean fires = !Objects.equals(value, watch.seen());
@@ -51,8 +54,8 @@ final class KeyWatches {
   }
 
   /**
-   * Activates watches. Returns the watches whose value in {@code entries} already differs from the value they saw;
-   * these are not activated.
+   * Registers the watches, except those whose key already has a different value in {@code entries} than the watch last
+   * saw. Returns the watches that were not registered.
    */
   List<Watch> arm(List<Watch> watches, SortedEntries entries) {
     List<Watch> changed = new ArrayList<>();
@@ -67,7 +70,7 @@ final class KeyWatches {
   }
 
   /**
-   * Removes and returns the watches whose value in {@code entries} differs from the value they saw.
+   * Removes and returns the watches whose key has a different value in {@code entries} than the watch last saw.
    *
    * @param written the keys whose values may have changed
    */

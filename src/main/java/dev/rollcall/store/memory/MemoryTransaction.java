@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryTransaction implements Transaction {
 
-  /** Sorts after every versionstamp, including any bytes that follow it. */
+  /** An upper bound that sorts after every versionstamp, whatever suffix follows the versionstamp. */
   private static final Bytes STAMP_END = new Versionstamp(Long.MAX_VALUE, 0xffff).toBytes();
 
   final MemoryStore.Version start;
@@ -47,7 +47,8 @@ final class MemoryTransaction implements Transaction {
   private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
 
     /**
-     * Returns the size of this write, including the versionstamp and its offset. The servers add its conflict range.
+     * Returns the size of this write, including the versionstamp and its offset. The write's conflict range is not
+     * counted, because FoundationDB's servers add it, not the client.
      */
     long bytes() {
       int key = prefix.length() + Versionstamp.LENGTH + Short.BYTES + suffix.length();
@@ -271,7 +272,10 @@ final class MemoryTransaction implements Transaction {
     return writes.isEmpty() && stamped.isEmpty();
   }
 
-  /** Returns the contents of the store after this transaction, committed after {@code latest} at {@code stamp}. */
+  /**
+   * Returns the store's contents after committing this transaction on top of version {@code latest}, with versionstamp
+   * {@code stamp}.
+   */
   SortedEntries applyTo(MemoryStore.Version latest, Versionstamp stamp) {
     SortedEntries entries = view;
     if (latest != start) {

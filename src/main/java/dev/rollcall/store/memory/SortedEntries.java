@@ -81,7 +81,9 @@ final class SortedEntries implements Iterable<KeyValue> {
     return at >= 0 && node.key(at).equals(key) ? node.entry(at).value() : null;
   }
 
-  /** Returns at most {@code limit} entries of {@code range}, from its begin, or in reverse from its end. */
+  /**
+   * Returns the first {@code limit} entries of {@code range}, or for a reverse read the last ones, in descending order.
+   */
   List<KeyValue> range(KeyRange range, int limit, boolean reverse) {
     int from = rank(range.begin());
     int to = rank(range.end());
@@ -94,7 +96,7 @@ final class SortedEntries implements Iterable<KeyValue> {
     return Collections.unmodifiableList(list);
   }
 
-  /** Returns the entries with ranks {@code from} to {@code to} in a new array. */
+  /** Copies the entries at sorted positions {@code from} (inclusive) to {@code to} (exclusive) into a new list. */
   @SuppressWarnings("unchecked")
   private List<KeyValue> list(int from, int to) {
     Object[] out = new Object[to - from];
@@ -102,7 +104,10 @@ final class SortedEntries implements Iterable<KeyValue> {
     return (List<KeyValue>) (List<?>) Arrays.asList(out);
   }
 
-  /** Copies the entries with ranks {@code from} to {@code to}, the first to {@code out[at]}. */
+  /**
+   * Copies the entries at sorted positions {@code from} (inclusive) to {@code to} (exclusive) into the array, starting
+   * at {@code out[at]}.
+   */
   private void copy(int from, int to, Object[] out, int at) {
     if (height == 0) {
       System.arraycopy(items, from, out, at, to - from);
@@ -124,10 +129,10 @@ final class SortedEntries implements Iterable<KeyValue> {
   }
 
   /**
-   * Returns this tree with {@code entry}. If one node cannot hold the result, the result is one level higher and has
-   * two children.
+   * Returns a copy of this subtree that contains {@code entry}. If the subtree's root overflows, the result is one
+   * level higher and has two children.
    *
-   * @param last whether this is the last node of its height
+   * @param last whether this is the rightmost node on its level
    */
   private SortedEntries put(KeyValue entry, boolean last) {
     int at = floor(entry.key());
@@ -153,7 +158,8 @@ final class SortedEntries implements Iterable<KeyValue> {
     if (changed.length <= NODE_MAX) {
       return new SortedEntries(changed, height);
     }
-    // A journal only appends, so a split leaves full nodes behind, not half-full ones.
+    // On an append, keep the left node full. Even splits would leave append-only data, such as the journal, in
+    // half-full nodes.
     int half = appended ? NODE_MAX : changed.length / 2;
     return new SortedEntries(new Object[] {
         new SortedEntries(Arrays.copyOf(changed, half), height),
@@ -175,8 +181,8 @@ final class SortedEntries implements Iterable<KeyValue> {
   }
 
   /**
-   * Returns this tree without the entries of ranks {@code from} to {@code to}, with the same height; {@link #EMPTY} if
-   * none are left.
+   * Returns a tree of the same height without the entries at sorted positions {@code from} (inclusive) to {@code to}
+   * (exclusive), or {@link #EMPTY} if no entries are left.
    */
   private SortedEntries without(int from, int to) {
     if (from == 0 && to == size) {
@@ -196,7 +202,7 @@ final class SortedEntries implements Iterable<KeyValue> {
       if (left.size == 0) {
         continue;
       }
-      // Small neighbours are joined. Otherwise removing keys one by one could leave one leaf for each remaining key.
+      // Merge small sibling nodes. Otherwise removing keys one by one could leave one leaf for each remaining key.
       SortedEntries last = count == 0 ? EMPTY : (SortedEntries) rest[count - 1];
       if (last != EMPTY && last.items.length + left.items.length <= NODE_MAX / 2) {
         rest[count - 1] = last.joined(left);

@@ -32,7 +32,7 @@ class ElectionOnAnyStoreTest {
     this.place = place;
   }
 
-  /** Runs a node until enough terms have passed, and returns its output. */
+  /** Runs a node until the test's target number of election terms is reached, and returns the node's output. */
   private interface NodeRunner {
     List<String> runs(String node) throws InterruptedException;
   }

@@ -42,7 +42,7 @@ final class ExactlyOnceRun {
       new NodeJoin(), new NodeJoinComplete(), new SendHeartbeat(), new ElectPrimary(), new PrimaryStepDown(),
       new SyncViews(), new NodeLeave(), new NodeLeaveComplete());
 
-  /** The same node on the fault-free store and on the faulty store. */
+  /** Two copies of one node: one uses the fault-free store, the other uses the store with injected faults. */
   private record Pair(ProtocolProcess ideal, ProtocolProcess real) {}
 
   private final Keys keys = new Keys("test");
@@ -69,7 +69,10 @@ final class ExactlyOnceRun {
     }
   }
 
-  /** Runs the comparison, and returns output lines with the numbers of performed actions and unknown outcomes. */
+  /**
+   * Runs the same actions on the given store and on a fault-free store, and compares the results. Returns output lines
+   * with the numbers of performed actions and of unknown commit outcomes.
+   */
   static List<String> on(Store store, long seed) {
     ExactlyOnceRun run = new ExactlyOnceRun(store, new Random(seed));
     int performed = 0;
@@ -85,7 +88,8 @@ final class ExactlyOnceRun {
     Pair node = nodes.get(random.nextInt(nodes.size()));
     ProtocolAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
     if (action.actsWithoutStore() && node.ideal.leaseLeft().isZero()) {
-      // Skip: with an expired lease, an injected outage would make only the node on the faulty store step down.
+      // Skip this action. The lease has expired, so an injected outage would make the node step down on the faulty
+      // store but not on the fault-free one.
       return false;
     }
     boolean alone = action instanceof PrimaryStepDown && random.nextBoolean();

@@ -77,7 +77,10 @@ class FdbKilledMembersTest {
     children.put(node, ChildJvm.start(MemberRun.class, prefix.toUtf8(), node, Long.toString(random.nextLong())));
   }
 
-  /** Waits until the child has a commit in flight. Gives up soon, because the child may be waiting to take over. */
+  /**
+   * Waits until the child JVM has a commit in flight. Gives up soon, because a restarted child may still be waiting for
+   * its previous incarnation to time out.
+   */
   private static void waitForACommit(ChildJvm child) {
     long end = System.nanoTime() + COMMIT_WAIT.toNanos();
     while (!child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {

@@ -29,7 +29,7 @@ final class HurriedStore extends ForwardingStore {
     return begin();
   }
 
-  /** Declines speculation, which would bypass the random timeouts. */
+  /** Disables speculative transactions (on a cached read version), which would bypass the injected timeouts. */
   @Override
   public Optional<Transaction> beginSpeculative(Duration timeout) {
     return Optional.empty();

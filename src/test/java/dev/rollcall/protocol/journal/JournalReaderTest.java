@@ -54,7 +54,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void reading_resumes_after_a_versionstamp_and_stops_at_the_limit() {
+  void the_journal_reader_starts_after_the_given_versionstamp_and_stops_at_the_event_limit() {
     List<Versionstamp> stamps = happen(7);
     assertThat(new JournalReader(store, keys, 2).read(stamps.get(2), 3, read::add)).isEqualTo(3);
     assertThat(millis()).containsExactly(3L, 4L, 5L);
@@ -105,7 +105,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void an_outage_between_pages_throws_after_the_first_page_is_delivered() {
+  void the_journal_reader_delivers_the_first_page_and_then_throws_if_the_store_becomes_unavailable() {
     happen(3);
     ScriptedStore failing = new ScriptedStore(store, FaultScript.inOrder(Fault.NONE, Fault.UNAVAILABLE));
     assertThatThrownBy(() -> new JournalReader(failing, keys, 2).read(Versionstamp.NONE, 9, read::add))
@@ -114,7 +114,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void a_page_size_of_zero_is_rejected() {
+  void the_journal_reader_rejects_a_page_size_of_zero() {
     assertThatThrownBy(() -> new JournalReader(store, keys, 0)).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -54,7 +54,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void the_log_records_each_join_leave_and_failure_with_its_incarnation() {
+  void the_change_log_records_every_node_that_joins_or_leaves_or_fails_along_with_its_incarnation() {
     Tags tags = Tags.of(java.util.Map.of("rack", "r7"));
     write((transaction, registry) -> {
       registry.putRecord(A, new NodeRecord(NodeState.JOINING, 2, "a:1", Optional.empty(),
@@ -100,7 +100,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void a_gap_in_the_log_falls_back_to_reading_all_records() {
+  void a_view_update_reads_all_node_records_if_the_change_log_has_a_gap() {
     joins(A, 2);
     MembershipView first = registry().view();
     write((transaction, registry) -> {
@@ -126,7 +126,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void only_the_latest_changes_are_retained() {
+  void the_change_log_retains_only_the_most_recent_membership_changes() {
     joins(A, 2);
     MembershipView first = registry().view();
     for (int i = 0; i < ChangeLog.MAX_ENTRIES; i++) {

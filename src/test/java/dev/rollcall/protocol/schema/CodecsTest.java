@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 class CodecsTest {
   private static final Bytes KEY = KeyTuple.of("cluster", "c", "some", "key");
 
-  /** A value with its encoding and decoder. {@code flag} is the offset of a byte below {@code legal}, or 0 if none. */
+  /**
+   * A value with its encoding and decoder. {@code flag} is the offset of a flag or enum byte in the encoding, or 0 if
+   * there is none. Valid values of that byte are less than {@code legal}.
+   */
   record EncodedValue(Object value, Bytes encoded, BiFunction<Bytes, Bytes, Object> decoder, int flag, int legal) {
     Object decode(Bytes bytes) {
       return decoder.apply(KEY, bytes);
@@ -110,7 +113,7 @@ class CodecsTest {
   }
 
   @Property
-  void a_flipped_presence_flag_is_reported_as_damaged(@ForAll("samples") EncodedValue sample) {
+  void a_record_is_reported_as_damaged_if_the_presence_flag_of_its_optional_field_is_flipped(@ForAll("samples") EncodedValue sample) {
     if (sample.value() instanceof PlacementRecord placement) {
       int flipped = placement.host().isPresent() ? 0 : 1;
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) flipped));
@@ -152,14 +155,14 @@ class CodecsTest {
   }
 
   @Property
-  void a_value_with_a_changed_byte_is_rejected_or_reencodes_to_the_same_bytes(
+  void a_value_with_one_corrupted_byte_either_fails_to_decode_or_survives_a_decode_and_encode_round_trip(
       @ForAll("samples") EncodedValue sample, @ForAll @IntRange(max = 10_000) int index, @ForAll byte with) {
     Bytes changed = replace(sample.encoded(), index % sample.encoded().length(), with);
     assertDamagedOrEncodesToItself(sample, changed);
   }
 
   @Property
-  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(
+  void random_bytes_either_fail_to_decode_or_survive_a_decode_and_encode_round_trip(
       @ForAll("samples") EncodedValue sample, @ForAll byte[] bytes) {
     assertDamagedOrEncodesToItself(sample, Bytes.of(sample.encoded().get(0)).concat(Bytes.of(bytes)));
   }

@@ -61,7 +61,7 @@ class JournalEventTest {
     assertThat(Files.readString(Path.of("../docs/reference/formats.md")).replaceAll("\\s+", " ")).contains(expected);
   }
 
-  /** A journal outlives the release that wrote it. */
+  /** Journal events stay in the store across upgrades, so newer releases must be able to read them. */
   @Test
   void an_event_from_an_earlier_release_can_be_decoded() {
     String old = "01 00000000000003e8" + "000000000000000e 4d61726b4e6f64654661696c6564" + "0000000000000001 61"
@@ -76,7 +76,7 @@ class JournalEventTest {
   }
 
   @Test
-  void an_unknown_change_type_is_reported_as_damaged() {
+  void a_journal_event_with_an_unknown_change_type_is_reported_as_damaged() {
     Bytes value = new JournalEvent(1, "X", A, 1, 1, Optional.empty(), List.of(new Change.OfView(1))).encode();
     Bytes other = value.slice(0, value.length() - 9).concat(Bytes.of((byte) 99)).concat(Bytes.bigEndian(1));
     assertThatThrownBy(() -> JournalEvent.decode(Bytes.utf8("k"), other)).isInstanceOf(DamagedValueException.class)

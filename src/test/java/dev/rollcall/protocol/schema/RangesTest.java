@@ -115,7 +115,7 @@ class RangesTest {
 
   @ParameterizedTest
   @MethodSource("fields")
-  void a_number_below_its_minimum_is_reported_as_damaged(Field field) {
+  void a_stored_number_below_the_minimum_for_its_field_is_reported_as_damaged(Field field) {
     field.decode(field.min());
     field.decode(Long.MAX_VALUE);
     for (long below : new long[] {field.min() - 1, Long.MIN_VALUE}) {
@@ -137,7 +137,7 @@ class RangesTest {
   }
 
   @Test
-  void a_counter_must_have_eight_bytes() {
+  void a_stored_counter_that_is_not_eight_bytes_long_is_reported_as_damaged() {
     Keys keys = new Keys("c");
     for (int length : new int[] {0, 7, 9}) {
       Placements placements = new Placements(holding(k -> k.actors().host(HOST), Bytes.of(new byte[length])), keys);

@@ -55,13 +55,13 @@ class RegistryTest {
         work.accept(Registry.writable(transaction, keys));
         return call - 1;
       } catch (StoreUnavailableException e) {
-        // The work reached the injected fault. Retry with the fault one call later.
+        // The code under test reached the injected fault, so run it again with the fault one store call later.
       }
     }
   }
 
   @Test
-  void a_value_requested_twice_is_read_once() {
+  void the_registry_reads_a_value_from_the_store_only_once_if_it_is_requested_twice() {
     assertThat(calls(registry -> {
       registry.record(A);
       registry.state(A);
@@ -87,7 +87,7 @@ class RegistryTest {
   }
 
   @Test
-  void single_lookups_after_a_range_read_are_served_from_the_cache() {
+  void the_registry_serves_single_node_lookups_from_its_cache_after_a_range_read() {
     assertThat(calls(registry -> {
       registry.records();
       registry.record(A);
@@ -101,7 +101,7 @@ class RegistryTest {
   @Test
   void validating_suspicions_makes_no_unnecessary_reads() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
-    // Four reads: the records, the suspicions, and the heartbeat with and without a read conflict.
+    // Four reads: the node records, the suspicions, and the heartbeat twice (with and without a read conflict).
     assertThat(calls(registry -> {
       registry.electorate(1);
       registry.voters(A);
@@ -113,7 +113,7 @@ class RegistryTest {
   }
 
   @Test
-  void many_suspicions_take_as_many_reads_as_one() {
+  void the_registry_validates_a_hundred_suspicions_with_a_single_batched_read() {
     for (int i = 0; i < 100; i++) {
       suspects(NodeId.of("n" + i), new Suspicion(1, new Heartbeat(1, 7)));
     }
@@ -148,7 +148,7 @@ class RegistryTest {
   }
 
   @Test
-  void a_damaged_suspicion_is_ignored_by_steps_and_reported_by_other_readers() {
+  void a_damaged_suspicion_record_is_skipped_by_protocol_steps_but_reported_by_a_read_only_registry() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
     Bytes key = keys.suspicion(A, B);
     StoreFixture.commit(store, tx -> tx.set(key, Bytes.of((byte) 99)));
@@ -186,7 +186,7 @@ class RegistryTest {
   }
 
   @Test
-  void cleared_suspicions_and_a_new_primary_are_seen_by_the_transaction_that_wrote_them() {
+  void a_transaction_sees_its_own_removal_of_suspicions_and_its_own_write_of_the_primary_record() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
@@ -233,7 +233,7 @@ class RegistryTest {
   }
 
   @Test
-  void a_range_read_after_single_lookups_returns_all_nodes() {
+  void the_registry_returns_all_nodes_from_a_range_read_even_after_it_has_cached_single_node_lookups() {
     try (Transaction transaction = store.begin()) {
       Registry registry = new Registry(transaction, keys);
       assertThat(registry.record(B)).isNull();
@@ -271,7 +271,7 @@ class RegistryTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void the_partial_and_the_full_electorate_agree_on_failure_votes(long seed) {
+  void reading_only_the_failure_votes_finds_the_same_suspected_nodes_as_reading_all_node_records(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     NodeState[] states = NodeState.values();
     for (int round = 0; round < 100; round++) {

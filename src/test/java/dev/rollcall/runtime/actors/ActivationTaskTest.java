@@ -109,7 +109,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void an_actor_that_arrives_while_a_full_batch_is_activated_does_not_wait_for_a_refresh() {
+  void an_actor_moved_to_a_member_that_is_activating_a_full_batch_starts_before_the_next_periodic_poll() {
     List<ActorId> batch = IntStream.range(0, ActivationTask.BATCH).mapToObj(i -> ActorId.of("b" + i)).toList();
     Stream.concat(Stream.of(A), batch.stream()).forEach(actor -> n1.driver().actors().activate(actor).join());
     batch.forEach(actor -> n1.driver().actors().move(actor, n2.context().self()).join());
@@ -119,7 +119,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void moved_actors_are_found_by_the_periodic_refresh_if_watches_are_lost() {
+  void a_member_finds_the_actors_moved_to_it_by_periodic_polling_if_store_watches_never_fire() {
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.advance(REFRESH, n1, n2);
     activateOnN1AndLeave(manyActors());
@@ -128,7 +128,10 @@ class ActivationTaskTest {
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
-  /** Changes the primary and n2's arrival counter, because members renew a watch only after it has fired. */
+  /**
+   * Fires the store watches on the primary record and on n2's counter of incoming actors, because members set a new
+   * watch only after the old one has fired.
+   */
   private void changeWhatMembersWatch() {
     Stream.of(n1, n2).forEach(member -> member.driver().resign());
     StoreFixture.commit(store, t -> t.add(KEYS.actors().arrived(n2.context().self()), 1));
@@ -165,7 +168,7 @@ class ActivationTaskTest {
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
-  /** Runs the action just before n2 clears the actor's arrival key, inside the activation's transaction. */
+  /** Runs the action inside n2's activation transaction, just before it clears the key that announced the actor. */
   private void beforeArrival(ActorId actor, Runnable action) {
     Bytes arrival = KEYS.actors().arrival(host(), actor);
     link.onCall(call -> {
@@ -274,7 +277,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void an_arrival_key_for_an_actor_that_is_placed_elsewhere_is_reported_as_damaged() {
+  void a_key_that_announces_an_incoming_actor_is_reported_as_damaged_if_the_actor_is_placed_elsewhere() {
     n1.driver().actors().activate(A).join();
     Bytes arrival = KEYS.actors().arrival(host(), A);
     StoreFixture.commit(store, transaction -> transaction.set(arrival, Bytes.EMPTY));

@@ -68,7 +68,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void no_shard_is_open_on_two_hosts_when_one_is_cut_off_from_the_store() throws Exception {
+  void no_actor_runs_on_two_hosts_at_once_when_its_host_is_cut_off_from_the_store() throws Exception {
     Set<ActorId> moved = ConcurrentHashMap.newKeySet();
     Set<ActorId> openTwice = ConcurrentHashMap.newKeySet();
     joined("n2", builder -> builder.actorFactory((shard, fence) -> {
@@ -89,7 +89,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void workers_close_on_lease_expiry_even_if_the_store_listener_and_factory_block() throws Exception {
+  void actor_workers_close_on_lease_expiry_even_while_the_store_and_the_listener_and_the_factory_all_block() throws Exception {
     CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
     HookedLink link = new HookedLink(cluster.store());
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).actorFactory((id, fence) -> {
@@ -157,7 +157,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void workers_open_and_close_on_the_actor_executor_if_one_is_set() throws Exception {
+  void actor_workers_are_created_and_closed_on_the_actor_executor_if_one_is_configured() throws Exception {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     Queue<String> threads = new ConcurrentLinkedQueue<>();
     ClusterMember n1 = joined("n1", b -> b.config(LONG_LEASE).actorExecutor(own).actorFactory((id, fence) -> {
@@ -174,7 +174,7 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void actors_are_placed_on_the_only_member_with_a_factory() throws Exception {
+  void all_actors_are_placed_on_the_only_member_that_has_an_actor_factory() throws Exception {
     ClusterMember n1 = joined("n1", builder -> builder.config(LONG_LEASE));
     ClusterMember n2 = joined("n2", builder -> builder.config(LONG_LEASE).actorFactory(this::open));
     awaitActive(n1, 2);
@@ -185,14 +185,14 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void a_member_with_both_a_factory_and_an_actor_listener_does_not_start() {
+  void starting_a_member_fails_if_it_has_both_an_actor_factory_and_an_actor_listener() {
     assertThatThrownBy(
         () -> joined("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
   }
 
   @Test
-  void a_member_with_a_factory_but_hosting_disabled_does_not_start() {
+  void starting_a_member_fails_if_it_has_an_actor_factory_but_actor_hosting_is_disabled() {
     ClusterMember.Builder builder = ClusterMember.builder("test", NodeId.of("n1"), new MemoryStore())
         .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** Tests when the workers of an actor factory are opened and closed, in virtual time. */
+/** Tests, in virtual time, when a member creates actor workers through the actor factory and when it closes them. */
 class ActorFactoryTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration STEP = Duration.ofMillis(100);
@@ -82,7 +82,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_is_open_and_has_a_valid_fence_from_activation_to_deactivation() {
+  void activating_an_actor_creates_its_worker_and_deactivating_it_closes_the_worker_and_voids_its_fence() {
     n1.advanceUntilDone(actors.activate(CART));
     assertThat(calls).containsExactly("open 1");
     store.run(fences.get(0)::check);
@@ -94,7 +94,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_closes_when_the_lease_expires_and_reopens_in_the_same_epoch_when_it_is_regained() {
+  void an_actor_worker_is_closed_on_lease_expiry_and_recreated_in_the_same_epoch_on_lease_recovery() {
     n1.advanceUntilDone(actors.activate(CART));
 
     expireLease();
@@ -106,7 +106,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_is_not_reopened_until_its_pending_close_has_run() {
+  void an_actor_gets_a_new_worker_after_a_lease_is_regained_only_once_its_old_worker_has_closed() {
     n1.advanceUntilDone(actors.activate(CART));
     areClosesHeld = true;
     expireLease();
@@ -120,7 +120,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_is_closed_immediately_if_the_lease_expired_while_it_was_opening() {
+  void an_actor_worker_is_closed_immediately_if_the_lease_expired_while_the_factory_was_creating_it() {
     factory = (actor, fence) -> {
       expireLease();
       return open(actor, fence);
@@ -132,7 +132,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_deactivated_under_an_expired_lease_is_neither_closed_twice_nor_reopened() {
+  void deactivating_an_actor_after_lease_expiry_neither_closes_its_worker_again_nor_creates_a_new_one() {
     n1.advanceUntilDone(actors.activate(CART));
     expireLease();
 
@@ -144,7 +144,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void a_worker_is_not_reopened_if_its_actor_moved_during_an_outage() {
+  void a_host_does_not_recreate_the_worker_of_an_actor_that_moved_away_during_a_store_outage() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     n1.advanceUntilDone(actors.activate(CART));

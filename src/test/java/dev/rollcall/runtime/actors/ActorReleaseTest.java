@@ -165,7 +165,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_deactivation_during_an_outage_takes_effect_even_if_a_refused_activation_follows() {
+  void a_deactivation_requested_in_a_store_outage_takes_effect_later_even_if_a_reactivation_was_refused() {
     Actors actors = activateOnN1();
     link.cut();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
@@ -197,7 +197,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_move_requested_by_an_earlier_incarnation_does_not_affect_an_actor_that_has_returned() {
+  void a_move_requested_before_a_member_rejoined_does_not_affect_the_actor_once_it_is_back_on_that_member() {
     ManualMember n3 = new ManualMember("n3", store);
     Actors actors = activateOnN1();
     ManualMember.join(n3);

@@ -215,7 +215,7 @@ class ActorStartTest {
   }
 
   @Test
-  void a_refused_activation_does_not_prevent_the_release_of_an_actor_that_failed_to_start() {
+  void a_host_still_releases_an_actor_that_failed_to_start_after_a_request_to_reactivate_it_is_refused() {
     joined(n1, n2, n3);
     cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
@@ -254,7 +254,7 @@ class ActorStartTest {
     try {
       n2.driver().actors().activate(A).join();
     } catch (CompletionException | CancellationException e) {
-      // The member was closed.
+      // Expected if the member was closed during the activation.
     }
     ManualMember.advance(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
@@ -278,7 +278,7 @@ class ActorStartTest {
   }
 
   @Test
-  void only_the_primary_can_deactivate_an_actor_that_waits_for_its_next_start() {
+  void only_the_primary_can_deactivate_an_actor_that_awaits_a_restart_after_a_failed_start() {
     joined(n1, n2);
     cannotStart(n2, new IllegalStateException("not yet"));
     n2.driver().actors().activate(A).join();
@@ -306,7 +306,7 @@ class ActorStartTest {
   }
 
   @Test
-  void several_batches_of_failing_actors_are_reported_and_do_not_keep_the_primary_busy() {
+  void the_primary_reports_many_actors_that_fail_to_start_as_a_health_issue_and_does_not_busy_loop() {
     joined(n1);
     n1.listener().onEvent(event -> {
       if (event.startsWith("activated ")) {

@@ -89,7 +89,7 @@ class ActorsInDoubtTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_activation_requested_between_two_attempts_of_a_deactivation_takes_effect_last(boolean isInDoubt) {
+  void an_activation_requested_while_a_deactivation_awaits_its_retry_is_applied_after_the_deactivation(boolean isInDoubt) {
     betweenTwoTriesOfADeactivation(() -> actors.activate(A));
     if (isInDoubt) {
       withUnknownOutcome(() -> n1.advance(Duration.ofMillis(100)));

@@ -163,7 +163,7 @@ class ActorsTest {
   }
 
   @Test
-  void a_conflict_after_an_unknown_commit_outcome_is_not_reported_as_a_refusal() {
+  void an_activation_whose_commit_outcome_is_unknown_is_still_reported_as_unknown_if_its_retries_conflict() {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n1 = joined(new ManualMember("n1", new ScriptedStore(store,
         transaction -> fault.getAndUpdate(now -> now == Fault.NONE ? now : Fault.CONFLICT))));
@@ -305,7 +305,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_that_would_begin_after_its_incarnation_has_ended_fails_and_is_not_applied() {
+  void an_activation_that_is_still_queued_when_its_member_leaves_and_rejoins_fails_and_is_not_applied() {
     Blockable workers = new Blockable();
     ManualMember n1 = joined(new ManualMember("n1", store, Runnable::run, workers, Runnable::run, new LeastLoaded()));
     workers.blocked = true;

@@ -98,7 +98,7 @@ class BalanceTaskTest {
   }
 
   @Test
-  void an_explicitly_activated_actor_stays_pinned_if_a_repeated_activation_fails_in_an_outage() {
+  void an_explicitly_activated_actor_is_still_not_rebalanced_after_a_second_activation_fails_in_an_outage() {
     HookedLink link = new HookedLink(store);
     members[1] = new ManualMember("n2", link);
     ManualMember.join(members);
@@ -152,7 +152,7 @@ class BalanceTaskTest {
   }
 
   @Test
-  void a_host_with_a_damaged_actor_counter_is_not_rebalanced() {
+  void rebalancing_moves_no_actors_off_a_host_whose_stored_actor_count_is_damaged() {
     ManualMember[] two = Arrays.copyOf(members, 2);
     ManualMember.join(two);
     activate(two[0], 0, 40);

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a host whose actor starts fail or hang is ejected, and then receives only single trial actors. */
+/**
+ * Tests that a host on which actor starts fail or hang is ejected (excluded from placement), and is then retried with
+ * one actor at a time.
+ */
 class FailingHostTest {
   private final Hosts cluster = new Hosts();
   private final List<ManualMember> healthy = new ArrayList<>();
@@ -50,7 +53,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_that_fails_every_start_is_ejected_after_rebalancing_has_stopped_at_most_four_actors() {
+  void rebalancing_disrupts_at_most_four_actors_before_a_host_that_fails_every_actor_start_is_excluded() {
     ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.dividedBy(2));
@@ -88,7 +91,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_whose_starts_hang_loses_those_actors_and_then_receives_only_trial_actors() {
+  void a_host_on_which_actor_starts_hang_loses_those_actors_and_then_gets_only_occasional_trial_actors() {
     ManualMember hung = startWithSlowHost(new ArrayDeque<>());
 
     cluster.pass(LEASE.multipliedBy(20));
@@ -99,7 +102,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_whose_starts_fail_slowly_is_ejected_after_rebalancing_has_stopped_at_most_four_actors() {
+  void rebalancing_disrupts_at_most_four_actors_before_a_host_whose_actor_starts_fail_slowly_is_excluded() {
     Queue<Runnable> held = new ArrayDeque<>();
     ManualMember broken = startWithSlowHost(held);
     fails(broken, "");
@@ -118,7 +121,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_ejected_host_receives_no_actors_by_placement_move_or_handover() {
+  void a_host_excluded_for_failed_actor_starts_gets_no_actors_from_placements_or_moves_or_handovers() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     Actors actors = healthy.get(1).driver().actors();
@@ -132,7 +135,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_ejected_host_receives_only_one_trial_actor_when_the_primary_crashes() {
+  void a_host_excluded_for_failed_starts_gets_only_one_actor_as_a_trial_when_the_primary_crashes() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     cluster.crash(healthy.get(0));
@@ -142,7 +145,7 @@ class FailingHostTest {
   }
 
   @Test
-  void trials_of_an_ejected_host_back_off_under_constant_placement_and_readmit_it_after_a_repair() {
+  void while_new_actors_are_placed_a_failing_host_is_retried_with_backoff_and_readmitted_once_repaired() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     long stops = cluster.stops();
@@ -161,7 +164,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_idle_cluster_moves_single_running_actors_to_an_ejected_host_until_it_is_repaired() {
+  void an_idle_cluster_retries_a_failing_host_by_moving_one_running_actor_at_a_time_until_it_is_repaired() {
     ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.multipliedBy(120));
@@ -173,7 +176,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_ejected_host_keeps_the_actors_that_it_already_runs() {
+  void a_host_excluded_for_failed_actor_starts_keeps_the_actors_that_it_already_runs() {
     ManualMember n1 = cluster.join("n1");
     ManualMember n2 = cluster.join("n2");
     place(n1, "old", 20);
@@ -189,7 +192,7 @@ class FailingHostTest {
   }
 
   @Test
-  void broken_hosts_are_ejected_and_all_actors_run_even_if_the_strategy_prefers_those_hosts() {
+  void broken_hosts_are_excluded_and_all_actors_run_even_if_the_placement_strategy_prefers_those_hosts() {
     cluster.strategy = Hosts.HIGHEST;
     ManualMember n1 = cluster.join("n1");
     cluster.joinBroken("n2");
@@ -202,7 +205,7 @@ class FailingHostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 30})
-  void actors_that_fail_on_every_host_cause_no_host_to_be_ejected(int poisoned) {
+  void actors_that_fail_on_every_host_cause_no_host_to_be_excluded_from_placement(int poisoned) {
     List<ManualMember> hosts = List.of(cluster.join("n1"), cluster.join("n2"), cluster.join("n3"));
     hosts.forEach(host -> fails(host, "poison"));
     place(hosts.get(0), "poison", poisoned);
@@ -215,7 +218,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_ejected_host_receives_all_actors_if_no_other_host_remains() {
+  void a_host_excluded_for_failed_actor_starts_receives_all_actors_if_no_other_host_remains() {
     ManualMember broken = startWithEjectedHost();
     healthy.forEach(cluster::leave);
     assertThat(place(broken, "new", 5)).containsOnly("n3");

@@ -56,7 +56,7 @@ class HealthRecoveryTest {
   }
 
   @Test
-  void a_start_failure_clears_from_health_once_the_actor_starts() {
+  void the_health_issue_for_a_failed_actor_start_clears_once_the_actor_starts() {
     ManualMember.join(n1);
     AtomicInteger starts = new AtomicInteger();
     n1.listener().onEvent(event -> {
@@ -78,7 +78,7 @@ class HealthRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, MigrationQueue.BATCH + 1})
-  void a_placement_failure_clears_from_health_once_an_operator_removes_the_actors(int count) {
+  void the_health_issue_for_failed_placement_clears_once_an_operator_removes_the_affected_actors(int count) {
     ManualMember.join(n1, n2);
     List<ActorId> actors = activateAtN2(count);
     ActorHost gone = host(n2);
@@ -94,7 +94,7 @@ class HealthRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_rebalancing_failure_clears_from_health_once_only_one_member_remains(boolean n1Leaves) {
+  void the_health_issue_for_failed_rebalancing_clears_once_only_one_member_remains(boolean n1Leaves) {
     ManualMember.join(n1);
     n1.driver().actors().place(A).join();
     strategy = THROWS;
@@ -104,9 +104,12 @@ class HealthRecoveryTest {
     assertHealthIssuesClear();
   }
 
-  /** Uses exactly one full batch of arrival keys, so that the next poll starts after the last of them. */
+  /**
+   * Writes exactly one full batch of the keys that announce incoming actors, so that the next poll resumes its scan
+   * after the last key.
+   */
   @Test
-  void a_stuck_migration_clears_from_health_once_an_operator_removes_the_invalid_arrival_keys() {
+  void the_stuck_migration_health_issue_clears_once_an_operator_deletes_invalid_keys_for_incoming_actors() {
     ManualMember.join(n2, n1);
     activateAtN2(ActivationTask.BATCH).forEach(
         actor -> StoreFixture.commit(store,
@@ -117,7 +120,7 @@ class HealthRecoveryTest {
   }
 
   @Test
-  void a_failed_election_watch_clears_from_health_once_the_member_stops_campaigning() {
+  void the_health_issue_for_a_failed_election_watch_clears_once_the_member_stops_campaigning() {
     ManualMember leader = new ManualMember("n2", store);
     ManualMember.join(n1, leader);
     leader.driver().election("reports").campaign();
@@ -133,7 +136,7 @@ class HealthRecoveryTest {
   }
 
   @Test
-  void a_failed_watch_clears_from_health_once_the_member_has_left() {
+  void the_health_issue_for_a_failed_store_watch_clears_once_the_member_has_left() {
     link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     ManualMember.join(n1);
     awaitHealthIssue(Code.WATCH_FAILED);

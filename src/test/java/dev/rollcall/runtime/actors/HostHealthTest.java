@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the state machine that decides when a host with failing actor starts is ejected. */
+/** Tests the state machine that decides when a host is ejected (excluded from placement) for failed actor starts. */
 class HostHealthTest {
   private static final long LEASE = 100;
   private static final ActorId A = ActorId.of("a");
@@ -46,13 +46,13 @@ class HostHealthTest {
   }
 
   @Test
-  void a_host_is_ejected_when_two_different_actors_fail_but_not_when_one_fails_twice() {
+  void a_host_is_excluded_when_two_different_actors_fail_to_start_but_not_when_one_actor_fails_twice() {
     assertThat(failHereAndRunElsewhere(A, A)).isEqualTo(State.SUSPECT);
     assertThat(failHereAndRunElsewhere(B)).isEqualTo(State.EJECTED);
   }
 
   @Test
-  void a_successful_start_resets_the_count_of_failures() {
+  void a_successful_actor_start_resets_the_failure_count_of_the_host() {
     failHereAndRunElsewhere(A);
     health.succeeded(C, now);
 
@@ -60,7 +60,7 @@ class HostHealthTest {
   }
 
   @Test
-  void actors_that_also_fail_slowly_on_the_next_host_do_not_count_towards_ejection() {
+  void slow_start_failures_do_not_count_against_a_host_if_the_actors_also_fail_on_their_next_host() {
     fail(LEASE / 2, A, B);
     observe(2);
     after(LEASE / 2);
@@ -72,7 +72,7 @@ class HostHealthTest {
   }
 
   @Test
-  void only_the_first_failure_of_an_actor_pauses_rebalancing() {
+  void rebalancing_to_a_host_pauses_when_an_actor_first_fails_there_but_not_when_that_actor_fails_again() {
     fail(0, A);
     assertThat(health.availability()).isEqualTo(Availability.State.STARTING);
     health.succeeded(B, now);
@@ -82,7 +82,7 @@ class HostHealthTest {
   }
 
   @Test
-  void each_failed_trial_doubles_the_ejection_up_to_32_leases() {
+  void each_failed_trial_start_doubles_the_time_for_which_a_host_is_excluded_up_to_32_lease_durations() {
     failHereAndRunElsewhere(A, B);
     for (long leases : List.of(1, 2, 4, 8, 16, 32, 32)) {
       assertThat(after(leases * LEASE - 1)).isEqualTo(State.EJECTED);
@@ -94,7 +94,7 @@ class HostHealthTest {
   }
 
   @Test
-  void a_flaky_host_is_ejected_for_longer_until_several_starts_succeed() {
+  void a_flaky_host_is_excluded_for_longer_each_time_until_several_successful_starts_reset_the_backoff() {
     failHereAndRunElsewhere(A, B);
     health.succeeded(C, now);
     failHereAndRunElsewhere(A, B);
@@ -106,7 +106,7 @@ class HostHealthTest {
   }
 
   @Test
-  void two_hung_starts_eject_a_host_which_gets_no_trial_actor_until_they_time_out() {
+  void a_host_with_two_hung_actor_starts_is_excluded_and_is_not_retried_before_those_starts_time_out() {
     List.of(A, B).forEach(actor -> health.queued(actor, now));
     assertThat(after(LEASE - 1)).isEqualTo(State.UNPROVEN);
     assertThat(after(1)).isEqualTo(State.EJECTED);
@@ -122,7 +122,7 @@ class HostHealthTest {
   }
 
   @Test
-  void hung_starts_do_not_eject_a_host_if_a_later_start_has_succeeded() {
+  void hung_actor_starts_do_not_exclude_a_host_from_placement_if_a_later_start_has_succeeded() {
     List.of(A, B, C).forEach(actor -> health.queued(actor, now));
     health.succeeded(C, now);
 
@@ -131,7 +131,7 @@ class HostHealthTest {
 
   @ParameterizedTest
   @CsvSource({"99, EJECTED", "100, UNPROVEN"})
-  void a_start_does_not_reset_the_failure_count_if_its_worker_dies_within_a_lease(long lifetime, State expected) {
+  void an_actor_start_does_not_reset_the_failure_count_of_the_host_if_the_worker_dies_within_one_lease(long lifetime, State expected) {
     failHereAndRunElsewhere(A);
     health.succeeded(B, now);
     after(lifetime);

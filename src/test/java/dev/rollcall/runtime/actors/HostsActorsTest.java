@@ -91,7 +91,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void a_new_host_takes_over_the_actors_of_a_member_without_an_actor_listener() {
+  void actors_move_from_a_member_without_an_actor_listener_to_a_new_member_that_has_one() {
     ClusterMember gateway = joined("gateway", builder -> builder);
     ACTORS.forEach(actor -> gateway.actors().place(actor).join());
     awaitAllAt(gateway);

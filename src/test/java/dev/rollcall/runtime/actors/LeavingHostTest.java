@@ -63,7 +63,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void a_draining_host_receives_no_actors_by_placement_move_or_handover() {
+  void a_draining_host_gets_no_actors_from_placements_or_moves_or_handovers() {
     ManualMember n1 = cluster.join("n1");
     ManualMember leaver = draining(n1);
     Actors actors = n1.driver().actors();
@@ -103,7 +103,7 @@ class LeavingHostTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void actors_wait_and_no_host_is_reported_while_the_only_host_restarts(boolean crashes, boolean isCustom) {
+  void while_the_only_actor_host_restarts_its_actors_wait_and_health_reports_that_no_host_is_available(boolean crashes, boolean isCustom) {
     cluster.strategy = isCustom ? Hosts.HIGHEST : cluster.strategy;
     ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
     ManualMember worker = cluster.join("worker");
@@ -137,7 +137,7 @@ class LeavingHostTest {
   }
 
   @Test
-  void members_without_an_actor_listener_accept_actors_once_the_last_host_is_forgotten() {
+  void members_without_an_actor_listener_accept_actors_once_the_record_of_the_last_host_has_expired() {
     Duration forgetAfter = Hosts.SETTINGS.forgetAfter();
     ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
     ManualMember worker = cluster.join("worker");

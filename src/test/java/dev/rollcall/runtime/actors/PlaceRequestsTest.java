@@ -80,7 +80,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_deactivation_waits_for_an_earlier_place_request_for_the_same_actor() {
+  void a_deactivation_waits_for_an_earlier_placement_request_for_the_same_actor() {
     Deque<Runnable> workers = new ArrayDeque<>();
     ManualMember host =
         new ManualMember("n1", new MemoryStore(), Runnable::run, workers::add, Runnable::run, new LeastLoaded());
@@ -120,7 +120,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_place_request_is_refused_if_no_member_can_accept_the_actor() {
+  void a_placement_request_is_refused_if_no_member_can_accept_the_actor() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> Map.of();
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
@@ -130,13 +130,13 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_place_request_is_refused_before_the_member_has_joined() {
+  void a_placement_request_is_refused_before_the_member_has_joined() {
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
         .hasMessageContaining("NOT_IN_THIS_STATE");
   }
 
   @Test
-  void an_exception_from_the_strategy_fails_only_the_current_place_request() {
+  void an_exception_from_the_placement_strategy_fails_only_the_current_placement_request() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
       throw new IllegalStateException("no idea");
@@ -177,7 +177,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_place_request_with_an_unknown_outcome_is_not_reported_as_refused() {
+  void a_placement_request_with_an_unknown_commit_outcome_is_not_reported_as_refused() {
     ManualMember.join(n1);
     inject(Fault.NONE, Fault.UNKNOWN_COMMITTED);
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
@@ -194,7 +194,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void queued_place_requests_are_batched_into_one_call_of_the_strategy() {
+  void queued_placement_requests_are_batched_into_one_call_of_the_placement_strategy() {
     Deque<Runnable> tasks = new ArrayDeque<>();
     ManualMember n3 = member("n3", store, tasks::add);
     ManualMember.join(n3);
@@ -217,7 +217,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_place_request_waits_for_a_pending_deactivation_of_the_same_actor() {
+  void a_placement_request_waits_for_a_pending_deactivation_of_the_same_actor() {
     Deque<Runnable> calls = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, calls::add, Runnable::run, Runnable::run, this::choose);
     ManualMember.join(n3);
@@ -233,7 +233,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void closing_the_member_cancels_a_place_request_in_progress() {
+  void closing_the_member_cancels_a_placement_request_in_progress() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
       n1.claimNothing();
@@ -243,7 +243,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void a_strategy_that_blocks_a_place_request_is_reported_as_a_health_issue() {
+  void a_placement_strategy_that_blocks_during_a_placement_request_is_reported_as_a_health_issue() {
     ManualMember.join(n1, n2);
     List<Boolean> reported = new ArrayList<>();
     strategy = (candidates, loads) -> {

@@ -76,7 +76,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void a_place_request_is_refused_if_the_target_reaches_its_limit_concurrently() {
+  void a_placement_request_is_refused_if_concurrent_placements_fill_the_target_node_to_its_actor_limit() {
     ManualMember.join(n1, n2);
     n1.triesAgain();
     meanwhile.add(() -> placeOthers(LIMIT));
@@ -88,7 +88,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void a_place_request_succeeds_after_repeatedly_losing_the_race_for_capacity() {
+  void a_placement_request_succeeds_after_repeated_conflicts_with_other_placements_on_a_capped_node() {
     HookedLink link = new HookedLink(store);
     ManualMember requester =
         new ManualMember("n1", link, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(LIMIT));
@@ -167,7 +167,7 @@ class PlacementLimitTest {
   }
 
   @Test
-  void concurrent_place_requests_from_three_gateways_fill_each_host_exactly_to_its_limit() throws Exception {
+  void concurrent_placement_requests_from_three_members_fill_each_host_exactly_to_its_actor_limit() throws Exception {
     // The long lease keeps a stall of the machine from timing out a request.
     MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
     List<ClusterMember> members = new ArrayList<>();

@@ -32,10 +32,10 @@ class RestartDelayTest {
   private final ManualMember primary = new ManualMember("n1", new MemoryStore());
   private final RestartDelay delay = new RestartDelay(primary.core(), actors -> actors.stream()
       .collect(Collectors.toMap(actor -> actor, actor -> new Placement(new ActorHost(NODES[0], 2), this.epoch))));
-  /** The epoch in which actors are released; they are moved in epoch 1. */
+  /** The epoch in which failed actors are released. Moves use epoch 1, so a higher one means that the actor has run. */
   private long epoch = 1;
   private int failures;
-  /** The nodes that are known to have failed to start the actor that was moved last. */
+  /** The nodes on which the most recently moved actor is known to have failed to start. */
   private Set<NodeId> failedAt;
 
   /** Reports the actors as released by the node, and returns those that may be moved now. */
@@ -107,7 +107,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void health_names_the_actor_with_the_most_failed_starts_for_one_failure_timeout() {
+  void a_health_issue_names_the_actor_with_the_most_failed_starts_and_clears_after_one_failure_timeout() {
     failsAgain(A);
     failsAgain(B);
     assertThat(delay.complaint()).as("each failed once").isEmpty();

@@ -84,7 +84,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void required_actors_are_reported_while_they_cannot_be_placed_and_run_once_they_can() {
+  void actors_declared_as_required_raise_a_health_issue_while_placement_fails_and_run_once_it_succeeds() {
     AtomicBoolean isBroken = new AtomicBoolean(true);
     required = IntStream.range(0, 600).mapToObj(i -> ActorId.of("shard" + i)).toList();
     Bytes first = new Keys("test").actors().placement(required.get(0));
@@ -106,7 +106,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_worker_can_distinguish_a_handover_from_a_lost_lease_and_a_closed_member() {
+  void the_close_reason_given_to_an_actor_worker_distinguishes_a_handover_from_lease_expiry_or_shutdown() {
     ManualMember n1 = host("n1");
     ManualMember n2 = host("n2");
     n1.driver().actors().activate(SHARD);
@@ -135,7 +135,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void the_failure_of_a_closed_worker_does_not_affect_its_successor() {
+  void a_late_failure_of_a_closed_worker_does_not_affect_the_new_worker_of_the_same_actor() {
     ManualMember n1 = host("n1");
     n1.driver().actors().activate(SHARD);
     CompletableFuture<Void> earlier = loop;
@@ -149,7 +149,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_request_waits_for_the_worker_of_an_actor_that_the_member_has_not_noticed_yet() {
+  void a_request_for_the_worker_of_a_newly_placed_actor_waits_even_if_the_host_has_not_seen_the_placement() {
     Actors actors = host("n1").driver().actors();
     assertThat(refusalOf(actors.worker(SHARD, ActorWorker.class))).isEqualTo(Refusal.NOT_PLACED_HERE);
     holdsOpens = true;
@@ -165,7 +165,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_request_for_a_worker_fails_when_the_lease_expires_or_the_start_fails() {
+  void a_request_for_the_worker_of_an_actor_fails_if_the_lease_expires_or_the_actor_fails_to_start() {
     ManualMember n1 = host("n1");
     holdsOpens = true;
     n1.driver().actors().activate(SHARD);
@@ -174,7 +174,7 @@ class ShardedWorkerTest {
     cluster.until(() -> cluster.running() == 1);
     CompletableFuture<?> second = n1.driver().actors().worker(SHARD, ActorWorker.class);
 
-    // Waiting for its own worker makes the factory throw.
+    // Make the actor factory wait for the very worker that it is creating, which throws and fails the start.
     duringOpens.add(second::join);
     heldOpens.remove().run();
 
@@ -198,14 +198,14 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void by_default_an_actor_start_never_times_out_on_the_only_host() {
+  void by_default_an_actor_start_never_times_out_if_the_cluster_has_no_other_host() {
     openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(20)));
 
     assertThat(calls).containsExactly("n1 open");
   }
 
   @Test
-  void an_actor_is_not_opened_again_on_a_host_until_its_timed_out_start_has_returned() {
+  void a_host_does_not_restart_an_actor_until_the_start_callback_that_timed_out_has_returned() {
     startTimeout = Optional.of(POLL);
     openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(3)));
     cluster.until(() -> cluster.running() == 1);
@@ -230,7 +230,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void an_actor_whose_close_hangs_after_a_brief_loss_of_the_lease_moves_after_the_drain_timeout() {
+  void an_actor_moves_after_the_drain_timeout_if_closing_its_worker_hangs_after_a_brief_lease_expiry() {
     ManualMember n1 = host("n1");
     host("n2");
     n1.driver().actors().activate(SHARD);

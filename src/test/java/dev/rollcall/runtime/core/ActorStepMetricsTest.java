@@ -53,7 +53,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void a_driver_run_reports_one_batch_of_queued_steps_and_closing_reports_the_rest() {
+  void each_driver_run_reports_one_batch_of_queued_step_metrics_and_closing_the_member_reports_the_rest() {
     for (int i = 0; i < 3 * ActorStepMetrics.BATCH; i++) {
       assertThat(n1.driver().actors().activate(ActorId.of("a" + i))).isCompleted();
     }

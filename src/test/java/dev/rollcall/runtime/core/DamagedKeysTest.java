@@ -90,7 +90,7 @@ class DamagedKeysTest {
   }
 
   @Test
-  void each_damaged_key_causes_one_callback_and_one_log_line_per_lease_up_to_a_limit() {
+  void a_limited_number_of_damaged_keys_are_each_reported_once_to_the_listener_and_logged_once_per_lease() {
     int leases = 3;
     for (int i = 0; i <= 100 * leases; i++) {
       findDamagedKeys(2 * DamagedKeys.MAX_KEYS);
@@ -120,7 +120,7 @@ class DamagedKeysTest {
   }
 
   @Test
-  void no_overflow_is_reported_if_the_number_of_damaged_keys_equals_the_limit() {
+  void health_does_not_report_further_damaged_keys_if_their_number_exactly_equals_the_tracking_limit() {
     StoreFixture.commit(store, transaction -> {
       for (int i = 0; i < DamagedKeys.MAX_KEYS; i++) {
         transaction.set(placement(i), GARBAGE);

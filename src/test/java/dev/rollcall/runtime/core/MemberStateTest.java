@@ -55,7 +55,7 @@ class MemberStateTest {
   }
 
   @Test
-  void an_expelled_member_shows_its_last_known_node_state() {
+  void the_lifecycle_of_an_expelled_member_reports_the_node_state_from_before_the_expulsion() {
     assertThat(LIFECYCLES).map(Lifecycle::nodeState)
         .containsExactly(NodeState.LEFT, NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING, NodeState.ACTIVE);
     assertThat(new Lifecycle.Leaving().expelled().expelled().nodeState()).isEqualTo(NodeState.LEAVING);

@@ -110,7 +110,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void a_failure_in_a_shared_poll_does_not_propagate_and_schedules_the_task_to_run_alone() {
+  void if_a_task_throws_within_the_failure_detector_poll_the_poll_continues_and_the_task_runs_separately() {
     task.deadline.in(POLL);
 
     task.sharedPollGuarded().orElseThrow().check().accept(new MemoryStore().snapshot());

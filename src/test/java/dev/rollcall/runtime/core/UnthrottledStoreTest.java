@@ -50,7 +50,7 @@ class UnthrottledStoreTest {
     commit(node.store(), t -> t.set(B, ONE));
   }
 
-  /** Returns how long it takes to begin a transaction, which must see what another client has just committed. */
+  /** Returns how long it takes to begin a transaction, and checks that it sees another client's latest commit. */
   private Duration timeToBegin() {
     Bytes value = Bytes.littleEndian(++written);
     commit(shared, t -> t.set(A, value));
@@ -63,7 +63,7 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void empty_commits_replace_read_versions_for_sixteen_heartbeats_after_the_store_was_slow() {
+  void after_the_store_was_slow_transactions_bypass_read_version_throttling_for_sixteen_heartbeats() {
     assertThat(timeToBegin()).isEqualTo(TRIP.plus(THROTTLE));
     store.heartbeatSucceeded();
     store.wasSlow();
@@ -75,7 +75,7 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void an_empty_commit_changes_nothing_and_makes_no_step_conflict() {
+  void the_empty_commit_used_to_obtain_a_read_version_changes_no_data_and_causes_no_conflicts() {
     store.wasSlow();
     MemorySnapshot before = shared.snapshot();
     try (Transaction step = shared.begin()) {
@@ -89,21 +89,21 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void a_transaction_avoids_the_throttled_read_version_even_if_the_cached_version_is_old() {
+  void beginning_a_transaction_bypasses_read_version_throttling_even_if_the_cached_version_is_old() {
     store.wasSlow();
     timer.sleep(StoreLimits.SPECULATION_AGE.toNanos());
     assertThat(timeToBegin()).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test
-  void a_transaction_falls_back_to_a_read_version_if_the_empty_commit_fails() {
+  void a_transaction_requests_a_throttled_read_version_if_obtaining_one_by_an_empty_commit_fails() {
     store.wasSlow();
     jumpNanos = StoreLimits.TRANSACTION_AGE.toNanos();
     assertThat(timeToBegin()).isEqualTo(TRIP.multipliedBy(2).plus(THROTTLE));
   }
 
   @Test
-  void the_empty_commit_counts_towards_the_timeout() {
+  void the_time_to_obtain_a_read_version_by_an_empty_commit_counts_towards_the_transaction_timeout() {
     store.wasSlow();
     assertThat(timer.time(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> store.begin(TRIP)))).isEqualTo(TRIP);

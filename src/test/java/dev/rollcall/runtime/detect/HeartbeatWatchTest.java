@@ -33,7 +33,7 @@ class HeartbeatWatchTest {
   private static final Keys KEYS = new Keys("test");
   private static final int SUCCESSORS = ManualMember.CONFIG.successors();
   private static final Duration SECOND = Duration.ofSeconds(1);
-  /** The number of seconds for which a member keeps its heartbeat watch widened. */
+  /** The number of seconds for which a member monitors additional nodes, for example after it has joined. */
   private static final int WIDENED_SECONDS = 21;
 
   private final MemoryStore store = new MemoryStore();
@@ -94,7 +94,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void a_new_member_watches_many_heartbeats_at_first_and_later_only_its_successors() {
+  void a_new_member_monitors_many_nodes_at_first_and_later_only_the_next_few_nodes_on_the_ring() {
     joinWithDeadNodes(0);
     assertThat(watched()).isEqualTo(MemberSettings.MANY_WATCHED);
     passSeconds(WIDENED_SECONDS - 5);
@@ -105,7 +105,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void a_member_temporarily_watches_all_nodes_if_most_watched_nodes_are_silent() {
+  void a_member_temporarily_monitors_all_nodes_if_most_of_its_monitored_nodes_send_no_heartbeats() {
     joinWithDeadNodes(60);
     passSeconds(5);
     assertThat(watched()).isEqualTo(others.size());
@@ -116,13 +116,13 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void the_heartbeat_watch_does_not_widen_further_if_only_three_quarters_of_its_nodes_are_silent() {
+  void a_new_member_does_not_monitor_more_nodes_if_only_three_quarters_of_its_monitored_nodes_are_dead() {
     joinWithDeadNodes(MemberSettings.MANY_WATCHED * 3 / 4);
     assertThat(passSeconds(10)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
   @Test
-  void the_heartbeat_watch_does_not_widen_when_new_successors_join() {
+  void a_member_does_not_monitor_more_nodes_when_new_nodes_join_right_after_it_on_the_ring() {
     joinWithDeadNodes(0);
     passSeconds(40);
     StoreFixture.commit(store, transaction -> starts(Registry.writable(transaction, KEYS),
@@ -131,7 +131,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void the_heartbeat_watch_does_not_widen_when_nodes_die_one_at_a_time() {
+  void a_member_keeps_monitoring_only_a_few_nodes_when_nodes_die_one_at_a_time() {
     joinWithDeadNodes(0);
     passSeconds(40);
     kill(0, 1);
@@ -142,7 +142,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void the_heartbeat_watch_widens_temporarily_when_half_of_the_successors_die_together() {
+  void a_member_temporarily_monitors_more_nodes_when_half_of_its_monitored_nodes_die_together() {
     joinWithDeadNodes(0);
     passSeconds(40);
     kill(0, 2);
@@ -155,7 +155,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void the_heartbeat_watch_widens_when_other_members_mark_half_of_the_successors_failed() {
+  void a_member_monitors_more_nodes_when_other_members_mark_half_of_its_monitored_nodes_as_failed() {
     joinWithDeadNodes(0);
     passSeconds(40);
     kill(0, 2);
@@ -185,7 +185,7 @@ class HeartbeatWatchTest {
 
   @ParameterizedTest
   @CsvSource({"4,64", "3,4"})
-  void the_required_number_of_failure_votes_decides_whether_one_death_widens_the_heartbeat_watch(
+  void whether_one_dead_node_makes_a_member_monitor_more_nodes_depends_on_the_failure_votes_required(
       int votes, int watched) {
     member = new ManualMember("m", store, ManualMember.CONFIG.withVotes(votes));
     joinWithDeadNodes(0);
@@ -195,7 +195,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void the_heartbeat_watch_widens_when_a_member_cannot_reach_a_quorum() {
+  void a_member_monitors_the_heartbeats_of_more_nodes_when_it_cannot_reach_a_quorum() {
     SwitchedProbes probes = new SwitchedProbes();
     member = new ManualMember("m", store, ManualMember.SETTINGS, probes);
     joinWithDeadNodes(0);
@@ -205,9 +205,9 @@ class HeartbeatWatchTest {
     assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
-  /** Nodes that do not answer probes may be dead without any member watching their heartbeats. */
+  /** Nodes that do not answer probes may be dead, and it is possible that no member monitors their heartbeats. */
   @Test
-  void a_candidate_for_primary_widens_its_heartbeat_watch_before_its_probes_are_answered() {
+  void a_candidate_for_primary_starts_monitoring_more_nodes_without_waiting_for_answers_to_its_probes() {
     SwitchedProbes probes = new SwitchedProbes();
     probes.reportOnlyProbedPeers();
     member = new ManualMember("m", store, ManualMember.SETTINGS, probes);

@@ -24,14 +24,14 @@ class SelfCheckTest {
   }
 
   @Test
-  void the_self_check_passes_while_wakeups_and_heartbeats_are_on_time() {
+  void a_member_considers_itself_healthy_while_its_thread_wakes_on_time_and_its_heartbeats_are_on_time() {
     assertThat(check.woke(SETTINGS.pollInterval())).isFalse();
     beatsInTime(10);
     assertThat(check.isHealthy()).isTrue();
   }
 
   @Test
-  void the_self_check_fails_after_a_delay_until_several_heartbeats_are_on_time() {
+  void a_member_considers_itself_unhealthy_after_a_pause_or_slow_heartbeat_until_several_are_on_time() {
     assertThat(check.woke(SETTINGS.pollInterval().plus(LITTLE))).isTrue();
     check.beat(INTERVAL.multipliedBy(2).plus(LITTLE), Duration.ZERO);
     check.beat(INTERVAL, INTERVAL.plus(LITTLE));
@@ -45,7 +45,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void a_repeated_pause_is_reported_once_and_restarts_the_count_of_timely_heartbeats() {
+  void equal_process_pauses_raise_one_health_issue_and_each_resets_the_count_of_on_time_heartbeats() {
     for (int i = 0; i < 2; i++) {
       check.woke(Duration.ofSeconds(5));
       check.woke(Duration.ofSeconds(5));
@@ -59,7 +59,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void the_self_check_passes_again_after_a_reset() {
+  void a_member_that_was_paused_considers_itself_healthy_again_after_its_self_check_is_reset() {
     check.woke(Duration.ofSeconds(5));
     check.reset();
     assertThat(check.isHealthy()).isTrue();

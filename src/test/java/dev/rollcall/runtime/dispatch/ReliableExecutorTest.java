@@ -240,7 +240,7 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void waiting_for_a_members_future_is_rejected_only_inside_a_listener_callback() {
+  void blocking_on_a_future_returned_by_a_member_throws_inside_a_listener_callback_but_not_elsewhere() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Throwable> thrown = new ArrayList<>();
     n1.listener().onEvent(event -> {

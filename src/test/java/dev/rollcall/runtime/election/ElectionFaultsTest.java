@@ -120,7 +120,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void resigning_between_a_lease_expiry_and_reelection_clears_the_stored_leader() {
+  void a_member_that_resigns_after_its_lease_expired_and_before_reelection_clears_the_stored_leader() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.advance(SOON);
@@ -257,7 +257,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_delayed_resignation_is_not_written_once_the_member_is_leaving() {
+  void a_delayed_resignation_is_not_written_to_the_store_once_the_member_is_in_the_leaving_state() {
     Queue<Runnable> held = new ArrayDeque<>();
     AtomicBoolean holds = new AtomicBoolean();
     ManualMember leader = new ManualMember("n1", link, Runnable::run, work -> {
@@ -306,7 +306,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void resigning_campaigning_and_resigning_with_unknown_outcomes_leaves_no_stored_leader() {
+  void no_leader_stays_stored_after_a_resignation_a_campaign_and_a_resignation_with_unknown_outcomes() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.advance(SOON);
@@ -324,7 +324,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_leader_service_that_fails_to_open_during_a_pending_resignation_is_opened_again() {
+  void a_leader_service_is_retried_if_it_fails_to_open_while_an_earlier_resignation_is_pending() {
     ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     hideWritesOfRecord();
@@ -394,14 +394,14 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_campaign_that_overtakes_a_pending_resignation_completes_with_the_next_term() {
+  void a_campaign_processed_before_an_earlier_resignation_has_committed_wins_the_next_term() {
     ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     reports(slow).campaign();
     passWithWork(LEASE, slow);
     reports(slow).resign();
     CompletableFuture<Long> campaign = reports(slow).campaign();
-    // Run the newest task first, as if the election thread had overtaken the worker.
+    // Run the newest task first, to simulate threads that run the campaign before the resignation.
     work.removeLast().run();
     passWithWork(LEASE, slow);
     assertThat(campaign).isCompletedWithValue(2L);
@@ -428,7 +428,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_lease_expiry_that_only_the_application_observed_still_starts_a_new_term() {
+  void a_lease_expiry_seen_only_by_a_leadership_check_of_the_application_still_starts_a_new_term() {
     ManualMember.join(n1);
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();

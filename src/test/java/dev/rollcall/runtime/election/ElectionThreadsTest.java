@@ -74,7 +74,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void a_job_that_resigns_cannot_await_the_resignation_and_delays_the_handover_until_it_ends() throws Exception {
+  void a_leader_job_that_calls_resign_cannot_wait_for_the_result_and_delays_the_handover_until_it_ends() throws Exception {
     cluster.start(2, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     CountDownLatch released = new CountDownLatch(1);
@@ -100,7 +100,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void a_job_that_waits_for_its_member_to_leave_gets_an_exception() throws Exception {
+  void a_leader_job_that_waits_for_its_own_member_to_leave_gets_an_exception() throws Exception {
     cluster.start(1, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     reports(0).whileLeading(
@@ -109,7 +109,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void a_member_whose_job_outlasts_the_drain_timeout_leads_again_only_after_the_job_ends() throws Exception {
+  void a_member_whose_leader_job_outlasts_the_drain_timeout_leads_again_only_after_the_job_ends() throws Exception {
     MemberSettings settings = MemberSettings.of(LONG_LEASE).withDrainTimeout(Duration.ofMillis(300));
     cluster.start("n1", checks.with(builder -> builder.settings(settings)));
     CountDownLatch begun = new CountDownLatch(1);
@@ -196,7 +196,7 @@ class ElectionThreadsTest {
     return once;
   }
 
-  /** Counts the running services of one election per member, and detects services on two members at once. */
+  /** Counts each member's running leader services for one election, and detects if two members run them at once. */
   private static final class Services {
     private final int[] running = new int[3];
     private boolean overlapped;
@@ -217,7 +217,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void services_run_on_one_member_at_a_time_under_concurrent_campaigns_and_resignations() throws Exception {
+  void leader_services_run_on_one_member_at_a_time_under_concurrent_campaigns_and_resignations() throws Exception {
     int members = cluster.start(3, checks).size();
     Services[] jobs = {new Services(), new Services(), new Services()};
     List<CompletableFuture<Void>> threads = new ArrayList<>();

@@ -76,7 +76,7 @@ class ElectionsTest {
   }
 
   @Test
-  void the_only_candidate_becomes_leader_and_gets_a_fence() {
+  void the_only_candidate_becomes_leader_and_gets_a_fencing_token() {
     ManualMember n1 = joined(1)[0];
     reports(n1).listen(listener("n1", events));
     CompletableFuture<Long> campaign = reports(n1).campaign();
@@ -133,7 +133,7 @@ class ElectionsTest {
   }
 
   @Test
-  void a_thousand_elections_of_a_dead_leader_fail_over_within_the_bound_plus_one_second() {
+  void a_thousand_elections_of_a_dead_leader_fail_over_within_the_failover_time_bound_plus_one_second() {
     ManualMember[] members = joined(4);
     List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();
     for (ManualMember member : members) {
@@ -151,7 +151,7 @@ class ElectionsTest {
   }
 
   @Test
-  void many_simultaneous_campaigns_share_their_transactions_and_none_is_refused() {
+  void many_simultaneous_campaigns_are_batched_into_shared_transactions_and_none_is_refused() {
     AtomicInteger commits = new AtomicInteger();
     ManualMember[] members = IntStream.rangeClosed(1, 4).mapToObj(i -> {
       HookedLink link = new HookedLink(store);

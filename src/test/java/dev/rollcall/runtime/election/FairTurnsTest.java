@@ -34,7 +34,7 @@ class FairTurnsTest {
   /** The first member's delayed transactions, each with the tick at which it runs. */
   private final Queue<Map.Entry<Integer, Runnable>> delayed = new ArrayDeque<>();
   private ManualMember[] members = {};
-  /** How many ticks each transaction of the first member's elections takes. */
+  /** The simulated latency, in ticks, of each election transaction of the first member. */
   private int lag;
   private int now;
 
@@ -86,7 +86,7 @@ class FairTurnsTest {
     contenders.add(new Contender(() -> election.campaign().thenApply(term -> election::resign)));
   }
 
-  /** Runs the given number of acquisitions, and returns the mean number of ticks between two of them. */
+  /** Runs the given number of acquisitions, and returns the mean number of ticks between consecutive ones. */
   private double run(int turns, int holdTicks) {
     int ticks = 0;
     int done = 0;
@@ -164,7 +164,7 @@ class FairTurnsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10, 100})
-  void transactions_per_acquisition_do_not_grow_with_the_number_of_contended_locks(int locks) {
+  void the_number_of_transactions_per_acquisition_does_not_grow_with_the_number_of_contended_locks(int locks) {
     join(10);
     IntStream.range(0, 10 * locks).forEach(i -> lock(i % 10, "stock-" + i / 10));
     transactions.set(0);

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
+/** Tests locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
 class LockThreadsTest {
   private final TestCluster cluster = new TestCluster(LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -121,7 +121,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void closing_a_member_fails_its_waiters_and_hands_over_the_lock_after_its_release() throws Exception {
+  void closing_a_member_fails_its_lock_waiters_and_hands_over_the_lock_once_the_holder_releases_it() throws Exception {
     Held held = n1.lock("stock").acquire();
     CompletableFuture<Void> closed = held.lost().thenRun(held::close).toCompletableFuture();
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
@@ -134,8 +134,8 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_holder_that_closes_its_member_is_notified_and_can_still_release_the_lock() throws Exception {
-    // Use a shorter lease, because close() waits a third of it for the holder.
+  void a_lock_holder_that_closes_its_own_member_is_notified_of_the_loss_and_can_still_release_the_lock() throws Exception {
+    // Use a shorter lease, because close() waits a third of the lease duration for the lock to be released.
     ClusterMember member = cluster.start("n3", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     try (Held held = member.lock("stock").acquire()) {
       member.close();
@@ -145,7 +145,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_timeout_names_a_holding_thread_that_has_ended() throws Exception {
+  void a_lock_timeout_message_names_the_holding_thread_even_if_that_thread_has_ended() throws Exception {
     FutureTask<Held> acquired = new FutureTask<>(() -> n1.lock("stock").acquire());
     Thread holder = new Thread(acquired, "importer");
     holder.start();
@@ -157,7 +157,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_thread_interrupted_during_a_grant_can_request_the_lock_again() throws Exception {
+  void a_thread_interrupted_while_it_is_being_granted_a_lock_can_request_the_lock_again() throws Exception {
     CountDownLatch askedAgain = new CountDownLatch(1);
     Thread caller = Thread.currentThread();
     MemberMetrics delaysGrant = new MemberMetrics() {
@@ -181,7 +181,7 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_member_that_is_closed_leaves_the_queue() throws Exception {
+  void closing_a_member_removes_it_from_the_wait_queue_of_an_election() throws Exception {
     n1.election("reports").campaign().get();
     n2.election("reports").campaign();
     Await.until("it has queued", this::isAnyQueued);

@@ -136,7 +136,7 @@ class LocksTest {
   }
 
   @Test
-  void a_lock_lost_by_lease_expiry_passes_to_other_members_but_local_waiters_wait_for_its_release() {
+  void after_lease_expiry_other_members_can_take_a_lock_but_local_waiters_wait_until_the_holder_closes_it() {
     Held held = granted(request(n1));
     CompletableFuture<Held> neighbour = request(n1);
     CompletableFuture<Held> other = request(n2);
@@ -219,7 +219,7 @@ class LocksTest {
   }
 
   @Test
-  void a_lock_conflicts_only_with_the_election_that_has_its_name_with_the_lock_prefix() {
+  void a_lock_conflicts_with_the_election_named_lock_prefix_plus_name_but_not_with_one_of_the_same_name() {
     n2.driver().election("stock").campaign();
     n2.driver().election("lock-stock").campaign();
     settle();
@@ -232,7 +232,7 @@ class LocksTest {
   }
 
   @Test
-  void resigning_the_election_behind_a_lock_revokes_the_lock_but_keeps_its_waiters() {
+  void resigning_from_the_election_that_implements_a_lock_revokes_the_lock_but_keeps_its_waiters() {
     Held held = granted(request(n1));
     CompletableFuture<Held> waiter = request(n1);
     n1.driver().election("lock-stock").resign();
@@ -255,7 +255,7 @@ class LocksTest {
     });
   }
 
-  /** Contends for a lock once, and returns a weak reference to the member's internal name for it. */
+  /** Requests a contended lock once, and returns a weak reference to the name of the election that implements it. */
   private WeakReference<String> useOnce(String name, boolean givesUp) {
     Held other = n2.advanceUntilDone(n2.driver().lock(name).acquireAsync());
     CompletableFuture<Held> request = n1.driver().lock(name).acquireAsync();
@@ -291,7 +291,7 @@ class LocksTest {
   }
 
   @Test
-  void led_elections_exclude_locks_but_include_an_election_named_with_the_lock_prefix() {
+  void the_list_of_elections_a_member_leads_omits_locks_but_not_an_election_whose_name_has_the_lock_prefix() {
     n1.driver().election("lock-cleanup").campaign();
     n1.driver().lock("a b").acquireAsync();
     granted(request(n1));
@@ -300,7 +300,7 @@ class LocksTest {
   }
 
   @Test
-  void exactly_one_concurrent_try_acquire_succeeds_and_none_stays_queued() {
+  void exactly_one_of_several_concurrent_try_acquire_calls_succeeds_and_none_stays_queued() {
     List<CompletableFuture<Optional<Held>>> tries =
         Stream.of(n1, n1, n2, n2).map(member -> member.driver().lock("stock").tryAcquireAsync()).toList();
     settle();

@@ -52,7 +52,7 @@ class FailureLogTest {
   }
 
   @Test
-  void a_different_failure_is_logged_immediately() {
+  void a_failure_of_a_different_kind_is_logged_immediately_despite_the_rate_limit() {
     log.warn("listener failed", " event=left", thrownHere());
     log.warn("listener failed", " event=left", new IllegalStateException("from another line"));
     log.warn("listener failed", " event=left", new AssertionError("of another class"));
@@ -63,7 +63,7 @@ class FailureLogTest {
   }
 
   @Test
-  void a_pause_is_reported_only_once_if_every_driver_run_throws() {
+  void a_process_pause_is_reported_only_once_even_if_every_event_loop_iteration_throws() {
     ManualMember n1 = new ManualMember("n1", new MemoryStore());
     AtomicBoolean fails = new AtomicBoolean();
     NodeContext base = n1.context();
@@ -80,7 +80,7 @@ class FailureLogTest {
     while (driver.state() != NodeState.ACTIVE) {
       driver.run();
     }
-    // A pending join makes each run read the lease outside any task, so that the whole run fails.
+    // With a join pending, each iteration reads the failing clock outside any task, so the whole iteration throws.
     driver.join();
     fails.set(true);
     for (int i = 0; i < 10; i++) {

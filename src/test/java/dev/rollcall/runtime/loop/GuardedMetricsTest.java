@@ -96,7 +96,7 @@ class GuardedMetricsTest {
   }
 
   @Test
-  void a_member_does_not_start_if_its_metrics_throw_on_start() {
+  void a_member_does_not_start_if_the_started_callback_of_its_metrics_throws() {
     MemberMetrics refusing = new MemberMetrics() {
       @Override
       public void started(ClusterMember member) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** Tests that a member's thread runs the driver and submitted requests until it is stopped. */
+/** Tests that a member's thread runs its scheduled work and submitted requests until it is stopped. */
 class MemberThreadTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 
@@ -44,7 +44,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void the_driver_runs_when_it_is_due_or_woken() {
+  void the_member_thread_runs_its_scheduled_work_when_it_is_due_or_the_thread_is_woken() {
     start();
     pause.set(1);
     member.wake();
@@ -77,7 +77,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void the_member_thread_can_be_stopped_after_a_failed_run() throws Exception {
+  void the_member_thread_can_be_stopped_after_a_loop_iteration_has_thrown() throws Exception {
     member.start(() -> {
       if (runs.incrementAndGet() == 1) {
         throw new IllegalStateException("injected failure");
@@ -105,7 +105,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void an_endless_stream_of_requests_does_not_starve_the_driver() {
+  void an_endless_stream_of_requests_does_not_starve_the_scheduled_work_of_the_member_thread() {
     start();
     AtomicBoolean enough = new AtomicBoolean();
     AtomicReference<Runnable> again = new AtomicReference<>();

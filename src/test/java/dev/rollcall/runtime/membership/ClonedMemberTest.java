@@ -25,7 +25,7 @@ class ClonedMemberTest {
   private final MemoryStore store = new MemoryStore();
 
   @Test
-  void a_cloned_member_stops_permanently_when_the_original_sends_a_heartbeat() {
+  void a_member_on_a_cloned_machine_stops_permanently_when_the_original_process_sends_a_heartbeat() {
     ManualMember original = new ManualMember("n1", store);
     ManualMember.join(original);
     ManualMember machine = new ManualMember("n1", store);
@@ -52,7 +52,7 @@ class ClonedMemberTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void store_faults_never_make_a_member_mistake_itself_for_a_clone(long seed) {
+  void store_faults_never_make_a_member_conclude_that_its_process_was_cloned(long seed) {
     String repeat = Seeds.announce("ClonedMemberTest", seed);
     SplittableRandom random = new SplittableRandom(seed);
     ManualMember member = new ManualMember("n1", new ScriptedStore(store, transaction -> switch (random.nextInt(6)) {

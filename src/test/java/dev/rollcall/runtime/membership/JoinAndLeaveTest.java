@@ -177,7 +177,7 @@ class JoinAndLeaveTest {
     for (ClusterMember member : members) {
       member.close();
       member.close();
-      // Wait less than ten seconds, after which an idle listener thread would end anyway.
+      // Keep the timeout below ten seconds, because by then an idle listener thread would end even without close().
       Await.within(Duration.ofSeconds(8), () -> "these end: " + threadNames(member),
           () -> threadNames(member).isEmpty());
     }

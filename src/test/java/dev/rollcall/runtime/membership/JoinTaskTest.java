@@ -37,11 +37,11 @@ class JoinTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
-  /** The time after which an earlier process's lease has expired on every clock. */
+  /** How long it takes until the lease of a node's previous process has expired on every member's clock. */
   private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
   private static final Duration BACKOFF = ManualMember.CONFIG.longestBackoff();
   private static final Duration TICK = Duration.ofMillis(50);
-  /** Shorter than the first retry delay. */
+  /** A duration that counts as immediate, because it is shorter than the first retry delay. */
   private static final Duration AT_ONCE = Duration.ofMillis(1);
 
   private final MemoryStore store = new MemoryStore();
@@ -222,7 +222,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void the_status_of_a_join_blocked_by_another_process_changes_only_during_a_store_outage() {
+  void a_join_blocked_by_another_process_reports_the_same_waiting_reason_except_during_a_store_outage() {
     joined("n1");
     HookedLink link = new HookedLink(store);
     ManualMember second = new ManualMember("n1", link);
@@ -245,7 +245,7 @@ class JoinTaskTest {
     assertThat(second.driver().health().storeReachable()).isTrue();
   }
 
-  /** A commit that the member considered lost may have been applied. */
+  /** The record can be Active already if a commit was applied although the member assumed that it had failed. */
   @Test
   void a_join_completes_if_the_node_record_is_already_active() {
     joined("n1");

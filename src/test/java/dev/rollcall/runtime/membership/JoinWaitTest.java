@@ -52,7 +52,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_waits_for_the_store() throws Exception {
+  void a_join_waits_while_the_store_is_unavailable() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
     assertThat(waitingFor(n1)).isEqualTo("nothing");
     link.cutOff();
@@ -64,7 +64,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_blocked_by_a_process_with_the_same_id_reports_it_and_the_takeover_time() throws Exception {
+  void a_join_blocked_by_a_process_with_the_same_node_id_reports_that_process_and_the_earliest_takeover() throws Exception {
     cluster.start(1, checks);
     TestNode first = cluster.start("n2", checks.with(builder -> builder.config(MEDIUM_LEASE).address("n2:7000")));
     long incarnation = nodeRecord(cluster.store(), first.member()).incarnation();

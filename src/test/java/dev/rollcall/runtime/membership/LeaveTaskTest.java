@@ -85,7 +85,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_leaving_primary_waits_one_election_slot_for_its_successor_to_start() {
+  void a_leaving_primary_delays_its_last_step_by_one_election_slot_so_that_the_next_primary_can_start() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Void> left = n1.driver().leave();
     n1.advance(TICK);
@@ -99,7 +99,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void the_leader_of_an_election_leaves_after_one_election_slot() {
+  void an_election_leader_delays_the_end_of_its_leave_by_the_duration_of_one_election_slot() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Long> campaign = n2.driver().election("reports").campaign();
     ManualMember.advance(POLL, n1, n2);
@@ -109,7 +109,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_primary_leaves_after_one_election_slot_even_without_a_successor() {
+  void a_leaving_primary_waits_only_one_election_slot_even_if_no_new_primary_is_elected() {
     joined(() -> CompletableFuture.completedFuture(null));
     assertThat(timeToLeave(n1)).isEqualTo(ManualMember.SETTINGS.electionSlot());
   }
@@ -206,7 +206,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_member_with_a_damaged_actor_counter_reports_it_and_leaves_within_two_polls() {
+  void a_member_whose_stored_actor_count_is_damaged_reports_the_damage_and_leaves_within_two_polls() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     n2.driver().actors().activate(A).join();
     Bytes counter = KEYS.actors().host(new ActorHost(n2.context().self(), n2.driver().process().incarnation()));
@@ -288,7 +288,7 @@ class LeaveTaskTest {
     assertThat(timeToLeave(n2, n1)).as("the first pauses are short again").isLessThan(Duration.ofMillis(50));
   }
 
-  /** A commit that the member considered lost may have been applied. */
+  /** The record can be Leaving already if a commit was applied although the member assumed that it had failed. */
   @Test
   void a_leave_completes_if_the_node_record_is_already_in_the_leaving_state() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
@@ -303,7 +303,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void an_actor_whose_start_outlasts_the_drain_timeout_is_deactivated_before_the_left_callback() {
+  void an_actor_still_starting_at_the_drain_timeout_is_deactivated_before_the_member_reports_it_has_left() {
     ManualMember slow = new ManualMember("n9", new MemoryStore());
     ManualMember.join(slow);
     List<String> events = new ArrayList<>();

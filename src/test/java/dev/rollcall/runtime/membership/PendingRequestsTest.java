@@ -194,7 +194,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void a_member_can_run_actors_and_lead_if_a_failed_join_is_repeated_before_its_cleanup() {
+  void a_member_that_joins_again_before_its_failed_join_is_cleaned_up_can_still_run_actors_and_lead() {
     ManualMember n2 = joinPeer();
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
@@ -237,7 +237,7 @@ class PendingRequestsTest {
     return n2;
   }
 
-  /** Corrupts the view number once n1 is Joining. The returned reference then holds the repair action. */
+  /** Corrupts the view number once n1 is Joining. The returned reference then holds an action that repairs it. */
   private AtomicReference<Runnable> damageWhileJoining() {
     AtomicReference<Runnable> repair = new AtomicReference<>();
     link.onCall(call -> {

@@ -74,7 +74,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void the_rejoin_delay_is_one_failure_timeout_after_the_fourth_failure_and_then_doubles() {
+  void the_rejoin_delay_equals_the_failure_timeout_after_four_failures_and_doubles_with_each_further_one() {
     for (int more = 1; more <= 3; more++) {
       storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + more, 0).encode());
       assertThat(timeToJoinInNewCluster(more)).isBetween(
@@ -158,7 +158,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void the_rejoin_delay_applies_only_once_if_an_old_node_record_must_be_taken_over() {
+  void a_join_that_must_take_over_an_old_node_record_waits_for_the_rejoin_delay_only_once() {
     ManualMember earlier = member("n1");
     earlier.driver().join();
     earlier.advance(STEP);
@@ -180,7 +180,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void the_rejoin_delay_is_skipped_if_more_nodes_fail_repeatedly_than_are_active() {
+  void the_rejoin_delay_is_skipped_if_repeatedly_failing_nodes_outnumber_the_active_nodes() {
     NodeId n3 = NodeId.of("n3");
     storeFailures(new Failures(100, 0).encode());
     storeFailures(n3, new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY, 0).encode());
@@ -205,7 +205,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void a_new_failure_increments_a_recent_failure_count_but_restarts_an_old_one() {
+  void a_failure_increments_the_failure_count_if_the_previous_one_was_recent_and_otherwise_resets_it_to_1() {
     assertThat(countAfterOneMore(new Failures(2, 0))).isEqualTo(3);
     assertThat(new RejoinDelayTest().countAfterOldFailures()).isEqualTo(1);
   }

@@ -11,12 +11,15 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member discards what it read with a heartbeat whose commit outcome is resolved much later. */
+/**
+ * Tests that a member discards the peer heartbeats read in its own heartbeat transaction if the outcome of that commit
+ * is resolved only much later.
+ */
 class SettledHeartbeatTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void resolving_a_heartbeat_after_a_long_outage_does_not_make_peers_look_silent() {
+  void resolving_an_unknown_heartbeat_commit_after_a_long_outage_does_not_make_peers_look_dead() {
     MemoryStore store = new MemoryStore();
     StoreLink link = new StoreLink(store);
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
@@ -24,7 +27,7 @@ class SettledHeartbeatTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", new ScriptedStore(link, transaction -> fault.get()));
     ManualMember.join(n1, n2, n3);
-    // Wait until n3 reads its peers in its heartbeat transaction. A new member polls them separately.
+    // Wait until n3 reads its peers' heartbeats in its own heartbeat transaction. At first it uses a separate one.
     ManualMember.advance(LEASE.multipliedBy(3), n1, n2, n3);
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
     ManualMember.timeUntil(() -> !n3.driver().health().settled(), Duration.ofMillis(1), n3);

@@ -46,7 +46,7 @@ class TerminalStateTest {
     assertThat(health.complaints()).isEmpty();
   }
 
-  /** Asserts that the member is in a terminal state for the given reason, and that {@code join} clears it. */
+  /** Asserts that the member is in a terminal state for the given reason, and that {@code join} ends that state. */
   private void assertTerminal(ManualMember member, Code code) {
     member.advance(LONG);
     MemberHealth health = member.driver().health();

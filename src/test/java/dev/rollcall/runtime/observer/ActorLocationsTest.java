@@ -54,7 +54,7 @@ class ActorLocationsTest {
     return new ActorHost(member.context().self(), member.driver().process().incarnation());
   }
 
-  /** Places the actor on the member for epoch 1, or moves it there for the next epoch. */
+  /** Assigns the actor to the member: as its first placement if the epoch is 1, and otherwise as a move. */
   private void place(ManualMember member, long epoch) {
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);
@@ -89,7 +89,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void a_location_reported_as_stale_is_read_again_until_a_later_epoch_is_cached() {
+  void a_lookup_that_reports_a_location_as_stale_bypasses_the_cache_until_a_later_epoch_is_cached() {
     ActorLocation wrong = actors.locate(CART).orElseThrow();
     assertThat(actors.locateAfter(CART, wrong.epoch())).as("it has not started yet").contains(wrong);
     place(n1, 2);
@@ -110,7 +110,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void a_location_is_cached_even_if_its_host_is_not_in_the_observers_view_yet() {
+  void a_location_is_cached_even_if_the_observer_has_not_yet_seen_its_host_join() {
     ManualMember n3 = new ManualMember("n3", store);
     ManualMember.join(n3);
     place(n3, 2);

@@ -76,7 +76,7 @@ class ConcurrentLookupsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void lookups_that_start_after_a_placement_do_not_use_an_older_read_in_flight(boolean hadHost) throws Exception {
+  void lookups_that_start_after_an_actor_is_placed_ignore_the_result_of_a_read_that_began_earlier(boolean hadHost) throws Exception {
     if (hadHost) {
       Router.place(store, KEYS, CART, n1);
     }
@@ -92,7 +92,7 @@ class ConcurrentLookupsTest {
   }
 
   @Test
-  void a_failed_shared_read_fails_all_its_callers_and_is_not_cached() {
+  void a_failed_store_read_fails_all_lookups_that_share_it_and_is_not_cached() {
     holdReadsAt(HookedLink.BEGIN);
     router.link.cut();
     List<FutureTask<String>> answers = locate(CALLERS);

@@ -160,7 +160,7 @@ class ObserverDriverTest {
   }
 
   @Test
-  void an_observer_sees_a_change_at_the_next_refresh_if_its_watch_is_lost() {
+  void an_observer_sees_a_change_at_the_next_fallback_poll_if_its_watch_never_fires() {
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.join(n1);
     runObserver(SOON);
@@ -179,7 +179,7 @@ class ObserverDriverTest {
   }
 
   @Test
-  void an_observer_compares_views_if_change_log_entries_are_missing() {
+  void an_observer_derives_membership_changes_by_comparing_views_if_change_log_entries_are_missing() {
     ManualMember.join(n1, n2);
     runObserver(SOON);
     listener.clear();

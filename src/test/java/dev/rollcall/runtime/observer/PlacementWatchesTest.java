@@ -70,7 +70,7 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void an_observer_sees_the_successor_of_a_dead_leader_before_the_node_is_marked_failed() {
+  void an_observer_sees_the_new_leader_before_the_node_of_the_dead_leader_is_marked_failed() {
     CompletableFuture<Long> elected = election(n2).campaign();
     assertThat(leader()).isEqualTo("n3");
     ManualMember.timeUntil(elected::isDone, STEP, n1, n2);
@@ -133,7 +133,7 @@ class PlacementWatchesTest {
     assertThat(router.openWatches() - driverWatches).as("a name gets a free watch, and only one").isOne();
   }
 
-  /** Returns an observer whose round trips advance {@link #halfTrips}. */
+  /** Returns an observer whose store requests and replies are counted in {@link #halfTrips}. */
   private Router delayedRouter() {
     return new Router(new DelayedStore(store, () -> new Latency(Duration.ofNanos(2), Duration.ZERO), new Timer() {
       @Override
@@ -160,7 +160,7 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void a_lookup_takes_three_round_trips_whichever_watch_it_sets() {
+  void a_lookup_takes_three_round_trips_whether_it_sets_a_dedicated_or_a_shared_watch() {
     Router far = delayedRouter();
     Router.place(store, KEYS, REPORTS, n1);
     assertThat(roundTripsOf(() -> far.actors.locate(REPORTS))).isEqualTo(3);
@@ -169,7 +169,7 @@ class PlacementWatchesTest {
   }
 
   @Test
-  void reading_the_cluster_takes_three_round_trips_and_two_if_the_view_is_unchanged() {
+  void an_observer_reads_the_cluster_state_in_three_round_trips_or_in_two_if_the_view_is_unchanged() {
     Router far = delayedRouter();
     assertThat(roundTripsOf(far.driver::read)).isEqualTo(3);
     assertThat(roundTripsOf(far.driver::read)).isEqualTo(2);

@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** The parts of an observer without their threads, in virtual time. */
+/** A test fixture that runs the components of an observer without threads, in virtual time. */
 final class Router {
   static final Keys KEYS = new Keys("test");
 
@@ -63,7 +63,7 @@ final class Router {
     return watches.stream().filter(watch -> !watch.isDone()).count();
   }
 
-  /** Advances the clock without running the observer's driver. */
+  /** Advances the clock without letting the observer poll. */
   void pass(Duration time) {
     nowNanos = Math.addExact(nowNanos, time.toNanos());
   }

@@ -100,7 +100,7 @@ class WatchBudgetTest {
   }
 
   @Test
-  void an_election_beyond_the_watch_budget_is_polled_for_changes() {
+  void an_observer_polls_an_election_for_changes_if_its_watch_budget_is_exhausted() {
     Election reports = n1.driver().election("reports");
     n1.advanceUntilDone(reports.campaign());
     Router router = new Router(store, new Budget(2));

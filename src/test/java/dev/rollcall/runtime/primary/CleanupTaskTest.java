@@ -108,7 +108,7 @@ class CleanupTaskTest {
 
   /** A node has no record while it waits out its rejoin delay. */
   @Test
-  void the_failure_count_of_a_node_without_a_record_is_kept_for_twice_the_maximum_rejoin_delay() {
+  void a_failure_count_is_kept_for_twice_the_maximum_rejoin_delay_after_the_node_record_is_gone() {
     ManualMember hasty = member("n0", Duration.ofSeconds(10));
     n1.driver().leave();
     n1.advance(STEP);
@@ -150,7 +150,7 @@ class CleanupTaskTest {
   }
 
   @Test
-  void the_election_counter_of_a_dead_leader_is_removed_after_its_elections_fail_over() {
+  void the_stored_count_of_elections_led_by_a_dead_member_is_removed_after_they_fail_over() {
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
     timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);

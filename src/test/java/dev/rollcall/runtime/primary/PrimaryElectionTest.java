@@ -63,7 +63,10 @@ class PrimaryElectionTest {
     return ManualMember.timeUntil(() -> isPrimary(member), TICK, member);
   }
 
-  /** Returns how long one of three candidates, running alone, takes to be elected after {@code left} primaries left. */
+  /**
+   * Makes {@code left} primaries leave in turn, then runs only the given one of the three remaining members, and
+   * returns how long it takes to become primary.
+   */
   private static Duration timeToSucceed(int candidate, int left) {
     List<ManualMember> members = new ArrayList<>(List.of(new PrimaryElectionTest().joined(probes(3 + left))));
     for (int i = 0; i < left; i++) {
@@ -89,7 +92,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void members_that_are_not_next_in_line_read_a_resignation_only_after_the_successor_is_elected() {
+  void members_that_are_not_next_in_line_see_a_resignation_only_after_the_new_primary_is_elected() {
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", store);
@@ -139,7 +142,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_candidate_behind_hundreds_of_others_waits_only_a_short_random_time() {
+  void a_candidate_for_primary_with_hundreds_of_candidates_ahead_of_it_waits_only_a_short_random_time() {
     Duration shortest = timeOfTheLast(0);
     assertThat(shortest).isBetween(
         SLOT.multipliedBy(PrimaryElection.IN_ORDER), SLOT.multipliedBy(PrimaryElection.IN_ORDER + 1));
@@ -163,7 +166,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_primary_that_reaches_exactly_half_of_the_nodes_keeps_its_role_and_reports_no_quorum() {
+  void a_primary_that_reaches_exactly_half_of_the_nodes_stays_primary_but_reports_that_it_lacks_a_quorum() {
     SwitchedProbes[] probes = probes(4);
     ManualMember[] members = joined(probes);
     probes[0].cutFrom("n3", "n4");
@@ -179,7 +182,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_primary_that_reaches_half_of_the_nodes_resigns_as_soon_as_one_of_them_has_left() {
+  void a_primary_that_reaches_only_half_of_the_nodes_resigns_as_soon_as_a_reachable_node_has_left() {
     SwitchedProbes[] probes = probes(4);
     ManualMember[] members = joined(probes);
     probes[0].cutFrom("n3", "n4");
@@ -191,7 +194,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_primary_that_reaches_half_of_the_nodes_resigns_when_one_of_them_starts_draining() {
+  void a_primary_that_reaches_only_half_of_the_nodes_resigns_when_a_reachable_node_starts_draining() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", store, ManualMember.SETTINGS, probes);
     ManualMember n2 = leavesSlowly("n2");
@@ -206,7 +209,7 @@ class PrimaryElectionTest {
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1).doesNotContain(n1, n2);
   }
 
-  /** Each member probes only a few peers, so the minority does not know at first that it is one. */
+  /** Each member probes only a few peers, so it does not know at first that it is on the minority side. */
   @Test
   void the_minority_side_of_a_partition_elects_no_primary() {
     SwitchedProbes[] probes = probes(9);
@@ -245,7 +248,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_primary_is_elected_soon_after_a_partition_without_any_quorum_heals() {
+  void a_primary_is_elected_soon_after_the_end_of_a_partition_in_which_no_side_had_a_quorum() {
     SwitchedProbes[] probes = probes(3);
     ManualMember[] members = joined(probes);
     for (SwitchedProbes each : probes) {
@@ -300,7 +303,7 @@ class PrimaryElectionTest {
   void a_candidate_does_not_wait_for_candidates_that_died_with_the_primary() {
     ManualMember[] members = joined(probes(5));
     ManualMember n4 = members[3];
-    // Run only the others, so that n4 sees all their last heartbeats in the same poll.
+    // Run all members except n4, so that n4 then sees all their last heartbeats in the same poll.
     ManualMember.advance(POLL, members[0], members[1], members[2], members[4]);
     List<Long> times = new ArrayList<>();
     n4.listener().onEvent(event -> {
@@ -391,7 +394,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_candidate_without_a_quorum_is_elected_within_a_slot_after_the_unreachable_peers_leave() {
+  void a_candidate_without_a_quorum_is_elected_within_one_election_slot_after_the_unreachable_peers_leave() {
     SwitchedProbes[] probes = probes(4);
     ManualMember[] members = joined(probes);
     probes[1].cutFrom("n3", "n4");
@@ -407,7 +410,7 @@ class PrimaryElectionTest {
 
   /** Leaving members answer probes and are in the view, but do not count towards the quorum. */
   @Test
-  void a_candidate_whose_majority_depends_on_leaving_members_is_refused_and_retries_once_per_poll() {
+  void a_candidate_that_has_a_majority_only_by_counting_leaving_members_is_refused_and_retries_each_poll() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = leavesSlowly("n2");
@@ -424,7 +427,7 @@ class PrimaryElectionTest {
   }
 
   @Test
-  void a_candidate_checks_frequently_for_missing_probe_answers_and_then_backs_off() {
+  void a_candidate_awaiting_probe_answers_checks_for_them_frequently_at_first_and_then_backs_off() {
     SwitchedProbes[] probes = probes(12);
     Arrays.stream(probes).forEach(SwitchedProbes::reportOnlyProbedPeers);
     ManualMember[] members = joined(probes);
@@ -454,7 +457,7 @@ class PrimaryElectionTest {
     assertThat(members[1].runs() - before).isLessThan(30);
   }
 
-  /** The member skips its election slot, because few others detect the silent primary at the same time. */
+  /** The member does not wait for its turn, because few others detect the primary's failure at the same time. */
   @Test
   void a_member_that_detects_a_silent_primary_campaigns_immediately() {
     for (int finder = 1; finder < 4; finder++) {
@@ -466,7 +469,7 @@ class PrimaryElectionTest {
       ManualMember first = members[finder];
       ManualMember[] others = IntStream.of(1, 2, 3).filter(i -> members[i] != first).mapToObj(i -> members[i])
           .toArray(ManualMember[]::new);
-      // The others see the last heartbeat of n1 a little later.
+      // The other members see n1's last heartbeat slightly later than the member under test.
       ManualMember.advance(POLL, members[0]);
       ManualMember.timeUntil(() -> first.listener().events().contains("suspected n1"), TICK,
           Stream.concat(Stream.of(first), Arrays.stream(others)).toArray(ManualMember[]::new));

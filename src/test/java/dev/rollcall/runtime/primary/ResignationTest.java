@@ -72,7 +72,7 @@ class ResignationTest {
     assertThat(members).filteredOn(ResignationTest::isPrimary).hasSize(1).doesNotContain(n1);
     for (int i = 1; i < 3; i++) {
       members[i].driver().leave();
-      // A leaving primary waits one election slot for a successor.
+      // A leaving primary waits one election slot (the delay between candidates) for a new primary to be elected.
       ManualMember.advanceInSteps(TICK, SLOT.multipliedBy(2), members);
     }
     assertThat(n1.driver().process().view().size()).isEqualTo(1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests members that answer probes but send none, as during a rolling activation of probes. */
+/** Tests members that answer probes but send none, as happens while probes are enabled node by node. */
 class AnsweringOnlyTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofSeconds(2), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(4), 1, 4);
@@ -43,7 +43,7 @@ class AnsweringOnlyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
-  void failover_works_with_any_mix_of_probing_and_answer_only_members(int asking) throws Exception {
+  void failover_works_with_any_mix_of_members_that_send_probes_and_members_that_only_answer_them(int asking) throws Exception {
     List<String> names = List.of("a", "b", "c");
     for (int i = 0; i < names.size(); i++) {
       joins(names.get(i), i < asking ? ASKING : ASKING.answeringOnly());

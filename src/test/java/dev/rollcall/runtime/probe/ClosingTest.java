@@ -36,7 +36,7 @@ class ClosingTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void closing_at_any_moment_releases_the_port_and_the_thread(long seed) throws IOException {
+  void closing_the_probe_service_at_any_moment_releases_its_port_and_its_thread(long seed) throws IOException {
     String run = Seeds.announce("closing", seed);
     Random random = new Random(seed);
     try (Members members = new Members(); FakePeer silent = FakePeer.silent()) {
@@ -60,7 +60,7 @@ class ClosingTest {
   }
 
   @Test
-  void closed_probes_have_no_results_answer_no_peer_and_ignore_calls() throws IOException {
+  void a_closed_probe_service_has_no_results_and_ignores_both_incoming_probes_and_method_calls() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A);
       TcpProbes b = members.joined(B);
@@ -80,7 +80,7 @@ class ClosingTest {
   }
 
   @Test
-  void closing_completes_on_an_interrupted_thread_and_preserves_the_interrupt() throws IOException {
+  void the_probe_service_closes_on_an_interrupted_thread_and_preserves_the_interrupt() throws IOException {
     TcpProbes a = TcpProbes.open(A, Members.CLUSTER, Members.settings());
     Thread.currentThread().interrupt();
     a.close();
@@ -147,7 +147,7 @@ class ClosingTest {
   }
 
   @Test
-  void probes_do_not_start_without_a_secret() {
+  void the_probe_service_does_not_start_without_a_shared_secret() {
     assertThatIllegalArgumentException().isThrownBy(() -> TcpProbes.open(A, "c", ProbeSettings.at("127.0.0.1", 0)))
         .withMessageContaining("secret is missing").withMessageContaining("withoutAuthentication");
   }

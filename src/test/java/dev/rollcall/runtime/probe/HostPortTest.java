@@ -33,7 +33,7 @@ class HostPortTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "256.0.0.1", "1.2.3", "1.2.3.4.5", "1.2.3.4.", "999", "fd00"})
-  void a_host_that_is_not_an_ip_literal_is_treated_as_a_name(String host) {
+  void a_host_that_is_not_an_ip_literal_is_treated_as_a_dns_name(String host) {
     assertThat(new HostPort(host, 1).literal()).isEmpty();
   }
 

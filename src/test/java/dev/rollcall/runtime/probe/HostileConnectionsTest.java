@@ -118,7 +118,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void a_connection_closed_mid_frame_is_counted_as_cut_off() throws IOException {
+  void a_connection_closed_in_the_middle_of_a_frame_is_counted_under_the_refusal_reason_cut_off() throws IOException {
     TcpProbes b = members.joined(B, Members.longTimeouts());
     for (int length = 0; length < PROBE.length; length += 7) {
       try (RawClient client = new RawClient(b)) {
@@ -141,7 +141,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void idle_connections_cannot_lock_out_members() throws IOException {
+  void idle_connections_to_the_probe_port_cannot_block_the_probes_of_members() throws IOException {
     TcpProbes b = members.joined(B, Members.longTimeouts().withMaxConnections(4, 50));
     TcpProbes a = members.joined(A);
     List<RawClient> idle = new ArrayList<>();

@@ -102,7 +102,7 @@ class ImpostorTest {
   }
 
   @Test
-  void an_answer_from_another_node_is_rejected() throws IOException {
+  void a_probe_answer_from_a_node_other_than_the_probed_one_is_rejected() throws IOException {
     assertRejected(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, probe.cluster(), C, probe.from()));
   }
@@ -132,7 +132,7 @@ class ImpostorTest {
   }
 
   @Test
-  void an_echoed_probe_is_not_accepted_as_an_answer() throws IOException {
+  void a_probe_request_echoed_back_to_its_sender_is_not_accepted_as_an_answer() throws IOException {
     assertRejected(ProbeRefusal.MALFORMED, probe -> probe);
     assertRejected(ProbeRefusal.MALFORMED, probe -> new ProbeFrame(
         ProbeFrame.Kind.PROBE, probe.nonce(), 1, probe.cluster(), probe.to(), probe.from()));
@@ -178,7 +178,7 @@ class ImpostorTest {
 
   /** A control test, which shows that replay protection depends on the nonce. */
   @Test
-  void a_replayed_answer_is_accepted_if_nonces_repeat() throws IOException {
+  void a_replayed_probe_answer_is_accepted_if_the_prober_is_made_to_reuse_its_nonce() throws IOException {
     ProbeEnvironment real = environment(1);
     RandomGenerator same = () -> 4;
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(),

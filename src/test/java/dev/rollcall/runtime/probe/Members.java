@@ -42,7 +42,7 @@ final class Members implements AutoCloseable {
     return new ProbeEnvironment(real.clock(), new SplittableRandom(seed), real.nonces(), real.names());
   }
 
-  /** Opens the probes of a node and marks it as joined, so that it answers. */
+  /** Starts a node's probe service and marks the node as joined, so that it answers probes. */
   TcpProbes joined(NodeId node, ProbeSettings settings) throws IOException {
     TcpProbes probes = open(node, CLUSTER, settings, environment(1));
     probes.become(1);

@@ -85,7 +85,7 @@ class NamesTest {
   }
 
   @Test
-  void peers_with_cached_or_literal_addresses_are_probed_while_all_lookups_hang() throws IOException {
+  void peers_with_cached_or_literal_addresses_are_probed_while_all_dns_lookups_hang() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
     TcpProbes a = withResolver(host -> host.startsWith("slow") ? hang() : InetAddress.getLoopbackAddress());
@@ -166,7 +166,7 @@ class NamesTest {
   }
 
   @Test
-  void a_lookup_that_throws_an_error_is_retried() throws IOException {
+  void a_dns_lookup_that_throws_an_error_is_retried() throws IOException {
     AtomicInteger lookups = new AtomicInteger();
     TcpProbes b = members.joined(B);
     TcpProbes a = withResolver(host -> {

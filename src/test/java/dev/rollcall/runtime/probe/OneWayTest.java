@@ -37,7 +37,7 @@ class OneWayTest {
   }
 
   @Test
-  void a_member_that_advertises_a_closed_port_sees_its_peers_as_unreachable_until_corrected() throws IOException {
+  void a_member_that_advertises_a_closed_port_sees_its_peers_as_unreachable_until_its_address_is_fixed() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));
@@ -52,7 +52,7 @@ class OneWayTest {
   }
 
   @Test
-  void a_peer_that_stops_probing_no_longer_reports_one_way_connectivity() throws IOException {
+  void a_peer_stops_reporting_one_way_connectivity_once_it_no_longer_probes_this_node() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));
@@ -89,7 +89,7 @@ class OneWayTest {
   }
 
   @Test
-  void a_peer_becomes_unreachable_after_two_consecutive_one_way_answers() throws IOException {
+  void a_peer_becomes_unreachable_after_two_consecutive_answers_that_report_one_way_connectivity() throws IOException {
     TcpProbes a = members.joined(A, SLOW);
     try (FakePeer b = answering(List.of(
         ProbeFrame.Kind.ANSWER, ProbeFrame.Kind.ONE_WAY_ANSWER, ProbeFrame.Kind.ANSWER,
@@ -104,7 +104,7 @@ class OneWayTest {
   }
 
   @Test
-  void a_process_still_sees_its_peer_as_reachable_after_its_own_pause() throws IOException {
+  void a_process_that_resumes_from_a_pause_still_sees_its_peer_as_reachable() throws IOException {
     TcpProbes b = members.joined(B, SLOW);
     AtomicReference<CountDownLatch> pause = new AtomicReference<>(new CountDownLatch(0));
     RandomGenerator jitter = () -> {
@@ -138,7 +138,10 @@ class OneWayTest {
     }
   }
 
-  /** This is how an older release handles a one-way answer: as no answer, which has the intended effect. */
+  /**
+   * Older versions do not know the answer that reports one-way connectivity. They treat it as no answer, so the peer
+   * counts as unreachable, as intended.
+   */
   @Test
   void an_answer_of_an_unknown_kind_counts_as_no_answer() throws IOException {
     TcpProbes a = members.joined(A);

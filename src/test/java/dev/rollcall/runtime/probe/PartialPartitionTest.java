@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PartialPartitionTest {
 
   @Test
-  void two_members_with_a_cut_link_lose_each_other_but_still_reach_a_third() throws IOException {
+  void two_members_whose_link_is_cut_cannot_reach_each_other_but_still_reach_a_third() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A);
       TcpProbes b = members.joined(B);

@@ -28,7 +28,7 @@ class ProbeScheduleTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void initial_probes_are_spread_over_two_milliseconds_per_peer(long seed) {
+  void the_first_probes_are_spread_over_a_window_of_two_milliseconds_times_the_number_of_peers(long seed) {
     String run = Seeds.announce("pace", seed);
     ProbeSchedule schedule = new ProbeSchedule(INTERVAL, new SplittableRandom(seed));
     int[] ofTen = new int[20];
@@ -39,7 +39,7 @@ class ProbeScheduleTest {
   }
 
   @Test
-  void the_probe_interval_grows_beyond_a_thousand_peers() {
+  void the_probe_interval_is_lengthened_when_there_are_more_than_a_thousand_peers() {
     ProbeSchedule twoSeconds = new ProbeSchedule(2_000_000_000L, () -> 0);
     assertThat(twoSeconds.of(1_000).pauseNanos()).isEqualTo(twoSeconds.pauseNanos());
     assertThat(twoSeconds.of(10_000).pauseNanos()).isEqualTo(10 * twoSeconds.pauseNanos());

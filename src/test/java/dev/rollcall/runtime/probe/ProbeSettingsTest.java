@@ -18,7 +18,7 @@ class ProbeSettingsTest {
   }
 
   @Test
-  void each_setting_can_be_changed_independently() {
+  void each_probe_setting_can_be_changed_independently() {
     assertThat(some.withAdvertised("a:1").withSecret(Members.SECRET).answeringOnly()
         .withTimes(Duration.ofSeconds(4), Duration.ofSeconds(3)).withMaxConnections(5, 6))
         .isEqualTo(new ProbeSettings("10.0.0.5", 7411, Optional.of("a:1"),
@@ -27,7 +27,7 @@ class ProbeSettingsTest {
   }
 
   @Test
-  void a_setting_out_of_range_is_rejected_with_its_name() {
+  void the_error_for_a_probe_setting_that_is_out_of_range_names_the_setting() {
     assertRefused(() -> ProbeSettings.at("h", -1), "port is -1, but must be 0 to 65535");
     assertRefused(() -> ProbeSettings.at("h", 65536), "port is 65536, but must be 0 to 65535");
     assertRefused(() -> some.withAdvertised("nowhere"), "advertised is nowhere, but must be host:port");

@@ -76,7 +76,7 @@ class ProbesPageTest {
   }
 
   @Test
-  void unauthenticated_probes_are_signed_with_the_documented_key() {
+  void with_authentication_disabled_probes_are_signed_with_the_documented_fixed_key() {
     Matcher matcher = Pattern.compile("the key is the ASCII text `([^`]+)`").matcher(formats.text());
     assertThat(matcher.find()).isTrue();
     assertThat(Members.secret(matcher.group(1))).isEqualTo(ProbeSecret.NONE);

@@ -26,7 +26,7 @@ final class RawClient implements AutoCloseable {
     try {
       socket.getOutputStream().write(bytes);
     } catch (SocketException e) {
-      // The next read detects the closed connection.
+      // Ignore the failed write: the next read detects that the server has closed the connection.
     }
   }
 

@@ -155,7 +155,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void an_answer_only_member_sends_no_probes() throws IOException {
+  void a_member_configured_only_to_answer_probes_sends_none() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B, Members.settings().answeringOnly());
     a.probe(Map.of(B, b.address()));

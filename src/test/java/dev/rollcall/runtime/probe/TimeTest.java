@@ -32,7 +32,7 @@ class TimeTest {
     members.close();
   }
 
-  /** Opens probes on the manual clock without jitter: the first starts immediately, the rest once per interval. */
+  /** Starts a probe service on the manual clock, without jitter: it probes immediately, then once per interval. */
   private TcpProbes open(NodeId node) throws IOException {
     ProbeEnvironment real = ProbeEnvironment.real();
     TcpProbes probes = members.open(node, Members.CLUSTER, Members.settings().withTimes(INTERVAL, TIMEOUT),
@@ -118,7 +118,7 @@ class TimeTest {
   }
 
   @Test
-  void sending_single_bytes_does_not_extend_the_connection_timeout() throws IOException {
+  void a_client_cannot_extend_its_connection_timeout_by_sending_one_byte_at_a_time() throws IOException {
     TcpProbes b = open(B);
     Handshake a = Members.handshake(A, 1);
     byte[] probe = a.encode(a.request(B));
@@ -135,7 +135,7 @@ class TimeTest {
   }
 
   @Test
-  void an_answered_connection_is_not_counted_as_timed_out_later() throws IOException {
+  void a_connection_whose_probe_was_answered_is_not_counted_as_timed_out_later() throws IOException {
     TcpProbes b = open(B);
     assertAnswered(b);
     advance(b, TIMEOUT.plus(TICK), Map.of());

@@ -39,7 +39,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void the_queue_reports_the_time_until_the_next_deadline() {
+  void the_timer_queue_reports_the_time_until_the_next_deadline() {
     assertThat(timers.nanosToNext(5)).isEqualTo(Long.MAX_VALUE);
     at(10, "one");
     assertThat(timers.nanosToNext(4)).isEqualTo(6);

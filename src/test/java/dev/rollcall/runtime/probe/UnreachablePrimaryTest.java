@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a primary that can connect to its peers but receives no connections. Each member watches one successor. */
+/** Tests a primary that can connect to its peers but receives no connections. Each member monitors only one peer. */
 class UnreachablePrimaryTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofSeconds(2), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(4), 1, 1);

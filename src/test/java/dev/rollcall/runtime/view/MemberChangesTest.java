@@ -49,7 +49,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void a_leave_and_a_rejoin_between_two_polls_are_both_delivered() {
+  void a_listener_is_notified_of_both_a_leave_and_a_rejoin_that_occur_between_two_polls() {
     restart(n2);
     n1.advance(SOON);
     assertThat(n1.listener().events())
@@ -58,7 +58,7 @@ class MemberChangesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT5M"})
-  void a_failure_and_a_rejoin_between_two_polls_are_both_delivered(Duration rejoinDelay) {
+  void a_listener_is_notified_of_both_a_failure_and_a_rejoin_that_occur_between_two_polls(Duration rejoinDelay) {
     ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS.withRejoinDelay(rejoinDelay));
     join(next);
     n1.advance(SOON);
@@ -72,7 +72,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void a_dead_node_is_reported_as_failed_while_its_next_process_is_still_joining() {
+  void a_dead_node_is_reported_as_failed_even_while_its_restarted_process_is_still_joining() {
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).fail(n2.context().self()));
     SwitchedProbes probes = new SwitchedProbes();
     probes.cutFrom("n1");
@@ -95,10 +95,10 @@ class MemberChangesTest {
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
-  /** An earlier release does not record that a node left gracefully. */
+  /** Older Rollcall versions do not record that a node left gracefully. */
   @ParameterizedTest
   @ValueSource(strings = {"PT1H", "P2D"})
-  void a_departed_node_of_an_earlier_release_is_reported_as_failed_only_if_it_failed_recently(Duration ago) {
+  void a_departed_node_that_ran_an_older_version_is_reported_as_failed_only_if_it_has_a_recent_failure(Duration ago) {
     NodeId node = n2.context().self();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.failures(node), new Failures(1, -ago.toMillis()).encode());

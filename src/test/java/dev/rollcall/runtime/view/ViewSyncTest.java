@@ -77,7 +77,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void after_a_long_outage_primary_lost_is_delivered_before_lease_regained() {
+  void after_a_long_outage_the_primary_lost_event_is_delivered_before_the_lease_regained_event() {
     ManualMember.join(n1);
     n1.listener().clear();
     link.cut();
@@ -110,8 +110,8 @@ class ViewSyncTest {
   }
 
   @Test
-  void without_watches_a_member_sees_a_new_view_within_a_refresh_and_a_new_primary_within_a_poll() {
-    // The probes later deny this member a quorum, so that it cannot find the primary by campaigning.
+  void without_watches_a_new_view_is_seen_within_the_refresh_interval_and_a_new_primary_within_one_poll() {
+    // This member's probes are cut later, so it has no quorum and cannot learn of the new primary by campaigning.
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember deaf = new ManualMember("n0", link, ManualMember.SETTINGS, probes);
     link.watches(watch -> new CompletableFuture<>());
@@ -189,7 +189,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_primary_replaced_during_a_pause_delivers_primary_lost_before_lease_regained() {
+  void a_primary_replaced_while_paused_gets_the_primary_lost_event_before_the_lease_regained_event() {
     pauseN1UntilReplaced();
     n1.advance(SOON);
     assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
@@ -197,7 +197,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_former_primary_that_sees_its_successor_before_renewing_its_lease_delivers_each_event_once() {
+  void a_former_primary_that_sees_the_new_primary_before_renewing_its_lease_delivers_each_event_once() {
     pauseN1UntilReplaced();
     NodeId self = NodeId.of("n1");
     Keys keys = new Keys("test");
@@ -250,7 +250,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_member_delivers_its_own_failure_and_rejoin_even_if_watches_failed_meanwhile() {
+  void a_member_notifies_its_listener_of_its_own_failure_and_rejoin_even_if_watches_failed_meanwhile() {
     ManualMember.join(n1, n2);
     link.onCall(call -> {
       if (call.name().equals("watch")) {
@@ -273,7 +273,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_primary_that_resigns_delivers_primary_lost_immediately_even_if_watches_are_lost() {
+  void a_primary_that_resigns_gets_the_primary_lost_event_immediately_even_if_watches_never_fire() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember alone = new ManualMember("n0", link, NO_REFRESH, probes);
     ManualMember.join(alone, n2);

@@ -118,7 +118,7 @@ public final class ChildJvm implements AutoCloseable {
 
   /** Sends SIGTERM, waits for the process to exit, and returns its output. */
   public List<String> terminate() throws InterruptedException {
-    // Use the handle, because Process.destroy would also close the output stream.
+    // Use the ProcessHandle, because Process.destroy would also close the stream with the child's output.
     assertThat(process.toHandle().destroy()).isTrue();
     assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s exits; output so far: %s", name, end()).isTrue();
     reader.join();

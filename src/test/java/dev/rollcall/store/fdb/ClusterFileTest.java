@@ -36,12 +36,12 @@ class ClusterFileTest {
   }
 
   @Test
-  void the_installed_cluster_file_is_the_fallback() {
+  void the_system_wide_cluster_file_is_used_if_no_other_is_found() {
     assertThat(ClusterFile.defaultFile(null, workingDirectory, installed)).hasValue(installed);
   }
 
   @Test
-  void the_search_is_left_to_the_client_if_no_cluster_file_exists() {
+  void the_cluster_file_search_is_left_to_the_foundationdb_client_if_no_default_file_exists() {
     assertThat(ClusterFile.defaultFile(null, workingDirectory, etc.resolve("missing"))).isEmpty();
   }
 }

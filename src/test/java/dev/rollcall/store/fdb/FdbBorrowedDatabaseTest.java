@@ -37,7 +37,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void an_unknown_commit_is_resolved_despite_a_saturated_executor() {
+  void an_unknown_commit_outcome_is_resolved_even_if_the_executor_of_the_database_is_saturated() {
     open(SATURATED);
     store.pending().add(store.pending().newMark());
     StoreFixture.commit(store, t -> t.set(A, ONE));
@@ -45,7 +45,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void a_watch_fires_despite_a_saturated_executor() {
+  void a_watch_fires_even_if_the_executor_of_the_database_is_saturated() {
     open(SATURATED);
     CompletableFuture<Void> watch;
     try (Transaction transaction = store.begin()) {
@@ -57,13 +57,13 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void a_fenced_call_returns_despite_a_saturated_executor() {
+  void a_transaction_with_a_fencing_check_completes_even_if_the_executor_of_the_database_is_saturated() {
     open(SATURATED);
     assertThat(store.<String>callFenced(view -> view.get(A), transaction -> "done")).isEqualTo("done");
   }
 
   @Test
-  void a_directory_lookup_completes_despite_a_saturated_executor() {
+  void a_directory_lookup_completes_even_if_the_executor_of_the_database_is_saturated() {
     open(SATURATED);
     FdbOptions missing = FdbOptions.DEFAULT.withExistingDirectory("rollcall-test-" + UUID.randomUUID());
     assertThatExceptionOfType(DirectoryMissingException.class).isThrownBy(() -> FdbStore.open(database, missing));
@@ -81,7 +81,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void a_stale_snapshot_read_is_not_cached_if_read_your_writes_is_disabled_twice() {
+  void a_stale_snapshot_read_is_not_cached_if_the_database_disables_snapshot_read_your_writes_twice() {
     open(Runnable::run);
     database.options().setSnapshotRywDisable();
     database.options().setSnapshotRywDisable();

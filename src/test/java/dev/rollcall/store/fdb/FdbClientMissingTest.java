@@ -36,7 +36,7 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void without_fdb_java_the_embedded_store_works_and_the_fdb_store_names_the_dependency() throws Exception {
+  void without_the_java_binding_the_embedded_store_works_and_the_fdb_store_reports_the_missing_dependency() throws Exception {
     List<String> output;
     try (ChildJvm child = ChildJvm.start(Main.class, ChildJvm.classPathWithout(FDB_JAVA), Map.of())) {
       output = child.finish();
@@ -48,7 +48,7 @@ class FdbClientMissingTest {
         .contains("com/apple/foundationdb/", "org.foundationdb:fdb-java"));
   }
 
-  /** Also accepts a successful open, because the native client may be installed in a system library directory. */
+  /** The test also passes if the store opens, because the native client may be in a system library directory. */
   @Test
   void a_missing_native_client_is_reported_with_installation_advice() throws Exception {
     List<String> output;

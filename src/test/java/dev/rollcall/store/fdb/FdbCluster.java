@@ -32,7 +32,7 @@ public final class FdbCluster implements ExecutionCondition {
   private static final List<Bytes> USED = new ArrayList<>();
   private static final Set<String> SAID = ConcurrentHashMap.newKeySet();
 
-  /** Runs a test class once per available store. Its constructor takes a {@link Place}. */
+  /** Runs a test class once per available store implementation, passed to its constructor as a {@link Place}. */
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedClass
@@ -94,7 +94,7 @@ public final class FdbCluster implements ExecutionCondition {
     return ConditionEvaluationResult.disabled("not run: FDB_CLUSTER_FILE is not set, so there is no FoundationDB");
   }
 
-  /** Prints a line once. */
+  /** Prints the line unless it has already been printed. */
   public static void say(String line) {
     if (SAID.add(line)) {
       System.out.println(line);

@@ -25,7 +25,7 @@ class FdbErrorPredicatesTest {
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void maybe_committed_errors_map_to_an_unknown_outcome(FdbErrors error) {
+  void errors_that_foundationdb_classifies_as_maybe_committed_map_to_an_unknown_outcome(FdbErrors error) {
     if (new FDBException("", error.code()).isMaybeCommitted()) {
       assertThat(FdbErrors.duringCommit(error.code())).isIn(MAYBE);
     }
@@ -33,7 +33,7 @@ class FdbErrorPredicatesTest {
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void not_committed_errors_never_map_to_an_unknown_outcome(FdbErrors error) {
+  void errors_that_foundationdb_classifies_as_not_committed_never_map_to_an_unknown_outcome(FdbErrors error) {
     if (new FDBException("", error.code()).isRetryableNotCommitted()) {
       assertThat(FdbErrors.duringCommit(error.code())).isIn(Meaning.UNAPPLIED, Meaning.CONFLICT);
     }

@@ -38,7 +38,7 @@ class FdbErrorsTest {
   }
 
   @Test
-  void an_unlisted_commit_error_means_that_the_commit_may_be_in_flight() {
+  void a_commit_error_missing_from_the_error_table_means_that_the_commit_may_still_be_in_flight() {
     assertThat(FdbErrors.duringCommit(UNLISTED)).isEqualTo(Meaning.IN_FLIGHT);
     assertThat(FdbErrors.duringRead(UNLISTED)).isEqualTo(Meaning.UNAPPLIED);
   }
@@ -56,7 +56,7 @@ class FdbErrorsTest {
   }
 
   @Test
-  void only_foundationdb_errors_are_translated() {
+  void only_foundationdb_errors_are_translated_to_store_exceptions() {
     FDBException error = new FDBException("it says", UNLISTED);
     assertThat(FdbErrors.cause(new CompletionException(error))).isSameAs(error);
     CompletionException other = new CompletionException(new IllegalStateException("a bug"));

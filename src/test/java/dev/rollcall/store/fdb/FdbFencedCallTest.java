@@ -12,7 +12,7 @@ class FdbFencedCallTest {
   private final FdbStore store = database.store();
 
   @Test
-  void the_exception_of_a_stale_fence_propagates_unwrapped() {
+  void a_fenced_call_propagates_the_exception_of_a_failed_fence_check_without_wrapping_it() {
     IllegalStateException stale = new IllegalStateException("the term is over");
     assertThatThrownBy(() -> store.callFenced(view -> {
       throw stale;
@@ -21,7 +21,7 @@ class FdbFencedCallTest {
   }
 
   @Test
-  void a_conflict_retries_both_the_fence_check_and_the_work() {
+  void after_a_conflict_a_fenced_call_repeats_both_the_fence_check_and_the_transaction_body() {
     database.failsCommitsWith(FdbErrors.NOT_COMMITTED.code());
     int[] checks = {0};
     int result = store.callFenced(view -> checks[0]++, transaction -> checks[0] * 10);

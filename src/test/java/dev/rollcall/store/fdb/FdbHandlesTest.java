@@ -114,7 +114,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void conflicting_network_settings_are_rejected_with_both_values() {
+  void opening_a_second_store_with_different_network_settings_fails_with_an_error_that_shows_both() {
     FdbOptions place = FdbCluster.freshPlace();
     FdbStore.open(place).close();
     FdbNetwork other = FdbNetwork.DEFAULT.withApiVersion(710);
@@ -160,7 +160,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void requiring_an_existing_directory_does_not_create_it() {
+  void opening_a_store_that_requires_an_existing_directory_fails_instead_of_creating_the_directory() {
     String name = "rollcall-test-" + UUID.randomUUID();
     FdbOptions existing = FdbCluster.at(Bytes.EMPTY).withExistingDirectory(name, "place");
     assertThatExceptionOfType(DirectoryMissingException.class).isThrownBy(() -> FdbStore.open(existing))

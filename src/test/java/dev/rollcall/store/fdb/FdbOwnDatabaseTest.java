@@ -48,7 +48,7 @@ class FdbOwnDatabaseTest {
   }
 
   @Test
-  void stores_share_a_client_that_the_application_started() throws Exception {
+  void stores_reuse_a_foundationdb_client_that_the_application_has_already_started() throws Exception {
     try (ChildJvm child = ChildJvm.start(First.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).containsExactly("after the store: one",
           "refused: the application has started FoundationDB's client with API version 710, and this store asks for "
@@ -75,7 +75,7 @@ class FdbOwnDatabaseTest {
   }
 
   @Test
-  void setting_tls_logs_a_warning_only_after_the_network_has_started() throws Exception {
+  void setting_tls_options_logs_a_warning_only_if_the_foundationdb_network_has_already_started() throws Exception {
     try (ChildJvm child = ChildJvm.start(Late.class)) {
       assertThat(child.finish()).hasSize(2).startsWith("starting").last().asString()
           .contains("TLS configuration is ignored");

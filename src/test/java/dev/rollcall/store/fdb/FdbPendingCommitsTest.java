@@ -43,7 +43,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void successful_commits_have_distinct_conflict_keys_and_need_no_barrier() {
+  void successful_commits_each_have_their_own_read_conflict_key_and_need_no_barrier_transaction() {
     write();
     write();
     assertThat(database.transactions).hasSize(2);
@@ -51,9 +51,9 @@ class FdbPendingCommitsTest {
     assertThat(sent(0).calls).containsExactly("getReadVersion", "set", "commit", "close");
   }
 
-  /** The client ignores a conflict on a key that the transaction itself has cleared. */
+  /** FoundationDB's client ignores a read conflict on a key that the same transaction has cleared. */
   @Test
-  void a_transaction_that_clears_the_whole_store_keeps_its_conflict_key() {
+  void a_barrier_transaction_can_still_abort_a_timed_out_commit_that_clears_the_whole_store() {
     database.failsCommitsWith(TIMED_OUT);
     try (Transaction transaction = store.begin()) {
       transaction.clearRange(KeyRange.ALL);
@@ -74,7 +74,7 @@ class FdbPendingCommitsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1031, 1004, 1025, 1101, 1039, 1030, 1500})
-  void an_abandoned_commit_is_fenced_off_before_the_next_transaction(int code) {
+  void a_barrier_transaction_aborts_a_commit_that_may_still_be_in_flight_before_the_next_transaction(int code) {
     database.failsCommitsWith(code);
     assertThat(write()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(database.transactions).hasSize(1);
@@ -91,7 +91,7 @@ class FdbPendingCommitsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1021, 1022})
-  void an_unknown_commit_that_is_no_longer_in_flight_needs_no_barrier(int code) {
+  void a_commit_with_an_unknown_outcome_needs_no_barrier_transaction_if_it_is_no_longer_in_flight(int code) {
     database.failsCommitsWith(code);
     assertThat(write()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     write();
@@ -99,7 +99,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void a_speculative_transaction_begins_only_after_abandoned_commits_are_fenced_off() {
+  void a_speculative_transaction_begins_only_once_timed_out_commits_can_no_longer_be_applied() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
     write();
     assertThatExceptionOfType(StoreUnavailableException.class)
@@ -111,7 +111,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void a_conflict_needs_no_barrier_transaction() {
+  void a_commit_that_fails_with_a_conflict_is_not_followed_by_a_barrier_transaction() {
     database.failsCommitsWith(CONFLICT);
     assertThat(write()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
     write();
@@ -119,7 +119,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void no_transaction_begins_until_the_barrier_has_committed() {
+  void after_a_commit_times_out_no_transaction_begins_until_the_barrier_that_aborts_it_has_committed() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT, TIMED_OUT);
     write();
     for (int barriers = 1; barriers <= 2; barriers++) {
@@ -135,7 +135,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void one_barrier_fences_off_all_pending_commits() {
+  void a_single_barrier_transaction_aborts_all_timed_out_commits_that_are_still_in_flight() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
     try (Transaction one = store.begin(); Transaction other = store.begin()) {
       one.set(A, ONE);
@@ -148,7 +148,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void a_timed_out_read_only_transaction_needs_no_barrier() {
+  void a_read_only_transaction_that_times_out_is_not_followed_by_a_barrier_transaction() {
     database.failsCommitsWith(TIMED_OUT);
     try (Transaction transaction = store.begin()) {
       assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(transaction::commit);

@@ -63,7 +63,7 @@ class FdbShutdownTest {
   static final class Working {
     private Working() {}
 
-    /** @param args the prefix, and what the application does with its store */
+    /** @param args the store's key prefix, and the name of the scenario, such as "is closed early" */
     public static void main(String[] args) {
       Bytes prefix = Bytes.utf8(args[0]);
       String use = args[1];
@@ -95,7 +95,7 @@ class FdbShutdownTest {
   @ParameterizedTest(name = "a store {0}")
   @ValueSource(
       strings = {"is idle", "is closed early", "is closed in the hook", "has its own connection", "starts the client"})
-  void the_client_keeps_running_while_the_application_uses_it_in_a_shutdown_hook(String use) throws Exception {
+  void the_foundationdb_client_keeps_running_while_the_application_uses_it_in_a_shutdown_hook(String use) throws Exception {
     try (ChildJvm child = ChildJvm.start(Working.class, FdbCluster.freshPrefix().toUtf8(), use)) {
       assertThat(child.finish()).containsExactly("answered");
     }

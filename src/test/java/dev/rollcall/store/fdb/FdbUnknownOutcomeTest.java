@@ -31,7 +31,7 @@ class FdbUnknownOutcomeTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void an_unknown_commit_is_never_applied_after_the_next_transaction_begins(long seed) throws Exception {
+  void a_commit_with_an_unknown_outcome_is_never_applied_after_the_next_transaction_begins(long seed) throws Exception {
     String repeat = Seeds.announce("unknownCommit", seed);
     Random random = new Random(seed);
     try (Store store = FdbCluster.freshStore()) {

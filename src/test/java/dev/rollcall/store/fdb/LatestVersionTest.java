@@ -9,14 +9,14 @@ class LatestVersionTest {
   private final LatestVersion latest = new LatestVersion();
 
   @Test
-  void a_late_reply_does_not_lower_the_latest_version() {
+  void a_late_reply_with_an_older_database_version_does_not_lower_the_cached_latest_version() {
     latest.saw(20, before);
     latest.saw(10, before);
     assertThat(latest.get()).hasValue(20);
   }
 
   @Test
-  void a_lower_version_from_a_later_request_is_accepted_as_a_replaced_cluster() {
+  void a_later_request_may_lower_the_cached_version_because_the_database_may_have_been_replaced() {
     latest.saw(20, before);
     latest.saw(10, System.nanoTime() + 1);
     assertThat(latest.get()).hasValue(10);

@@ -50,7 +50,7 @@ class NetworkSetupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "max_backoff=1", "other_future_version_retry_delay=1"})
-  void the_retry_delay_knob_is_lowered_by_default(String variable) {
+  void network_setup_lowers_the_future_version_retry_delay_of_the_foundationdb_client_by_default(String variable) {
     environment = Map.of("FDB_NETWORK_OPTION_KNOB", variable);
     apply(FdbNetwork.DEFAULT, false);
     assertThat(values).containsExactly("future_version_retry_delay=0.002");
@@ -80,7 +80,7 @@ class NetworkSetupTest {
   }
 
   @Test
-  void tls_is_set_without_a_warning_before_the_network_starts() {
+  void tls_options_are_applied_without_a_warning_if_the_foundationdb_network_has_not_started() {
     owned = false;
     apply(WITH_TLS, true);
     assertThat(values).hasSize(3);
@@ -88,7 +88,7 @@ class NetworkSetupTest {
   }
 
   @Test
-  void each_setting_ignored_by_a_running_network_logs_a_warning() {
+  void a_warning_is_logged_for_each_setting_that_is_ignored_because_the_client_network_already_runs() {
     theApplicationHasStartedTheNetwork();
     apply(WITH_TLS.withTraceDirectory(SOME), true);
     assertThat(warnings).satisfiesExactly(
@@ -97,7 +97,7 @@ class NetworkSetupTest {
   }
 
   @Test
-  void external_clients_are_rejected_once_the_network_has_started() {
+  void external_client_libraries_are_rejected_once_the_foundationdb_network_has_started() {
     theApplicationHasStartedTheNetwork();
     assertThatIllegalArgumentException().isThrownBy(() -> apply(FdbNetwork.DEFAULT.withExternalClients(SOME), false))
         .withMessageContaining("already started");
@@ -117,7 +117,7 @@ class NetworkSetupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FDB_TLS_CA_FILE", "FDB_NETWORK_OPTION_TLS_CA_PATH", "FDB_TLS_VERIFY_PEERS"})
-  void tls_settings_from_the_environment_suppress_the_warning(String variable) {
+  void tls_settings_in_environment_variables_suppress_the_warning_about_missing_tls_settings(String variable) {
     environment = Map.of(variable, "some");
     apply(FdbNetwork.DEFAULT, true);
     assertThat(warnings).isEmpty();

@@ -37,7 +37,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void closing_the_last_store_does_not_stop_the_client_before_shutdown() {
+  void closing_the_last_store_does_not_stop_the_foundationdb_client_before_the_jvm_shuts_down() {
     close();
     assertThat(stops).isEmpty();
     hook.run();
@@ -45,7 +45,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void with_a_busy_store_the_hook_returns_and_the_client_stops_when_the_store_closes() {
+  void the_shutdown_hook_leaves_the_foundationdb_client_running_until_a_busy_store_is_closed() {
     CompletableFuture<Void> watch = connection.await(new CompletableFuture<>());
     hook.run();
     assertThat(stops).isEmpty();
@@ -56,7 +56,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void a_store_used_during_shutdown_keeps_the_client_running_until_it_is_closed() {
+  void a_store_used_during_shutdown_keeps_the_foundationdb_client_running_until_the_store_is_closed() {
     events.put(100L, () -> connection.await(CompletableFuture.completedFuture("an answer")));
     hook.run();
     assertThat(stops).isEmpty();
@@ -65,7 +65,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void the_client_stops_after_200_ms_if_all_open_stores_are_idle() {
+  void the_shutdown_hook_stops_the_foundationdb_client_after_200_ms_if_all_open_stores_are_idle() {
     connection.await(CompletableFuture.completedFuture("an answer"));
     hook.run();
     assertThat(stops).containsExactly(200L);
@@ -73,7 +73,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void an_idle_store_on_a_borrowed_database_keeps_the_client_running_until_it_is_closed() {
+  void an_idle_store_on_a_database_owned_by_the_application_delays_client_shutdown_until_the_store_closes() {
     Connection borrowed = new FakeDatabase(Connection::borrowed).connection;
     open.set(0, borrowed);
     hook.run();
@@ -84,7 +84,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void stopping_the_client_makes_a_pending_commit_unknown_and_rejects_further_calls() {
+  void stopping_the_client_gives_a_pending_commit_an_unknown_outcome_and_makes_further_calls_fail() {
     database.stopsDuringTheNextCommit();
     try (Transaction transaction = store.begin(); Transaction other = store.begin()) {
       transaction.set(A, ONE);
@@ -97,7 +97,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void stopping_the_client_fails_pending_watches_as_unavailable() {
+  void stopping_the_client_fails_pending_watches_with_a_store_unavailable_exception() {
     CompletableFuture<Void> watch = new OpenWatches(Runnable::run).open(connection.await(new CompletableFuture<>()));
     connection.stop();
     assertThat(watch).isCompletedExceptionally();

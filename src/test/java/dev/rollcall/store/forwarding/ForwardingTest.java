@@ -67,7 +67,7 @@ class ForwardingTest {
 
   @ParameterizedTest
   @MethodSource("storeMethods")
-  void every_store_method_reaches_the_delegate_through_the_hooks(Method method) throws Exception {
+  void a_forwarding_store_forwards_every_method_and_calls_its_subclass_hooks_for_each_new_transaction(Method method) throws Exception {
     Object[] arguments = arguments(method);
     Object result = method.invoke(store, arguments);
     switch (method.getName()) {
@@ -84,20 +84,20 @@ class ForwardingTest {
 
   @ParameterizedTest
   @MethodSource("transactionMethods")
-  void every_transaction_method_reaches_the_delegate_through_the_hook(Method method) throws Exception {
+  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_operation(Method method) throws Exception {
     assertForwarded(Transaction.class, transaction, method);
   }
 
   @ParameterizedTest
   @MethodSource("readMethods")
-  void every_snapshot_read_reaches_the_underlying_snapshot_through_the_hook(Method method) throws Exception {
+  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_snapshot_read(Method method) throws Exception {
     ReadView snapshot = transaction.snapshot();
     events.clear();
     assertForwarded(ReadView.class, snapshot, method);
   }
 
   @Test
-  void a_write_is_not_forwarded_if_the_hook_throws() {
+  void a_forwarding_transaction_does_not_forward_a_write_if_its_subclass_hook_throws() {
     ForwardingTransaction failing = new ForwardingTransaction(transaction) {
       @Override
       protected void before(Operation operation) {
@@ -153,7 +153,10 @@ class ForwardingTest {
     return arguments;
   }
 
-  /** Returns a value of the type. Byte strings differ by position, so that swapped arguments are detected. */
+  /**
+   * Returns a sample argument of the type. Byte strings depend on the parameter's position, so that swapped arguments
+   * are detected.
+   */
   private Object sample(Class<?> type, int position) {
     return switch (type.getSimpleName()) {
       case "void" -> null;

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A reference model of one transaction's read and write conflicts. It tracks only the test keys and their successors,
- * which suffices because every generated conflict range begins at one of them.
+ * A reference model of one transaction's read and write conflicts. It tracks only the test keys and the key that sorts
+ * immediately after each, which suffices because every generated conflict range begins at one of these.
  */
 final class ConflictModel extends SerialModel {
 

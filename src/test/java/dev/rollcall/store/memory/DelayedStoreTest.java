@@ -53,7 +53,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void begin_waits_for_a_read_version_unless_the_transaction_is_speculative() {
+  void beginning_a_transaction_waits_for_a_read_version_unless_it_speculatively_reuses_a_cached_one() {
     takes(1, () -> store.begin().close());
     latency = new Latency(TRIP, TRIP.multipliedBy(4));
     takes(5, () -> store.begin(TIMEOUT).close());
@@ -103,7 +103,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_watch_fires_after_one_and_a_half_round_trips() {
+  void a_watch_on_a_delayed_store_fires_one_and_a_half_round_trips_after_its_key_changes() {
     CompletableFuture<Void> watch = store.call(t -> t.watch(A));
     commit(shared, t -> t.set(A, ONE));
     timer.sleep(TRIP.toNanos() * 3 / 2 - 1);
@@ -113,7 +113,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_call_before_the_commit_fails_when_the_timeout_elapses() {
+  void a_delayed_begin_or_read_fails_as_soon_as_the_transaction_timeout_elapses() {
     try (Transaction t = store.begin(TRIP.multipliedBy(2).minusMillis(1))) {
       assertThat(timer.time(() -> isUnavailable(() -> t.get(A)))).isEqualTo(TRIP.minusMillis(1));
     }
@@ -126,7 +126,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_commit_that_times_out_is_unknown_and_applied_only_if_it_has_arrived() {
+  void a_timed_out_commit_has_an_unknown_outcome_and_is_applied_only_if_it_reached_the_store_in_time() {
     for (int millis : List.of(4, 6)) {
       try (Transaction t = store.begin(TRIP.plusMillis(millis))) {
         t.set(A, ONE);
@@ -137,7 +137,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void the_speculative_read_version_is_reused_until_it_expires_and_then_renewed_in_one_round_trip() {
+  void speculative_transactions_reuse_a_read_version_until_it_expires_and_renew_it_in_one_round_trip() {
     read(store, A);
     timer.sleep(StoreLimits.SPECULATION_AGE.minus(TRIP.multipliedBy(3)).toNanos());
     try (Transaction t = store.beginSpeculative(TIMEOUT).orElseThrow()) {
@@ -149,7 +149,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_closed_or_zero_latency_client_retains_no_old_store_version() {
+  void a_delayed_store_releases_its_cached_read_version_when_it_is_closed_or_its_latency_becomes_zero() {
     Store closed = new DelayedStore(shared, () -> latency, timer);
     read(closed, A);
     read(store, A);

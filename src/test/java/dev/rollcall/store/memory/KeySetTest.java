@@ -65,7 +65,7 @@ class KeySetTest {
   }
 
   @Property(tries = 500)
-  void a_range_can_be_added_without_the_keys_of_another_set(@ForAll Random random) {
+  void adding_a_range_to_a_key_set_can_exclude_the_keys_of_another_set(@ForAll Random random) {
     KeySetTest made = random(random);
     KeySetTest except = random(random);
     int begin = random.nextInt(POINTS);

@@ -38,7 +38,7 @@ class MemoryStoreModelTest {
     SerialModel model = new SerialModel();
     try (MemoryStore store = new MemoryStore()) {
       for (List<StoreOperation> steps : transactions) {
-        // An aborted transaction first: it must leave no trace.
+        // First run the same operations in a transaction that is aborted, which must not change the store.
         try (Transaction aborted = store.begin()) {
           steps.forEach(step -> step.applyTo(aborted));
         }

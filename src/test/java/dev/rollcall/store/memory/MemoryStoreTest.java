@@ -101,7 +101,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void a_restore_conflicts_with_open_read_write_transactions_but_not_with_blind_writes() {
+  void restoring_a_snapshot_makes_open_read_write_transactions_conflict_but_not_write_only_ones() {
     try (MemoryStore store = new MemoryStore(); Transaction reader = store.begin(); Transaction blind = store.begin()) {
       reader.get(A);
       reader.set(B, ONE);
@@ -114,7 +114,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void a_restore_fires_the_watches_of_changed_keys() {
+  void restoring_a_snapshot_fires_the_watches_of_the_keys_that_it_changes() {
     try (MemoryStore store = new MemoryStore(); Transaction t = store.begin()) {
       MemorySnapshot empty = store.snapshot();
       t.set(A, ONE);
@@ -128,7 +128,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void a_transaction_open_for_too_many_commits_conflicts_if_it_read_and_wrote() {
+  void a_read_write_transaction_conflicts_if_it_is_older_than_the_retained_commit_history() {
     try (MemoryStore store = new MemoryStore(); Transaction old = store.begin(); Transaction blind = store.begin()) {
       old.get(A);
       old.set(B, ONE);
@@ -191,7 +191,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void history_is_dropped_once_the_transactions_that_need_it_are_closed() {
+  void the_memory_store_drops_old_versions_once_the_transactions_that_need_them_are_closed() {
     try (MemoryStore store = new MemoryStore()) {
       try (Transaction early = store.begin()) {
         early.get(A);

@@ -44,25 +44,25 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void a_scripted_conflict_applies_nothing() {
+  void a_commit_that_fails_with_an_injected_conflict_writes_nothing() {
     assertThat(setA(scripted(Fault.CONFLICT))).isEqualTo(CommitOutcome.Conflict.INSTANCE);
     assertThat(read(memory, A)).isNull();
   }
 
   @Test
-  void a_commit_can_be_applied_and_reported_as_unknown() {
+  void an_injected_fault_can_apply_a_commit_but_report_its_outcome_as_unknown() {
     assertThat(setA(scripted(Fault.UNKNOWN_COMMITTED))).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(read(memory, A)).isEqualTo(ONE);
   }
 
   @Test
-  void a_commit_can_be_discarded_and_reported_as_unknown() {
+  void an_injected_fault_can_discard_a_commit_and_report_its_outcome_as_unknown() {
     assertThat(setA(scripted(Fault.UNKNOWN_NOT_COMMITTED))).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(read(memory, A)).isNull();
   }
 
   @Test
-  void a_real_conflict_overrides_a_scripted_unknown_outcome() {
+  void a_commit_with_a_real_conflict_reports_the_conflict_instead_of_an_injected_unknown_outcome() {
     try (Transaction t = scripted(Fault.UNKNOWN_COMMITTED).begin()) {
       t.get(A);
       t.set(B, ONE);
@@ -72,7 +72,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void read_only_transactions_commit_whatever_outcome_is_scripted() {
+  void injected_commit_faults_do_not_affect_read_only_transactions() {
     Store store = scripted(Fault.CONFLICT, Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED);
     for (int i = 0; i < 3; i++) {
       commit(store, t -> t.get(A));
@@ -86,7 +86,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void an_outage_lasts_for_the_rest_of_the_transaction_and_nothing_is_applied() {
+  void an_injected_outage_fails_all_remaining_calls_of_the_transaction_and_discards_its_writes() {
     try (Transaction t = scripted(Fault.unavailableAt(3)).begin()) {
       t.set(A, ONE);
       t.get(B);

@@ -80,7 +80,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void two_simultaneous_leaders_are_a_violation_only_for_rollcall() {
+  void two_simultaneous_leaders_count_as_a_safety_violation_for_rollcall_but_not_for_other_products() {
     Consumer<PeerResult> overlap = result -> result.addPause(new PauseOutcome(true, 0, 1));
     assertThat(verdict(Peer.CURATOR, overlap)).isZero();
     assertThat(verdict(Peer.ROLLCALL, overlap)).isEqualTo(1);

@@ -12,7 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** What may know what in the engine. */
+/** Enforces the allowed dependencies between the packages of the conformance engine. */
 @AnalyzeClasses(packages = "dev.rollcall.conformance", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] TLC = {"tlc2..", "tla2sany..", "pcal..", "tla2tex..", "util", "util.."};
@@ -38,7 +38,7 @@ class ArchitectureTest {
       .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.smt.Solvers")
       .should().accessTargetWhere(ofZ3("<init>|mk\\w*Solver|mkOptimize"));
 
-  /** The exception is nested in Prover because it is released under that name. */
+  /** The rule exempts Prover.UnprovableException, which cannot move because it is part of the released API. */
   @ArchTest
   static final ArchRule the_trusted_translation_depends_on_no_other_part_of_the_prover = noClasses()
       .that().resideInAnyPackage("..prove.smt..", "..prove.translate..", "..prove.cover..")

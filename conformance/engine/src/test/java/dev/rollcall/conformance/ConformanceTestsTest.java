@@ -129,7 +129,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void a_selected_action_runs_alone_and_reports_failures_of_other_actions() throws IOException {
+  void selecting_one_action_runs_only_its_test_which_also_fails_if_another_action_diverges() throws IOException {
     try {
       System.setProperty("rollcall.action", "Up");
       assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 0)))))
@@ -160,7 +160,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void a_wrong_initial_state_or_violated_property_fails_the_whole_model_test() throws IOException {
+  void a_wrong_initial_state_or_a_violated_property_fails_the_generated_test_for_the_model_as_a_whole() throws IOException {
     List<String> expected = List.of("Down aborted", "Drop aborted", "Up aborted", "the whole model failed");
     assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(1, 3, 0))))).isEqualTo(expected);
     assertThat(results(ConformanceTests.perAction(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)))))
@@ -168,7 +168,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void the_test_of_an_untaken_action_fails_or_is_aborted_if_declared_rare() throws IOException {
+  void the_test_of_an_action_that_is_never_taken_fails_but_is_only_aborted_if_the_action_is_marked_rare() throws IOException {
     Conformance small = of("Max = 2", () -> new Level(0, 2, 0));
     assertThat(results(ConformanceTests.perAction(small)))
         .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");
@@ -188,7 +188,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void a_wrong_transition_or_guard_fails_a_covering_trace() throws IOException {
+  void a_class_with_a_wrong_transition_or_guard_fails_at_least_one_of_the_generated_trace_tests() throws IOException {
     assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 3, 1)))))
         .anyMatch(result -> result.endsWith(" failed"));
     assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 4, 0)))))

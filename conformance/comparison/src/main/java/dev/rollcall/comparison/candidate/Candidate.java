@@ -19,7 +19,7 @@ public final class Candidate {
   private static final long WRITE_PERIOD = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long LEADER_CHECK_PERIOD = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long FOLLOWER_CHECK_PERIOD = TimeUnit.MILLISECONDS.toNanos(50);
-  /** A longer gap between two checks means that the process was paused. */
+  /** If two leadership checks are further apart than this, the process is assumed to have been paused. */
   private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final String id;
@@ -32,7 +32,10 @@ public final class Candidate {
     this.recipe = recipe;
   }
 
-  /** Runs a candidate. The arguments are the peer, the candidate's id, the store's address and the lease in seconds. */
+  /**
+   * Runs a leader election candidate. The arguments are the product, the candidate's id, the store's address and the
+   * lease in seconds.
+   */
   public static void main(String[] args) throws Exception {
     haltOnFailure();
     String id = args[1];
@@ -57,7 +60,7 @@ public final class Candidate {
     });
   }
 
-  /** Returns after a graceful shutdown, or when the harness has exited. */
+  /** Executes commands from the benchmark harness until it orders a graceful shutdown or exits. */
   private void serve(BufferedReader instructions) throws Exception {
     report(Kind.READY, 0, System.nanoTime());
     for (String line = instructions.readLine(); line != null; line = instructions.readLine()) {

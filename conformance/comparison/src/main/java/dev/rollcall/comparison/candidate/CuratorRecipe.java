@@ -50,7 +50,8 @@ final class CuratorRecipe implements Recipe {
         client.setData().withVersion(stat.getVersion()).forPath(counter, bytes(value));
         return value;
       }
-      // Curator documents no fenced write, but this node exists for as long as the latch has leadership.
+      // Curator documents no fenced write, so make the write conditional on the latch's znode, which exists for as long
+      // as the latch has leadership.
       String node = latch.getLastPathIsLeader();
       if (node == null) {
         return REJECTED;

@@ -3,7 +3,7 @@ package dev.rollcall.comparison.candidate;
 import com.apple.foundationdb.Transaction;
 import com.apple.foundationdb.tuple.Tuple;
 
-/** The counter that the recipes on FoundationDB write. */
+/** The counter that the leader increments in the benchmarks of the products that run on FoundationDB. */
 final class FdbCounter {
   private FdbCounter() {}
 

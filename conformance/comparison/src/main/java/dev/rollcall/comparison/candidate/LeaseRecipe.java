@@ -65,7 +65,7 @@ final class LeaseRecipe implements Recipe {
 
   @Override
   public void leave() throws InterruptedException {
-    // A renewal that is still running would acquire the released lease again.
+    // Wait for a running renewal, which would otherwise acquire the lease again after its release.
     renewals.shutdown();
     if (!renewals.awaitTermination(10, TimeUnit.SECONDS)) {
       throw new IllegalStateException("a renewal of the lease did not finish");

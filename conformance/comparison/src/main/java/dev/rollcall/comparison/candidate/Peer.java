@@ -13,12 +13,12 @@ public enum Peer {
     this.title = title;
   }
 
-  /** Returns the heading of the peer's column. */
+  /** Returns the heading of this product's column in the result table. */
   public String title() {
     return title;
   }
 
-  /** Returns whether the peer is Rollcall, which guarantees that two processes never claim leadership at once. */
+  /** Returns whether this product is Rollcall, which guarantees that two processes never claim leadership at once. */
   public boolean isRollcall() {
     return this == ROLLCALL || this == ELECTION;
   }
@@ -28,12 +28,12 @@ public enum Peer {
     return this != ROLLCALL && this != LEASE;
   }
 
-  /** Returns whether the peer's store is FoundationDB. */
+  /** Returns whether this product stores its data in FoundationDB. */
   public boolean usesFoundationDb() {
     return this != CURATOR && this != ETCD;
   }
 
-  /** Returns the name in options, file names and JSON. */
+  /** Returns the product's name as it appears in command-line options, file names and JSON. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

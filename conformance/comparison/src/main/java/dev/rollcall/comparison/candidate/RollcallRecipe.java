@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Rollcall's primary or a named election. All settings but the lease duration have their defaults. */
+/**
+ * Leader election with Rollcall, using either the cluster's primary role or a separate named election. All settings but
+ * the lease duration have their defaults.
+ */
 final class RollcallRecipe implements Recipe {
   private final FdbStore store;
   private final ClusterMember member;

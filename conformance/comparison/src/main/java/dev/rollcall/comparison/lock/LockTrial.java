@@ -34,7 +34,10 @@ public final class LockTrial {
     this.clients = List.copyOf(clients);
   }
 
-  /** Prints a {@link LockOutcome} as JSON, given the peer, the store's address and the lease in seconds. */
+  /**
+   * Runs the lock benchmark and prints a {@link LockOutcome} as JSON. The arguments are the product, the store's
+   * address and the lease in seconds.
+   */
   public static void main(String[] args) throws Exception {
     Candidate.haltOnFailure();
     Duration lease = Duration.ofSeconds(Long.parseLong(args[2]));

@@ -7,12 +7,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results as docs/reference/comparison.md shows them: a table, Rollcall's losses and the run's conditions. */
+/**
+ * Formats the results for docs/reference/comparison.md: a table, the measurements in which another product beats
+ * Rollcall, and the settings of the run.
+ */
 public final class MarkdownReport {
   private record Cell(double value, String text) {}
 
   private record Row(String title, Function<PeerResult, Optional<Cell>> cell) {
-    /** Returns whether the first result is lower than the second, and still differs after rounding. */
+    /** Returns whether the first product beats the second in this row, by enough to show in the rounded values. */
     boolean prefers(PeerResult first, PeerResult second) {
       return cell.apply(first).flatMap(a -> cell.apply(second).filter(b -> a.value < b.value && !a.text.equals(b.text)))
           .isPresent();
@@ -105,7 +108,7 @@ public final class MarkdownReport {
     return Statistics.of(millis).map(figure).map(value -> new Cell(value, duration(value)));
   }
 
-  /** Formats milliseconds as in the table. */
+  /** Formats a duration for the result table: in milliseconds if it is below a second, otherwise in seconds. */
   public static String duration(double millis) {
     return Math.round(millis) < 1000 ? String.format(Locale.ROOT, "%.0f ms", millis)
         : String.format(Locale.ROOT, "%.1f s", millis / 1000);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The measurements of one peer. Only one thread at a time may use it. */
+/** The measurements of one product. Only one thread at a time may use an instance. */
 public final class PeerResult {
   final Peer peer;
   final String store;
@@ -18,7 +18,7 @@ public final class PeerResult {
   @Nullable
   LockOutcome locks;
 
-  /** Creates an empty result for a peer, given the name and version of its store. */
+  /** Creates an empty result for a product, given the name and version of its store. */
   public PeerResult(Peer peer, String store) {
     this.peer = peer;
     this.store = store;
@@ -61,7 +61,7 @@ public final class PeerResult {
     return pauses.stream().mapToLong(PauseOutcome::staleUnfenced).sum();
   }
 
-  /** Returns whether a safety guarantee was violated. No product rules out stale unfenced writes. */
+  /** Returns whether a safety guarantee was violated. Stale unfenced writes do not count: no product prevents them. */
   boolean violatesGuarantee() {
     return staleFenced() > 0 || (peer.isRollcall() && overlaps() > 0) || (locks != null && locks.overlaps() > 0);
   }

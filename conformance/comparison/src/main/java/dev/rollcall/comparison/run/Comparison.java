@@ -27,7 +27,10 @@ import java.util.function.DoubleConsumer;
  * replaced only between faults, so that no JVM starts during a measurement.
  */
 public final class Comparison {
-  /** Keeps startup requests out of the idle measurement: FoundationDB's counters lag by up to 5 s. */
+  /**
+   * The wait before idle load is measured. FoundationDB's counters lag by up to 5 s, and would otherwise include
+   * startup requests.
+   */
   private static final Duration BEFORE_IDLE_WINDOW = Duration.ofSeconds(6);
   private static final Duration QUIET_SAMPLE = Duration.ofMillis(500);
   private static final int MAX_QUIET_SAMPLES = 60;
@@ -41,7 +44,7 @@ public final class Comparison {
     R run(T subject) throws IOException, InterruptedException, TimeoutException;
   }
 
-  /** Creates a run that passes a line to {@code progress} for each step. */
+  /** Creates a benchmark run that reports each of its stages to {@code progress} as a line of text. */
   public Comparison(Plan plan, Workspace workspace, Consumer<String> progress) {
     this.plan = plan;
     this.workspace = workspace;
@@ -98,7 +101,7 @@ public final class Comparison {
       team.archiveClasses();
       return team;
     });
-    // Start one team at a time: starting all JVMs at once could starve running ones until their leases expire.
+    // Start one product's JVMs at a time: starting all at once could starve running ones until their leases expire.
     for (Team team : teams) {
       team.replenish();
     }
@@ -126,7 +129,10 @@ public final class Comparison {
     return completed;
   }
 
-  /** Measures one peer at a time and without candidates, because the workloads can use every core. */
+  /**
+   * Benchmarks the locks of one product at a time, with all election candidates stopped, because the lock workloads can
+   * use every core.
+   */
   private void measureLocks(List<Team> teams) throws IOException, InterruptedException {
     for (Team team : teams) {
       team.removeAll();
@@ -158,7 +164,7 @@ public final class Comparison {
     if (fault != Scenario.HANDOVER) {
       return inParallel(teams, team -> trial(fault, team, team.result(roundTrip)));
     }
-    // A handover is so short that the writes of other peers would distort it.
+    // Measure one product at a time: a leadership handover is so short that load from the others would distort it.
     List<String> outcomes = new ArrayList<>();
     for (Team team : teams) {
       outcomes.add(trial(fault, team, team.result(roundTrip)));
@@ -198,7 +204,7 @@ public final class Comparison {
     return MarkdownReport.duration(millis);
   }
 
-  /** Waits until no team uses more than a tenth of a core, so that new JVMs have finished warming up. */
+  /** Waits for new JVMs to warm up: until each product's processes use at most a tenth of a CPU core. */
   private void awaitQuiet(List<Team> teams) throws IOException, InterruptedException {
     for (int sample = 0; sample < MAX_QUIET_SAMPLES; sample++) {
       if (!inParallel(teams, Comparison::isBusy).contains(true)) {

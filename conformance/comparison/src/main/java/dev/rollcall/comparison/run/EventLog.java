@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/** The events that the candidates of one peer have reported. Thread-safe. */
+/** The events that the candidate processes of one product have reported. Thread-safe. */
 final class EventLog {
   private final List<Event> events = new ArrayList<>();
 

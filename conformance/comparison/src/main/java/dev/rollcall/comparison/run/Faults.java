@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Injects faults into the current leader. Each fault ends with that process being removed. */
+/** Injects faults into the current leader. After each fault, that process is removed from the candidates. */
 final class Faults {
   private Faults() {}
 
-  /** Returns the milliseconds from SIGKILL to the successor's first accepted write. */
+  /** Kills the leader with SIGKILL, and returns the milliseconds until the new leader's first accepted write. */
   static double failover(Team team) throws IOException, InterruptedException, TimeoutException {
     CandidateProcess leader = team.awaitIdleLeader();
     boolean replaced = team.events.snapshot().stream()
@@ -25,7 +25,7 @@ final class Faults {
     return millisUntilSuccessorWrites(team, leader, killed);
   }
 
-  /** Returns the milliseconds from the start of a graceful shutdown to the successor's first accepted write. */
+  /** Returns the milliseconds from the start of a graceful shutdown to the new leader's first accepted write. */
   static double handover(Team team) throws IOException, InterruptedException, TimeoutException {
     CandidateProcess leader = team.awaitLeader(Instruction.WRITE);
     try {
@@ -39,7 +39,10 @@ final class Faults {
     }
   }
 
-  /** Pauses the leader for 2.5 leases, or until a successor writes if that is later. Then observes it for a lease. */
+  /**
+   * Pauses the leader for 2.5 lease durations, or until a new leader writes if that is later. Then resumes the old
+   * leader, and observes it for one lease duration.
+   */
   static PauseOutcome pause(Team team) throws IOException, InterruptedException, TimeoutException {
     CandidateProcess leader = team.awaitLeader(Instruction.WRITE_AND_REPORT);
     long resumed;

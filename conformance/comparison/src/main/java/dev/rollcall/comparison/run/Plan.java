@@ -27,7 +27,7 @@ public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optio
     return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE && scenario != Scenario.LOCKS).toList();
   }
 
-  /** Returns whether to start another round. The first one ignores the time limit, so that every cell is filled. */
+  /** Returns whether to start another round. The first ignores the time limit, so that the result table is complete. */
   boolean allowsRound(int completed, Duration elapsed, Duration longestRound) {
     return completed < rounds && !faults().isEmpty()
         && (completed == 0 || timeLimit.map(limit -> elapsed.plus(longestRound).compareTo(limit) <= 0).orElse(true));

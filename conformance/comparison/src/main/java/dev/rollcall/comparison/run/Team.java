@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The store and the five candidates of one peer. Only one thread at a time may use it. */
+/** The storage server and the five candidate processes of one product. For use by one thread at a time. */
 final class Team {
   static final int SIZE = 5;
   private static final Duration SINGLE_WRITER = Duration.ofMillis(500);
@@ -61,12 +61,15 @@ final class Team {
     return results.computeIfAbsent(roundTrip, unused -> new PeerResult(peer, server.version()));
   }
 
-  /** Returns how long to wait for something that takes about one lease on a quiet machine. */
+  /** Returns a generous timeout for an event that takes about one lease duration on an unloaded machine. */
   Duration timeout() {
     return lease.multipliedBy(5).plusSeconds(30);
   }
 
-  /** Runs one candidate to record the classes that it loads. Later ones then start with about half the CPU time. */
+  /**
+   * Runs one candidate JVM to create a class data sharing archive, which roughly halves the CPU time that later JVMs
+   * need to start.
+   */
   void archiveClasses() throws IOException, InterruptedException, TimeoutException {
     CandidateProcess first = launch("-XX:ArchiveClassesAtExit=" + classArchive);
     first.awaitReady();
@@ -101,7 +104,7 @@ final class Team {
   private List<String> jvmOptions(String archive, String heap) throws IOException {
     return List.of(archive, heap, "-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
         "--enable-native-access=ALL-UNNAMED",
-        // Native libraries are unpacked there, and a killed process cannot delete them.
+        // Use a temporary directory that the run deletes: a killed JVM leaves its unpacked native libraries behind.
         "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
   }
 
@@ -132,12 +135,16 @@ final class Team {
     return awaitSingleWriter();
   }
 
-  /** Like {@link #awaitLeader}, but only a successor writes, because in ZooKeeper each write renews the session. */
+  /**
+   * Like {@link #awaitLeader}, but tells the current leader to stop writing, because in ZooKeeper each write would
+   * renew its session. The next leader still writes once it is elected.
+   */
   CandidateProcess awaitIdleLeader() throws IOException, InterruptedException, TimeoutException {
     instruct(Instruction.WRITE);
     CandidateProcess leader = awaitSingleWriter();
     leader.send(Instruction.IDLE);
-    // The last write ends in the first third of a lease. ZooKeeper's client then pings once in each third.
+    // Wait a third of a lease for the last write to end, and then until a random point between two pings of ZooKeeper's
+    // client, which are a third of a lease apart.
     Thread.sleep(lease.toMillis() / 3 + random.nextLong(lease.toMillis() / 3));
     return leader;
   }

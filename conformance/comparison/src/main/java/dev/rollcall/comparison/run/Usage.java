@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 record Usage(double requestsPerSecond, double cpuPercent) {
   /** Measures the usage, blocking for the duration of the window. */
   static Usage measure(Team team, Duration window) throws IOException, InterruptedException {
-    // FoundationDB publishes its counters periodically, so the two reads start exactly one window apart.
+    // FoundationDB updates its request counters only periodically, so the two readings must start exactly one
+    // measurement window apart.
     long start = System.nanoTime();
     Duration cpuBefore = team.cpuTime();
     long requestsBefore = team.server.requests();

@@ -49,7 +49,7 @@ public final class Workspace implements AutoCloseable {
     return Files.createDirectories(directory.resolve("logs")).resolve(peer + "-" + process + ".log");
   }
 
-  /** May be called more than once, and from a shutdown hook. */
+  /** Stops the processes and deletes their data. May be called more than once, and from a shutdown hook. */
   @Override
   public synchronized void close() {
     closed = true;

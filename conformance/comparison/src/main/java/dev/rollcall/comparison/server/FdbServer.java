@@ -75,7 +75,8 @@ public final class FdbServer implements Server {
   public long requests() throws IOException, InterruptedException {
     String status = cli("status json");
     long sum = 0;
-    // "started" counts read versions, so alone it would miss a transaction that reuses one.
+    // Sum several counters: "started" counts only read version requests, and so misses transactions that reuse a read
+    // version.
     for (String name : List.of("started", "read_requests", "committed", "conflicted")) {
       sum += Long.parseLong(Loopback.find("\"" + name + "\"\\s*:\\s*\\{\\s*\"counter\"\\s*:\\s*(\\d+)", status));
     }

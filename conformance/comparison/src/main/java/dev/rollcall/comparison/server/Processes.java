@@ -57,7 +57,7 @@ public final class Processes implements AutoCloseable {
     if (closed) {
       throw new IOException("the run has been stopped");
     }
-    // These variables could point a server or a client at the user's own cluster.
+    // These environment variables could point a server or a client at the user's own cluster.
     builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || name.equals("FDB_CLUSTER_FILE"));
     children.removeIf(child -> !child.isAlive());
     Process process = builder.start();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record Programs(String fdbserver, String fdbcli, String etcd) {
   private static final String FDB_RELEASES = " 7.3 from https://github.com/apple/foundationdb/releases";
 
-  /** Returns a message for each program or library that the peers need and that is missing. */
+  /** Returns a message for each program or library that the given products need but that is not installed. */
   public List<String> missing(Collection<Peer> peers) {
     List<String> missing = new ArrayList<>();
     if (peers.stream().anyMatch(Peer::usesFoundationDb)) {

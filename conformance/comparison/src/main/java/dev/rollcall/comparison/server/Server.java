@@ -2,7 +2,7 @@ package dev.rollcall.comparison.server;
 
 import java.io.IOException;
 
-/** The store of one peer: a single process on a free port of 127.0.0.1. {@link Processes} stops it. */
+/** The storage server of one product: a single process on a free port of 127.0.0.1. {@link Processes} stops it. */
 public interface Server {
   /** Returns the client's connection string: an address, a URL or the path of a cluster file. */
   String address();

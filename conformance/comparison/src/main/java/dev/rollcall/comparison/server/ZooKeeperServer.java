@@ -8,7 +8,10 @@ import java.util.List;
 
 /** A standalone ZooKeeper server, from the jar on the class path. */
 public record ZooKeeperServer(int port, String address, String version) implements Server {
-  /** Starts a server with the shortest tick that allows the session, because session expiry is rounded up to it. */
+  /**
+   * Starts a server with the smallest tickTime that permits the given session timeout, because ZooKeeper rounds session
+   * expiry up to a whole tick.
+   */
   public static Server start(Processes processes, DelayProxy proxy, Path data, Path log, Duration session)
       throws IOException, InterruptedException {
     int port = Loopback.freePort();

@@ -16,7 +16,7 @@ class LeaseRecipeTest {
   void a_leader_whose_renewal_hangs_stops_claiming_leadership_when_its_lease_expires() throws InterruptedException {
     CountDownLatch attempts = new CountDownLatch(2);
     CountDownLatch finished = new CountDownLatch(1);
-    // Every transaction acquires the lease, but only the first one returns at once.
+    // A fake database: the first transaction acquires the lease at once, and later ones (the renewals) hang.
     Database database = (Database) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Database.class},
         (proxy, method, arguments) -> {
           attempts.countDown();

@@ -53,7 +53,7 @@ class LockTrialTest {
   }
 
   @Test
-  void all_clients_contend_for_the_shared_lock_and_only_the_first_uses_uncontended_locks() throws Exception {
+  void the_lock_benchmark_uses_all_clients_for_the_contended_lock_and_one_client_for_uncontended_locks() throws Exception {
     Queue<String> first = new ConcurrentLinkedQueue<>();
     Queue<String> second = new ConcurrentLinkedQueue<>();
     new LockTrial(List.of(name -> () -> first.add(name), name -> () -> second.add(name))).measure(Duration.ZERO);
@@ -62,7 +62,7 @@ class LockTrialTest {
   }
 
   @Test
-  void a_cycle_that_ends_after_the_window_is_not_counted() throws Exception {
+  void an_acquire_and_release_cycle_that_ends_after_the_measurement_window_is_not_counted() throws Exception {
     assertThat(LockTrial.repeat(2, Duration.ofMillis(5), thread -> Thread.sleep(20))).containsExactly(0L, 0L);
   }
 

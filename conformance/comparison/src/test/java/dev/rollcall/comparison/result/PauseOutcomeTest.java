@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PauseOutcomeTest {
   private static final long RESUMED = 100;
 
-  /** The old leader has written 1 and was paused; the new one has written 3. */
+  /** The old leader set the counters to 1 and was paused. The new leader has since set them to 3. */
   private final List<Event> events = new ArrayList<>(List.of(new Event("old", Kind.LEADER, 0, 1),
       new Event("old", Kind.FENCED_WRITE, 1, 2), new Event("old", Kind.UNFENCED_WRITE, 1, 2),
       new Event("new", Kind.LEADER, 0, 50), new Event("new", Kind.FENCED_WRITE, 3, 51),
@@ -28,17 +28,17 @@ class PauseOutcomeTest {
   }
 
   @Test
-  void a_leader_that_resumes_as_a_follower_does_not_overlap_with_its_successor() {
+  void a_paused_leader_that_resumes_as_a_follower_does_not_count_as_a_second_leader() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101))).isEqualTo(new PauseOutcome(false, 0, 0));
   }
 
   @Test
-  void one_leadership_claim_by_the_resumed_leader_counts_as_an_overlap() {
+  void a_single_leadership_claim_by_the_old_leader_after_its_pause_counts_as_two_simultaneous_leaders() {
     assertThat(outcome(answer("old", Kind.LEADER, 101), answer("old", Kind.FOLLOWER, 102)).overlapped()).isTrue();
   }
 
   @Test
-  void re_election_of_the_old_leader_is_no_overlap_even_if_events_arrive_out_of_order() {
+  void a_re_elected_old_leader_does_not_count_as_a_second_leader_even_if_events_arrive_out_of_order() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101), answer("old", Kind.LEADER, 120),
         answer("new", Kind.FOLLOWER, 110)).overlapped()).isFalse();
   }
@@ -62,7 +62,7 @@ class PauseOutcomeTest {
   }
 
   @Test
-  void a_trial_is_rejected_if_no_successor_has_written() {
+  void a_pause_trial_is_rejected_if_no_new_leader_has_written() {
     events.removeIf(event -> event.isFrom("new"));
     assertThatIllegalArgumentException().isThrownBy(() -> outcome(answer("old", Kind.FOLLOWER, 101)))
         .withMessageContaining("no successor");

@@ -113,7 +113,7 @@ class ReportsTest {
   }
 
   @Test
-  void the_table_in_the_manual_has_every_row_and_product() throws IOException {
+  void the_comparison_table_in_the_documentation_has_every_measurement_and_product_of_the_report() throws IOException {
     measureEverything();
     String page = Files.readString(Path.of("../../docs/reference/comparison.md"));
     Stream<Peer> columns = Stream.of(Peer.values()).filter(peer -> peer != Peer.ROLLCALL);
@@ -124,7 +124,7 @@ class ReportsTest {
   }
 
   @Test
-  void higher_lock_latency_lower_throughput_and_lower_fairness_are_listed_as_losses() {
+  void the_report_lists_where_rollcall_has_worse_lock_latency_throughput_or_fairness_than_a_competitor() {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     election.setLocks(new LockOutcome(2, List.of(90.0, 20.0, 24.0), List.of(3L, 1L, 3L, 3L), List.of(3000L, 2000L), 0));
     etcd.setLocks(new LockOutcome(2, List.of(11.0), List.of(20L, 20L, 20L, 20L), List.of(900L, 900L), 2));
@@ -145,7 +145,7 @@ class ReportsTest {
   }
 
   @Test
-  void the_smallest_client_share_is_zero_if_the_lock_was_never_acquired() {
+  void the_lock_fairness_metric_is_zero_if_no_client_ever_acquired_the_lock() {
     assertThat(new LockOutcome(6, List.of(), List.of(0L, 0L), List.of(), 0).leastSharePercent()).isZero();
   }
 

@@ -19,7 +19,7 @@ class StatisticsTest {
   }
 
   @Test
-  void an_exact_percentile_rank_is_not_rounded_up() {
+  void a_percentile_rank_that_is_already_an_integer_is_not_rounded_up() {
     assertThat(Statistics.of(IntStream.rangeClosed(1, 20).asDoubleStream().boxed().toList()))
         .contains(new Statistics(20, 1, 10, 19, 20));
   }

@@ -17,14 +17,14 @@ class PlanTest {
   }
 
   @Test
-  void without_a_time_limit_exactly_the_requested_rounds_run() {
+  void without_a_time_limit_the_benchmark_runs_exactly_the_requested_number_of_rounds() {
     Plan plan = plan(Scenario.PAUSE, Optional.empty());
     assertThat(plan.allowsRound(2, Duration.ofDays(1), Duration.ofDays(1))).isTrue();
     assertThat(plan.allowsRound(3, Duration.ZERO, Duration.ZERO)).isFalse();
   }
 
   @Test
-  void only_the_first_round_may_exceed_the_time_limit() {
+  void only_the_first_benchmark_round_may_exceed_the_time_limit() {
     Plan plan = plan(Scenario.PAUSE, Optional.of(Duration.ofSeconds(100)));
     assertThat(plan.allowsRound(1, Duration.ofSeconds(70), Duration.ofSeconds(30))).isTrue();
     assertThat(plan.allowsRound(1, Duration.ofSeconds(71), Duration.ofSeconds(30))).isFalse();
@@ -32,12 +32,12 @@ class PlanTest {
   }
 
   @Test
-  void no_round_runs_without_a_fault_scenario() {
+  void the_benchmark_runs_no_rounds_if_no_selected_scenario_injects_a_fault() {
     assertThat(plan(Scenario.IDLE, Optional.empty()).allowsRound(0, Duration.ZERO, Duration.ZERO)).isFalse();
   }
 
   @Test
-  void the_lock_scenario_is_not_a_fault_scenario() {
+  void the_lock_benchmark_does_not_count_as_a_scenario_that_injects_a_fault() {
     assertThat(plan(Scenario.LOCKS, Optional.empty()).faults()).isEmpty();
   }
 }

@@ -60,7 +60,7 @@ class DelayProxyTest {
   }
 
   @Test
-  void all_bytes_arrive_in_order_although_the_delay_shrinks_and_the_client_closes() throws Exception {
+  void the_proxy_delivers_all_bytes_in_order_even_if_its_delay_is_reduced_and_the_client_disconnects() throws Exception {
     proxy.setRoundTrip(Duration.ofMillis(200));
     byte[] sent = new byte[100];
     try (Socket client = connect(proxy.route(listener.getLocalPort()))) {

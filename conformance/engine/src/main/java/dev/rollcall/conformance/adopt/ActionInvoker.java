@@ -81,7 +81,7 @@ record ActionInvoker(Map<String, SpecMember<SpecAction>> byName) {
         }
       } else {
         Map.Entry<String, Value> param = inOrder.next();
-        // Steps are identified by their text, so the order of the parameters matters.
+        // Steps are compared as strings, so the method must declare its parameters in the same order as the spec.
         if (!parameter.name().equals(param.getKey())) {
           throw parameterMismatch(action, params);
         }

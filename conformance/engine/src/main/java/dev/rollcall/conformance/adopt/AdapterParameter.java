@@ -65,7 +65,7 @@ record AdapterParameter(
         TypeConversion.fromValue(type), false);
   }
 
-  /** Returns the conversion for a {@link Wanted} parameter, which maps a missing value to null, zero or false. */
+  /** Returns the TLA+ to Java conversion for a {@link Wanted} parameter. A missing value becomes null, 0 or false. */
   private static Function<Value, Object> hint(Type type) {
     Function<Value, Object> conversion = TypeConversion.fromValue(type);
     Object nothing =

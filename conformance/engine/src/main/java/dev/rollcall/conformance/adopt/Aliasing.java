@@ -82,7 +82,10 @@ final class Aliasing {
     return Optional.empty();
   }
 
-  /** Returns whether both paths are listed. Equal paths must occur twice, as all elements of a set share one path. */
+  /**
+   * Returns whether the list contains both paths. If the two are equal, the list must contain that path twice, because
+   * different elements of a set have the same path.
+   */
   private static boolean containsBoth(List<Place> all, Place first, Place second) {
     return all.size() > 1 && (first.equals(second)
         ? Collections.frequency(all, first) > 1 : all.contains(first) && all.contains(second));

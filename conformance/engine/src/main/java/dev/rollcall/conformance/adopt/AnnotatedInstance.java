@@ -62,7 +62,10 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     }
   }
 
-  /** Returns a function that reads a variable from the object under test, in the representation of {@code like}. */
+  /**
+   * Returns a function that reads a spec variable from the object under test. Where a TLA+ value has several notations,
+   * such as record and function, the result uses that of the sample value {@code like}.
+   */
   private static Function<Object, Value> reader(SpecMember<SpecVariable> variable, Domains domains, Value like) {
     List<Domains.Choice> choices = domains.choices(variable.parameters());
     Value none = variable.annotation().none().isEmpty() ? null : Value.of(variable.annotation().none());
@@ -113,7 +116,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     failures.inject(fault);
     try {
       StepResult result = perform(action, params, wanted);
-      // A step that succeeds by retrying after a conflict does not count as failed.
+      // If the step retried after the injected conflict and succeeded, report the failure as not triggered.
       boolean isAffected = fault.kind() != Kind.CONFLICT || !(result instanceof StepResult.Performed);
       return new FaultedStep(result, isAffected && failures.thrown().isPresent());
     } catch (RuntimeException e) {

@@ -72,7 +72,10 @@ final class JdkClasses {
       "java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton|Copies)).*");
   /** Functions that extract the state of mutable JDK classes. */
   private static final Map<Class<?>, Function<Object, Object>> MUTABLE = new LinkedHashMap<>();
-  /** Functions that extract the state of JDK classes that are immutable, or the same after every step. */
+  /**
+   * Functions that extract the state of JDK classes whose instances are immutable, or return to the same state by the
+   * end of every step.
+   */
   private static final Map<Class<?>, Function<Object, Object>> CONSTANT = new LinkedHashMap<>();
 
   /** The classes that cannot be inspected, each with the reason and a suggested fix. */
@@ -169,7 +172,10 @@ final class JdkClasses {
     return elements;
   }
 
-  /** Combines both forms of a date: the text omits milliseconds, and the number omits an SQL timestamp's nanos. */
+  /**
+   * Combines a date's string form, which omits milliseconds, with its epoch time, which omits the nanoseconds of an SQL
+   * timestamp.
+   */
   @SuppressWarnings("JavaUtilDate") // The class under test may use Date.
   private static String time(Date date) {
     return date.getTime() + " " + date;

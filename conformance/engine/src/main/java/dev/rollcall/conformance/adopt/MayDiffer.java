@@ -20,10 +20,10 @@ public @interface MayDiffer {
   /** Why the field is irrelevant; documentation for readers of the class. */
   String reason();
 
-  /** The class that declares the field; not needed on the field itself. */
+  /** The class that declares the field. Omit it if the annotation is placed directly on the field. */
   Class<?> of() default void.class;
 
-  /** The field's name; not needed on the field itself. */
+  /** The field's name. Omit it if the annotation is placed directly on the field. */
   String field() default "";
 
   /** The container for repeated annotations. */

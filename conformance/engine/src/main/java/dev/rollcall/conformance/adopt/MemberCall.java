@@ -46,7 +46,7 @@ final class MemberCall {
     return Modifier.isStatic(field.getModifiers()) ? ofStatic(handle, 0) : new MemberCall(handle, 0);
   }
 
-  /** Returns a call that ignores the object under test. */
+  /** Returns a call of a static member, which needs no receiver and so ignores the object under test. */
   static MemberCall ofStatic(MethodHandle handle, int arguments) {
     return new MemberCall(MethodHandles.dropArguments(handle.asFixedArity(), 0, Object.class), arguments);
   }

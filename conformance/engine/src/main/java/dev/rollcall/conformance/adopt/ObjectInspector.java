@@ -34,9 +34,9 @@ final class ObjectInspector {
   private final List<Object> ancestors = new ArrayList<>();
   /** The path to the current object: the root's name, then one field, index or key per level. */
   private final List<Object> steps = new ArrayList<>();
-  /** An error message for the first uninspectable object of each class. */
+  /** For each class whose state cannot be read, an error message about the first instance that was found. */
   private final Map<Class<?>, String> uninspectable = new LinkedHashMap<>();
-  /** The {@link MayDiffer} fields that the classes of the enclosing objects declare. */
+  /** The fields marked {@link MayDiffer} by the classes on the path from the root to the current object. */
   private final List<Field> ignoredByAncestors = new ArrayList<>();
   private boolean omitsIgnored;
   private boolean lenient;
@@ -124,7 +124,8 @@ final class ObjectInspector {
     } else if (shape.obstacle != null) {
       return opaque(object.getClass(), shape.obstacle);
     } else if (lenient && shape.extendsJdk) {
-      // A test clock that is declared irrelevant or constant may tick, and be shared between copies.
+      // Compare only the class: an object such as a test clock may change and be shared between copies, if its field is
+      // declared irrelevant or constant.
       return new ObjectSnapshot.Opaque(object.getClass());
     }
     for (int i = ancestors.size() - 1; i >= 0; i--) {
@@ -257,7 +258,7 @@ final class ObjectInspector {
       List<String> names, List<Part> fields, Function<Object, Object> contents, Mutability mutability, String obstacle,
       Set<Field> declared, boolean extendsJdk) {
 
-    /** The shape of immutable values, which are compared with {@code equals}. */
+    /** Describes a class of immutable values, which are compared with {@code equals} instead of field by field. */
     static final Shape PLAIN = opaque(null);
 
     private static Shape opaque(String obstacle) {
@@ -265,7 +266,7 @@ final class ObjectInspector {
     }
 
     private static boolean isStateless(Class<?> jdkClass) {
-      // Reflection hides the fields of ClassLoader.
+      // ClassLoader only appears to be stateless, because reflection hides its fields.
       return Modifier.isAbstract(jdkClass.getModifiers()) && !ClassLoader.class.isAssignableFrom(jdkClass)
           && JdkClasses.obstacle(jdkClass).isEmpty()
           && AdapterMembers.hierarchy(jdkClass).stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))

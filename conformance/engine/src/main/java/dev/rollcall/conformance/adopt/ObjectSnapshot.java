@@ -34,7 +34,7 @@ final class ObjectSnapshot {
   /** A cyclic reference to the enclosing object that is {@code levels} levels up. */
   record Loop(int levels) {}
 
-  /** An uninspectable object, of which only the class is compared. */
+  /** The snapshot of an object whose state cannot be read. Only its class is compared. */
   record Opaque(Class<?> type) {}
 
   /** Describes the first difference between two snapshots, with its path and both values. */

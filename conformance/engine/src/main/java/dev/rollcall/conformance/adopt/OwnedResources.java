@@ -8,7 +8,7 @@ final class OwnedResources implements AutoCloseable {
   private final boolean closes;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  /** @param closes false if the objects must stay open, because copies may share their resources */
+  /** @param closes whether to close the registered objects; false if their copies may still use the same resources */
   OwnedResources(boolean closes) {
     this.closes = closes;
   }

@@ -28,7 +28,7 @@ final class RestorableState {
    * The saved state of the {@link SpecState} fields. Immutable, because the copies are never modified.
    *
    * @param inspected a deep snapshot of each field; only these determine equality
-   * @param copies a copy of each field to restore from; null in a fingerprint
+   * @param copies a copy of each field to restore from; null if the state is saved only for comparison
    */
   private record Snapshot(Object[] inspected, Object[] copies) {
     @Override
@@ -52,7 +52,7 @@ final class RestorableState {
     return new Snapshot(fields.stream().map(field -> inspect(field, field.value(target), null)).toArray(), null);
   }
 
-  /** Returns the first difference in each field that has changed since a fingerprint or a snapshot. */
+  /** Describes the first difference in each field that has changed since the given state was saved. */
   List<String> changesSince(Object earlier) {
     Object[] before = ((Snapshot) earlier).inspected;
     Object[] now = ((Snapshot) fingerprint()).inspected;
@@ -121,7 +121,7 @@ final class RestorableState {
     }
   }
 
-  /** Returns a printable snapshot of the state that must be equal on all paths to a specification state. */
+  /** Returns a printable snapshot of the internal state. All paths to a spec state must yield the same snapshot. */
   Object hidden() {
     Object[] hidden = fields.stream().map(field -> field.mayDiffer() ? ObjectSnapshot.LEFT_OUT
         : field.isCopied() || field.hasPartsThatMayDiffer() ? inspector.hidden(field.name(), field.value(target))

@@ -24,10 +24,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface SpecAction {
 
-  /** The action's TLA+ name; empty for the method's name with a capital first letter. */
+  /** The action's TLA+ name. Defaults to the method's name with a capital first letter. */
   String value() default "";
 
-  /** The reason for a result of {@code false}. Refusals are counted by reason. */
+  /** The refusal reason to report if the method returns {@code false}. Refusals are counted by reason. */
   String refusal() default "";
 
   /** Exceptions that count as a refusal; their message is the reason. */
@@ -40,15 +40,21 @@ public @interface SpecAction {
   String[] chooses() default {};
 
   /**
-   * Compares the method's return value with the specification. Names a parameter of the action, usually one that the
-   * class {@link #chooses}, or else a variable, whose value after the step counts. The method then refuses only by an
-   * exception in {@link #refusedBy}.
+   * The name of the action parameter or spec variable that the method's return value must equal. A parameter is usually
+   * one that the class {@link #chooses}; a variable is read after the step. If this is set, the method can refuse a
+   * step only by throwing an exception listed in {@link #refusedBy}.
    */
   String returns() default "";
 
-  /** With {@link #returns}, the specification's value for null and an empty Optional, such as {@code None}. */
+  /**
+   * The TLA+ value, such as {@code None}, that stands for a return value of null or an empty Optional. Used with
+   * {@link #returns}.
+   */
   String none() default "";
 
-  /** Marks a step of the environment, such as a crash. It cannot be refused, so it is not tried where disabled. */
+  /**
+   * Marks a step of the environment, such as a crash. The class cannot refuse such a step, so it runs only in states
+   * where the specification enables it.
+   */
   boolean environment() default false;
 }

@@ -13,6 +13,6 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.FIELD})
 public @interface SpecDomain {
 
-  /** The name; empty for the member's name with a capital first letter. */
+  /** The name of the set of values. Defaults to the field's or method's name with a capital first letter. */
   String value() default "";
 }

@@ -14,6 +14,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface SpecInvariant {
 
-  /** The property's TLA+ name; empty for the method's name with a capital first letter. */
+  /** The property's TLA+ name. Defaults to the method's name with a capital first letter. */
   String value() default "";
 }

@@ -13,6 +13,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.PARAMETER)
 public @interface SpecParam {
 
-  /** The name in the definition of the TLA+ action. */
+  /** The parameter's name in the definition of the TLA+ action. */
   String value();
 }

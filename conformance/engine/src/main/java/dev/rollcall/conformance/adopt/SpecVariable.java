@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.FIELD})
 public @interface SpecVariable {
 
-  /** The variable's TLA+ name; empty for the member's name. */
+  /** The variable's TLA+ name. Defaults to the name of the annotated field or method. */
   String value() default "";
 
   /**

@@ -34,7 +34,10 @@ record StateField(String name, MemberCall get, MemberCall set, BinaryOperator<Ob
     return isEntireObject() ? target : get.on(target);
   }
 
-  /** Restores a value, and returns the object under test, which the value may have replaced. */
+  /**
+   * Restores a saved value, and returns the object under test. If the entire object was saved, the saved value becomes
+   * the object under test.
+   */
   Object put(Object target, Object value) {
     if (isEntireObject()) {
       return value;
@@ -43,7 +46,7 @@ record StateField(String name, MemberCall get, MemberCall set, BinaryOperator<Ob
     return target;
   }
 
-  /** Returns the state for a {@link SpecState} on a type, which is the entire object under test. */
+  /** Handles {@link SpecState} on a type, where the entire object under test is saved and restored as one unit. */
   static Optional<StateField> ofEntireObject(SpecState annotation, AdapterMembers source, AdapterErrors errors) {
     Class<?> target = source.targetClass();
     if (annotation.copy().isEmpty()) {

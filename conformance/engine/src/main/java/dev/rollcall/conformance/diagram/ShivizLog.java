@@ -27,7 +27,7 @@ public final class ShivizLog {
    * The variables that processes share.
    *
    * @param variables the variables through which a process observes the steps of others
-   * @param alone the actions that read those variables only when they also change them
+   * @param alone the actions whose steps count as local to their process, unless they change a shared variable
    */
   public record SharedState(Set<String> variables, Set<String> alone) {}
 

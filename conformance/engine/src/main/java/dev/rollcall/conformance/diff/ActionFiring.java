@@ -39,7 +39,7 @@ final class ActionFiring {
   /** Adds a model of the new version. An incomplete run can show that an action fires, but not that it never does. */
   void add(String model, List<Definition> before, List<Definition> after, CheckResult result) {
     Map<String, Long> taken = new HashMap<>();
-    // Strip the instance prefix, which the action's definition does not have.
+    // TLC names an action of an instantiated module Instance!Action. Strip the prefix to match its definition.
     result.coverage().forEach(row -> taken.merge(row.action().replaceFirst(".*!", ""), row.taken(), Long::sum));
     Set<String> changed =
         after.stream().filter(each -> !before.contains(each)).map(Definition::name).collect(Collectors.toSet());

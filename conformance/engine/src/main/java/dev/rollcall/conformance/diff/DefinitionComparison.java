@@ -68,7 +68,7 @@ final class DefinitionComparison {
         now.stream().filter(text -> !old.contains(text)).map(text -> "+ " + text)).toList();
   }
 
-  /** Trims a one-line replacement to the changed text and its context. */
+  /** If a diff replaces exactly one line, trims both versions of the line to the changed text and its context. */
   private static List<String> narrowed(List<String> changes) {
     if (changes.size() != 2 || !changes.get(0).startsWith("-") || !changes.get(1).startsWith("+")) {
       return changes;

@@ -35,7 +35,7 @@ final class StepComparison {
     }
   }
 
-  /** The same state in both versions, with its predecessor and the action that led to it. */
+  /** A state that both versions of the spec reach, with its predecessor and the action that led to it. */
   private record StatePair(StateHandle before, StateHandle after, StatePair from, ActionLabel by) {}
 
   /** Identifies an outgoing transition by value, so that it can be matched across versions. */
@@ -47,7 +47,10 @@ final class StepComparison {
   }
 
   private final long maxStates;
-  /** Whether to use the later version's fingerprints, because only the earlier one merges symmetric states. */
+  /**
+   * Whether states are identified by their fingerprints in the new spec version. True if the old version merges
+   * symmetric states and the new one does not.
+   */
   private final boolean identifiedByAfter;
   private final Set<Long> seen = new HashSet<>();
   private final Queue<StatePair> next = new ArrayDeque<>();

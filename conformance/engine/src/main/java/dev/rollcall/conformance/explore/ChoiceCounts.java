@@ -48,7 +48,7 @@ public final class ChoiceCounts {
     other.counts.forEach(this::add);
   }
 
-  /** Returns whether the system took every successor where the spec leaves it a choice. */
+  /** Returns whether the system produced every outcome that the spec allows for its nondeterministic steps. */
   public boolean isComplete() {
     return counts.values().stream().allMatch(choice -> choice.produced == choice.allowed);
   }

@@ -45,7 +45,7 @@ public final class ClosedExplorer implements AutoCloseable {
   public static final Set<Check> CHECKS =
       Collections.unmodifiableSet(EnumSet.of(Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE));
 
-  /** The minimum set of checks for which equal digests imply conformance. */
+  /** The checks that must run before equal state graph digests prove that the system conforms to the spec. */
   public static final Set<Check> STEPS = Set.of(Check.TRANSITION, Check.REFUSAL);
 
   private static final int BATCH = 16;
@@ -65,8 +65,8 @@ public final class ClosedExplorer implements AutoCloseable {
    * The settings and limits of an exploration without TLC.
    *
    * @param threads at least 1
-   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} to check on each step; if TLC
-   *     checks the same graph, this finds Java versions that are stricter than the spec's
+   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} to check on each step. If TLC
+   *     accepts the same graph, a violation shows that a property is stricter in Java than in TLA+
    * @param progress invoked about once a second
    * @param cancelled polled every few states; true ends the search
    * @param time the time limit, if any

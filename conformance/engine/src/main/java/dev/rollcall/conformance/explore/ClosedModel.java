@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parts of a model needed to explore a closed system. TLC reads them without model checking. Immutable.
+ * The parts of a model needed to explore a closed system, which is one that simulates its own environment. TLC reads
+ * them without model checking. Immutable.
  *
  * @param header the trace header, with the model's constants
  * @param first the initial state
@@ -26,7 +27,7 @@ import java.util.Set;
 public record ClosedModel(
     TraceHeader header, TraceState first, List<String> actions, List<String> constraints,
     List<Map<Value, Value>> symmetry) {
-  // These keys are keywords of TLC configurations, so they cannot clash with the name of a constant.
+  // Keys for metadata that is stored among a trace's constants. They are TLC keywords, so no constant has these names.
   private static final String ACTIONS = "NEXT";
   private static final String CONSTRAINTS = "CONSTRAINT";
   private static final String SYMMETRY = "SYMMETRY";
@@ -69,7 +70,7 @@ public record ClosedModel(
         trace.header().withConstants(constants), trace.states().get(0), actions, constraints, symmetry);
   }
 
-  /** Encodes the model as a one-state trace, so that it can be written to a file. */
+  /** Encodes this model as a trace with only the initial state, so that it can be saved in the trace file format. */
   public Trace toTrace() {
     Map<String, Value> constants = new LinkedHashMap<>(header.constants());
     constants.put(ACTIONS, Value.seqOf(actions.stream().map(Value::of).toList()));
@@ -82,7 +83,10 @@ public record ClosedModel(
     return ((Value.Seq) names).elements().stream().map(Value::toString).toList();
   }
 
-  /** Returns whether the system can be explored without TLC: it is closed, and implements every CONSTRAINT. */
+  /**
+   * Returns whether the system can be explored without TLC: it must simulate its own environment, and implement every
+   * CONSTRAINT.
+   */
   public boolean fits(ExplorableSystem.Factory factory) {
     try (ExplorableSystem system = factory.start(header, first)) {
       return system instanceof ClosedSystem closed && closed.constraints().containsAll(constraints);

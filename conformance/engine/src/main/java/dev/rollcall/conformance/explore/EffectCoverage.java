@@ -7,8 +7,10 @@ import java.util.TreeMap;
 /**
  * How well an exploration tested the {@linkplain StoreEffects store writes} of each action. Immutable.
  *
- * @param situations each situation in which an action must be taken, and whether it occurred
- * @param mutants each effect mutant that was tested, with the step that killed it; an empty string if it survived
+ * @param situations the coverage goals, such as taking an action while another node is alive, and whether each was
+ *     reached
+ * @param mutants each tested mutant, which drops or adds a write, with the step that killed it; an empty string if it
+ *     survived
  */
 public record EffectCoverage(Map<String, Boolean> situations, Map<String, String> mutants) {
   public static final EffectCoverage NONE = new EffectCoverage(Map.of(), Map.of());
@@ -18,12 +20,12 @@ public record EffectCoverage(Map<String, Boolean> situations, Map<String, String
     mutants = Collections.unmodifiableMap(new TreeMap<>(mutants));
   }
 
-  /** Returns the name of the situation in which an action is taken while another node is alive. */
+  /** Returns the name of the coverage goal that an action is taken while another node is alive. */
   public static String withAnotherNode(String action) {
     return action + " while another node is alive";
   }
 
-  /** Returns the name of the situation in which an action leaves a variable at a value that is not the initial one. */
+  /** Returns the name of the coverage goal that an action leaves a variable unchanged at a non-initial value. */
   public static String preserving(String action, String variable) {
     return action + " preserving a non-initial " + variable;
   }

@@ -58,9 +58,9 @@ public final class Explorer implements TransitionListener {
   private final ExploreOptions options;
   final Frontier frontier;
   private final Optional<HiddenStateCheck> audit;
-  /** Whether to record guard coverage. Off in a verification, where mutants show that each guard is tested. */
+  /** Whether to record guard coverage. Off in the project's own verification, which tests each guard by mutation. */
   private final boolean readsGuards;
-  /** The properties that TLC checks. Empty without TLC, where the closed explorer checks their Java versions. */
+  /** The properties that TLC checks. Empty in a run without TLC, which checks their Java equivalents instead. */
   private volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
@@ -114,12 +114,15 @@ public final class Explorer implements TransitionListener {
     return found;
   }
 
-  /** Explores a model under the given name, and does not repeat a parallel run to shorten its counterexample. */
+  /**
+   * Explores a model, which reports call by the given name. A failed parallel run is not repeated with one worker to
+   * find a shorter counterexample.
+   */
   public static Exploration run(TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options) {
     return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run);
   }
 
-  /** Explores a model under the given name and tests the variants. Does not record guard coverage. */
+  /** Explores a model, which reports call by the given name, and tests the mutants. Records no guard coverage. */
   public static Exploration run(
       TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
     return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run);
@@ -133,7 +136,10 @@ public final class Explorer implements TransitionListener {
     return factory.impossibleChecks().containsKey(Check.HIDDEN_STATE);
   }
 
-  /** Runs the exploration. If {@code searches} is false, only counterexamples from live walks are shortened. */
+  /**
+   * Runs the exploration. If {@code searches} is false, it searches for a shorter counterexample only if the failure
+   * came from a long walk without snapshots.
+   */
   private Exploration run(TlcRun run, boolean searches) {
     try {
       return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
@@ -166,7 +172,8 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
-    // A fault that only a live walk finds is invisible in hidden state, so paths must not be merged by that state.
+    // The search may merge paths that end in equal internal states, unless only a walk without snapshots found the bug.
+    // Such a bug depends on state that snapshots do not capture.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
     return new CounterexampleSearch(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
   }
@@ -196,7 +203,7 @@ public final class Explorer implements TransitionListener {
     return steps.result(end.get().map(result::withOutcome).orElse(result), divergence, factory.unobserved());
   }
 
-  /** Closes the workers' systems. A failure to do so does not replace an earlier finding. */
+  /** Closes the workers' systems. An exception from closing does not mask an earlier failed check. */
   private void closeSystems() {
     for (ExplorableSystem system = open.poll(); system != null; system = open.poll()) {
       try {
@@ -210,8 +217,9 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores a closed system without TLC, running the checks and variants on the system's own transitions. The caller
-   * must compare the {@linkplain Exploration#digest digest} with the spec's.
+   * Explores, without TLC, a system that simulates its own environment. The checks and mutants run on the transitions
+   * that the system itself produces. The caller must compare the {@linkplain Exploration#digest digest} with the
+   * spec's.
    */
   public static Exploration run(
       ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants,
@@ -229,7 +237,10 @@ public final class Explorer implements TransitionListener {
     }
   }
 
-  /** Explores and builds the result before {@code closed} is closed, because a counterexample needs its system. */
+  /**
+   * Explores and builds the result. The explorer {@code closed} must stay open until then, because building a
+   * counterexample runs steps on its system.
+   */
   private Exploration run(ClosedExplorer closed, ClosedModel model) {
     try {
       Exploration found = closed.explore();
@@ -240,7 +251,10 @@ public final class Explorer implements TransitionListener {
     }
   }
 
-  /** Explores the states that the system reached outside TLC's order. Returns an outcome if a limit is reached. */
+  /**
+   * Explores the states that were deferred because the system reached them by a different step than TLC. Returns an
+   * outcome only if the run is cancelled or times out.
+   */
   private Optional<Outcome> exploreDetours(TlcRun run, double seconds) {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
@@ -252,12 +266,15 @@ public final class Explorer implements TransitionListener {
         threadWorker.get().explore(state, state.steps());
       }
     } catch (Stop e) {
-      // The finding has been recorded, and is reported with the result.
+      // The failed check that stopped the search has been recorded, and is reported with the result.
     }
     return Optional.empty();
   }
 
-  /** Returns a check for cancellation and for the time limit, of which TLC has already used {@code seconds}. */
+  /**
+   * Returns a function that reports whether the run was cancelled or has timed out. The {@code seconds} that TLC has
+   * already run count towards the time limit.
+   */
   private static Supplier<Optional<Outcome>> limits(TlcRun run, double seconds) {
     long start = System.nanoTime();
     double limit = run.timeLimit().map(Duration::toNanos).orElse(Long.MAX_VALUE) - seconds * 1e9;
@@ -331,7 +348,7 @@ public final class Explorer implements TransitionListener {
     } catch (Stop e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      // Record the exception, or TLC would report it as an error in the spec.
+      // Record the exception before rethrowing it, because TLC would misreport it as an error in the spec.
       broken.compareAndSet(null, e);
       throw e;
     }
@@ -399,13 +416,13 @@ public final class Explorer implements TransitionListener {
     return worker;
   }
 
-  /** Records a finding unless another worker was first. Returns the exception that the caller must throw. */
+  /** Records a failed check, unless another worker already has. Returns the exception that the caller must throw. */
   private Stop found(StepFinding what) {
     finding.compareAndSet(null, what);
     return new Stop();
   }
 
-  /** Aborts the search after a finding. */
+  /** Aborts the search after a check has failed. */
   private static final class Stop extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

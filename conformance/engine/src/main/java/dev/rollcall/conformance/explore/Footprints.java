@@ -8,11 +8,12 @@ import dev.rollcall.conformance.replay.ActionInstance;
  */
 public interface Footprints extends ExplorableSystem {
   /**
-   * Returns an immutable copy of the current values that the step accessed while {@linkplain #track tracked}. Two
-   * footprints are equal only if they belong to the same step and cover the same part of the state.
+   * Returns the step's footprint: an immutable copy of the current values of all data that the step read or wrote while
+   * {@linkplain #track tracked}. Two footprints are equal only if they belong to the same step and cover the same part
+   * of the state.
    */
   Object footprint(ActionInstance step);
 
-  /** Runs executions of the step, and adds all that they read or write to its footprint. */
+  /** Runs a callback that executes the step, and adds all data that it reads or writes to the step's footprint. */
   void track(ActionInstance step, Runnable executions);
 }

@@ -33,16 +33,16 @@ public final class ReplayedSystem implements ExplorableSystem {
   private static final int REPEATS = 8;
 
   private final SystemUnderTest.Factory factory;
-  /** The first steps that were tried. They are repeated at the end to detect state that leaks between instances. */
+  /** The earliest steps of the exploration. They are rerun at its end to detect state that leaks between instances. */
   private final List<History> early = new ArrayList<>();
   private final Set<String> actionsWithoutStore = new HashSet<>();
   /** The latest step that was tried, whether it was performed, was refused or threw. */
   private History latest;
-  /** The state that callers see. The running system catches up with it lazily. */
+  /** The current state as callers see it. The steps that lead to it are replayed only when they are needed. */
   private History at;
   /** The running system, or null if none is open. */
   private SystemUnderTest live;
-  /** The state of {@link #live}, or null if that system must be discarded. */
+  /** The state that the running instance {@link #live} is in, or null if that instance must be discarded. */
   private History liveAt;
   private boolean hasRefused;
   private boolean usesSnapshots;
@@ -118,15 +118,15 @@ public final class ReplayedSystem implements ExplorableSystem {
   /**
    * The observed outcome of a step.
    *
-   * @param result the step's result; null for the initial state and after a crash
-   * @param variables the projection after the step; null after a crash
-   * @param crash the exception from the step or the projection, or null
+   * @param result the step's result; null for the initial state and after an exception
+   * @param variables the values of the spec's variables after the step; null after an exception
+   * @param crash the exception from running the step or reading the variables, or null
    */
   private record Outcome(Object result, Map<String, Value> variables, Throwable crash) {
     private Object answer() {
       Object answer = result instanceof Optional<?> faulted
           ? faulted.map(step -> ((FaultedStep) step).result()).orElse(null) : result;
-      // Ignore the refusal reason, which may contain a timestamp or an identity hash.
+      // When comparing two runs of a step, ignore the refusal reason: it may contain a timestamp or identity hash.
       return answer instanceof StepResult.Refused ? StepResult.Refused.class : answer;
     }
 
@@ -152,7 +152,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** An initial state and the steps since, as a persistent linked list. Immutable; compared by identity. */
+  /** An initial state and the steps taken from it, as a persistent linked list. Immutable; compared by identity. */
   private static final class History {
     /** The history before the latest step. This field and {@link #step} are null for an initial state. */
     final History before;
@@ -233,7 +233,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     return outcome.result();
   }
 
-  /** Projects exactly once after each step, also in a replay, because reading a variable may have side effects. */
+  /** Runs a step and then reads the variables exactly once, even in a replay, as reading may have side effects. */
   private Outcome observe(Function<SystemUnderTest, Object> call) {
     try {
       return new Outcome(call.apply(live), live.project(), null);
@@ -244,7 +244,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** Brings the live system to the state that callers see, by as few steps as possible. */
+  /** Replays as few steps as possible to bring the running instance into the state that the caller expects. */
   private void catchUp() {
     History from = liveAt;
     Deque<History> missing = new ArrayDeque<>();
@@ -303,7 +303,10 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** Closes the system and ignores a failure: this state has been closed before, or has already diverged. */
+  /**
+   * Closes the system and ignores any exception: either closing in this state was already tested, or a divergence was
+   * already found in it.
+   */
   private void closeQuietly() {
     closeAfter(new IllegalStateException());
   }
@@ -388,7 +391,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** The same steps on a new system gave another outcome, so no verdict is possible. */
+  /** Thrown if the same steps give a different outcome on a new instance, so that conformance cannot be decided. */
   public static final class NotDeterministicException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 

@@ -6,21 +6,24 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A system whose actions write to a store. Equal state graphs show that an action preserves data only if it runs in a
- * state that has such data. Exploration therefore records the situations in which each action runs, and mutates its
- * writes to confirm that a check fails.
+ * A system whose actions write to a store. An action that wrongly deletes data would still match the spec if it only
+ * ran in states without such data. Exploration therefore records in which kinds of state each action runs, and mutates
+ * the action's writes to confirm that a check then fails.
  */
 public interface StoreEffects extends ExplorableSystem {
-  /** Returns whether this system verifies the action itself, rather than inheriting it from an underlying system. */
+  /** Returns whether the action belongs to this system's protocol layer, not to a lower one such as membership. */
   boolean isOwn(String action);
 
-  /** Returns the stored variables for which exploration must show that the action preserves a non-initial value. */
+  /**
+   * Returns the variables in the store that the action must be seen to leave unchanged while they hold a non-initial
+   * value. That shows that the action does not reset them.
+   */
   Set<String> storedVariables(String action);
 
   /** Returns whether a node is alive now, other than the one that would take this step. */
   boolean isAnotherNodeAlive(ActionInstance step);
 
-  /** Returns the mutants that would alter what the step just taken stored. Mutants are compared by identity. */
+  /** Returns the mutants that would change the writes of the latest step. Mutants are compared by identity. */
   List<? extends Mutant> mutantsOf(ActionInstance step);
 
   /** A mutation that drops or adds one store write of an action. */

@@ -15,7 +15,7 @@ import java.util.Set;
 public record Variant(String name, ExplorableSystem.Factory factory, Set<String> actions, Set<Check> checks,
     Set<String> refusals) {
 
-  /** Creates a variant that may differ in any step of its actions. */
+  /** Creates a mutant that may differ from the original system in any step of the given actions. */
   public Variant(String name, ExplorableSystem.Factory factory, Set<String> actions, Set<Check> checks) {
     this(name, factory, actions, checks, Set.of());
   }

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The sections of a TLC configuration, to which a derived configuration applies its changes. Not thread-safe. */
+/**
+ * The parsed sections of a TLC configuration. A configuration that extends another one is built by changing the
+ * sections of its base. Not thread-safe.
+ */
 final class ConfigSections {
   private static final String WITHOUT = "WITHOUT";
   private static final String CONSTANTS = "CONSTANTS";

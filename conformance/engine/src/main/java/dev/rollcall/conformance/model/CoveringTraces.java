@@ -34,11 +34,14 @@ import java.util.function.Predicate;
  * methods are thread-safe.
  */
 public final class CoveringTraces implements TransitionListener {
-  /** Selects the trace states that list their enabled steps. In those, a replay checks that all others are refused. */
+  /**
+   * Selects which states of a trace list the steps that the spec enables. In such a state, a replay checks that the
+   * implementation refuses all other steps.
+   */
   public enum Enabled {
     /** Every state of every trace lists its enabled steps. */
     ALWAYS,
-    /** A state lists its enabled steps only on its first visit in the suite. */
+    /** The enabled steps of a state are listed only the first time that the state occurs in the suite of traces. */
     ONCE_PER_STATE
   }
 

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Maintains {@code definitions.json}, which has a hash of each TLA+ definition as last accepted. The hashes identify
- * edited definitions for messages and scheduling; no check passes because of them. Stateless.
+ * Maintains {@code definitions.json}, which has a hash of each TLA+ definition from when the user last accepted a spec
+ * change. The hashes show which definitions were edited since. They affect only messages and scheduling, never whether
+ * a check passes. Stateless.
  */
 public final class Definitions {
   public static final String FILE = "definitions.json";

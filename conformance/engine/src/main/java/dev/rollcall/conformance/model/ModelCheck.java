@@ -23,12 +23,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Checks models with TLC and compares the results with their pins. Stateless. */
+/** Checks models with TLC and compares the results with the recorded expected results (pins). Stateless. */
 public final class ModelCheck {
   /** State limit for witness and mutant searches, which is more than any of them needs. */
   private static final long MAX_QUERY_STATES = 200_000;
 
-  /** State limit for a model that is not pinned yet, and so may be infinite. */
+  /** State limit for a model whose state count has not been recorded yet, and which may therefore be infinite. */
   private static final long MAX_UNPINNED_STATES = 2_000_000;
 
   private ModelCheck() {}
@@ -42,7 +42,7 @@ public final class ModelCheck {
    */
   public record Result(Manifest.Model model, List<String> properties, CheckResult result, Pin pin,
       List<String> failures) {
-    /** Returns the failures, and how a complete run differs from the pins. */
+    /** Returns all failures and, if TLC finished without error, the differences from the model's expected results. */
     public List<String> problems() {
       return Stream.concat(result.passed() ? pin.differences(model).stream() : Stream.empty(), failures.stream())
           .toList();
@@ -109,7 +109,7 @@ public final class ModelCheck {
     return result(model, Distributed.check(how.apply(runOf(specDir, model, progress))), false, "", "", new TreeMap<>());
   }
 
-  /** Wraps an existing TLC result for comparison with the model's pins. */
+  /** Wraps an existing TLC result so that it can be compared with the model's expected results. */
   public static Result compare(Manifest.Model model, CheckResult result) {
     return result(model, result, model.workers() == 1, "", "", new TreeMap<>());
   }

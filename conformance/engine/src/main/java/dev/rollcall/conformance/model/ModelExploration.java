@@ -34,7 +34,10 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   /** The data needed to explore without TLC: the digest of the spec's state graph, and the loaded model. */
   public record KnownSpec(GraphDigest digest, ClosedModel model) {
 
-    /** Loads the model; empty if the current spec has no pinned digest, or exploration requires TLC. */
+    /**
+     * Loads the model for exploration without TLC. Returns empty if no state graph digest is recorded for the current
+     * spec, or if the model can be explored only with TLC.
+     */
     public static Optional<KnownSpec> pinned(Path specDir, Manifest.Model model, ExplorableSystem.Factory factory) {
       return model.digestOf(specDir).flatMap(
           digest -> read(specDir, model, factory.sets()).map(closed -> new KnownSpec(digest, closed)));
@@ -47,8 +50,9 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   }
 
   /**
-   * Explores the implementation. If the spec's digest is known and the system is closed, it is explored without TLC and
-   * the digests are compared. Otherwise, or if they differ, TLC runs in lockstep to find the first divergence.
+   * Explores the implementation's states. TLC is not needed if the digest of the spec's state graph is known and the
+   * system under test models its own environment: the digests of the two graphs are then compared. Otherwise, or if the
+   * digests differ, each step is compared with TLC's to find the first divergence.
    *
    * @param threads the number of threads that run the implementation
    * @param variants the mutants to try during exploration
@@ -59,7 +63,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long maxStates =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
-    // Detects outdated Java copies of action properties. With a pinned digest, the run without mutants does so.
+    // Check the Java versions of the spec's action properties, to detect outdated ones. If the state graph's digest is
+    // recorded, a run with mutants skips this check, because the run without mutants performs it.
     boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
     ConfigFile config = model.config(specDir);
     Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
@@ -77,10 +82,10 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     if (alone.isEmpty() || beside.exploration.divergence().isPresent()) {
       return beside;
     } else if (alone.get().divergence().isPresent()) {
-      // Report a divergence even if the second exploration did not reproduce it.
+      // Report the divergence that was found without TLC, even if the exploration with TLC did not reproduce it.
       return new ModelExploration(cutShort(beside.verdict), alone.get(), "");
     }
-    // An exploration that stopped early has no graph to compare, unless it stopped for having too many states.
+    // The run without TLC shows that the state graphs differ only if it finished, or exceeded the state limit.
     boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > maxStates;
     return hasOtherGraph && options.checks().containsAll(ClosedExplorer.STEPS) && beside.passed()
         && beside.exploration.choices().isComplete()
@@ -88,7 +93,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   }
 
   /**
-   * Explores the implementation in lockstep with TLC, even if a digest is known.
+   * Explores the implementation and compares each step with TLC's, even if a recorded digest of the state graph would
+   * make TLC unnecessary.
    *
    * @param workers the number of TLC workers; with 1, the trace to the first divergence is shortest and deterministic
    */
@@ -108,7 +114,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
         List.of("not fully explored, because the implementation diverges"));
   }
 
-  /** Returns whether the model matches its pins and the implementation conforms to it. */
+  /** Returns whether the model produced its expected results and the implementation conforms to the model. */
   public boolean passed() {
     return exploration.divergence().isEmpty() && verdict.passed() && contradiction.isEmpty();
   }

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  */
 public record Pin(long distinct, long transitions, int depth, String digest, String specHash,
     SortedMap<String, Long> actions, SortedMap<String, Long> duplicates) {
-  /** Returns how these findings differ from the pins of the model. Stale pins are not compared. */
+  /** Returns how these TLC results differ from the model's recorded ones, unless those are marked as stale. */
   public List<String> differences(Manifest.Model model) {
     List<String> found = new ArrayList<>();
-    // TLC counts a transition once for each disjunct that allows it, so an edit can change the counts alone.
+    // TLC counts a transition once for each disjunct that allows it, so a spec edit can change the transition counts
+    // without changing the state graph.
     boolean isSameGraph = !digest.isEmpty() && digest.equals(model.digest()) && distinct == model.distinct();
     if (!model.isPinned()) {
       found.add("it is not pinned, so its counts cannot be compared; record them with check --pin " + model.name());

@@ -17,13 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The generated expectations of each model: counts, depth, the digest of its state graph and the hash of its spec. They
- * are in {@code pins.json}, by the name of the model. A model may instead have them in its entry of the manifest, where
- * they are then updated. Stateless.
+ * Reads and writes pins, the recorded results that each model must reproduce: its counts, its depth, the digest of its
+ * state graph and the hash of its spec. Pins are stored in {@code pins.json} by model name. If a model's manifest entry
+ * contains its pins instead, they are updated there. Stateless.
  */
 public final class Pins {
   public static final String FILE = "pins.json";
-  /** The {@code specHash} value that marks pins as older than an accepted spec change. */
+  /** The {@code specHash} of a model whose expected results were not recorded again after an accepted spec change. */
   public static final String STALE = "stale";
   static final List<String> FIELDS =
       List.of("distinct", "transitions", "depth", "digest", "specHash", "actions", "duplicates");
@@ -69,7 +69,7 @@ public final class Pins {
     return write(specDir, found.model().name(), found.pin());
   }
 
-  /** Records a model's pin. If the new pin has no digest, the existing digest is preserved. */
+  /** Records a model's expected results. If they include no state graph digest, the recorded digest is kept. */
   public static Path write(Path specDir, String model, Pin pin) throws IOException {
     return update(specDir, "models", model, fields -> {
       fields.put("distinct", pin.distinct()).put("transitions", pin.transitions()).put("depth", pin.depth());
@@ -83,7 +83,7 @@ public final class Pins {
     });
   }
 
-  /** Marks a model's pins as stale, so that results are no longer compared with them. */
+  /** Marks a model's expected results as stale, so that TLC's results are no longer compared with them. */
   public static Path markStale(Path specDir, String model) throws IOException {
     return update(specDir, "models", model, fields -> fields.put("specHash", STALE));
   }
@@ -110,7 +110,7 @@ public final class Pins {
     return write(specDir.resolve(FILE), listed);
   }
 
-  /** Writes a JSON object whose values are objects, with each value wrapped below its key. */
+  /** Writes a JSON object of objects. Each key has its own line, followed by its value, wrapped to the line width. */
   static Path write(Path file, ObjectNode all) throws IOException {
     List<String> entries = new ArrayList<>();
     for (Map.Entry<String, JsonNode> entry : all.properties()) {

@@ -50,8 +50,8 @@ public final class Witnesses {
   }
 
   /**
-   * Follows an earlier trace, and searches only if it no longer reaches the scenario at the expected depth. This does
-   * not detect that a shorter trace has become possible.
+   * Has TLC replay a stored witness trace, and searches for a new one only if the stored trace no longer reaches the
+   * scenario at the expected depth. The replay does not detect that a shorter trace has become possible.
    */
   public Result follow(Manifest.Witness witness, Trace earlier) {
     List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();

@@ -56,14 +56,15 @@ final class Baseline {
       holdsUpTo.merge(key, outcome instanceof Outcome.Passed ? ALL : depth.checked, Math::max);
       return Optional.empty();
     }
-    // Ignore deeper violations: TLC runs briefly after cancellation, so finding them depends on timing.
+    // Ignore a violation beyond the depth limit. TLC keeps running briefly after it is cancelled, so whether it finds
+    // such a violation depends on timing.
     boolean isBeyond = outcome instanceof Outcome.Violated found && found.counterexample().steps().size() - 1 > steps;
     return isBeyond ? Optional.empty() : Optional.of(outcome);
   }
 
   /** Tracks the depth of a single-worker breadth-first search. */
   private static final class Depth implements TransitionListener {
-    /** The length in steps up to which all behaviours are checked; -1 until the first state is expanded. */
+    /** TLC has checked all behaviours of up to this many steps; -1 until the first state is expanded. */
     private volatile int checked = -1;
     private long leftInLevel;
     private long inNextLevel;

@@ -93,7 +93,10 @@ public final class ProofMutants {
     return selected.stream().filter(found::containsKey).map(found::get).toList();
   }
 
-  /** Runs one proof on the mutants. Proofs cannot share a TLC instance, which would confuse their modules' names. */
+  /**
+   * Runs one proof on the mutants. Each proof needs its own TLC instance, because a shared one would confuse the names
+   * in the modules of different proofs.
+   */
   private void run(
       Manifest.Proof proof, Map<Manifest.Mutant, Written> selected, int workers, boolean checksBaseline,
       Consumer<Result> found) {
@@ -129,7 +132,7 @@ public final class ProofMutants {
       Function<TlcRun, Spec> read, MutantProof original, Function<String, Optional<Gap>> baseline) {
     try {
       Spec spec = read.apply(run.withOverlay(written.overlay()));
-      // The manifest may expect the proof to hold, because the mutant violates only a property that is left to TLC.
+      // The manifest may expect the proof to hold for a mutant, if only TLC checks the property that it violates.
       Optional<Gap> found = mutant.unproved().isEmpty()
           ? original.firstGap(spec, written.definition(), mutant.violates())
           : original.firstRequiredGap(spec, written.definition(), mutant.violates());

@@ -101,8 +101,8 @@ public final class SpecMutants {
   }
 
   /**
-   * Returns a shortest violation of the unmutated spec, if a mutant's counterexample also applies to it. This quickly
-   * detects an edit that has the same effect as the mutation.
+   * Replays a mutant's counterexample on the unmutated spec. If the property is violated there too, returns a shortest
+   * violation. This quickly detects a spec edit that has the same effect as the mutation.
    */
   public Optional<CheckResult> violationAlong(Manifest.Mutant mutant, List<String> steps) {
     TlcRun unmutated = query(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));

@@ -81,7 +81,7 @@ public final class StoredCounterexamples {
         found.loopLabel().map(ActionLabel::step).stream()).toList();
   }
 
-  /** Like {@link #write}, for counterexamples that {@link #steps(Counterexample)} has already converted. */
+  /** Like {@link #write}, but takes each counterexample as the step names from {@link #steps(Counterexample)}. */
   public void writeSteps(Map<String, List<String>> found, Collection<String> mutants) throws IOException {
     Map<String, List<String>> all = new TreeMap<>(steps);
     all.putAll(found);

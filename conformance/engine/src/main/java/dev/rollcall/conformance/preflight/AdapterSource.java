@@ -29,7 +29,7 @@ final class AdapterSource {
 
   /**
    * @param actions all actions of the spec, including those that were not sampled
-   * @param choosing the actions with several successors, of which the class chooses one
+   * @param choosing the nondeterministic actions, for which the implementation chooses one of several successor states
    */
   AdapterSource(String module, SpecSampler sampler, List<ActionInfo> actions, Set<String> choosing) {
     this.module = module;

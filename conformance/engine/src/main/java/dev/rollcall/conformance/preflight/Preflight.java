@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * obstacle to conformance checking, and a skeleton of the adapter interface. Immutable.
  */
 public final class Preflight {
-  /** Minimum number of steps regardless of the time limit, so that small models are fully explored under load. */
+  /** At least this many steps run despite the time limit, so that even a busy machine explores small models fully. */
   private static final int MIN_STEPS = 1000;
   /** Extra time beyond the limit, for loading, the initial states and the minimum number of steps. */
   private static final Duration STARTUP = Duration.ofMinutes(1);
@@ -48,12 +48,12 @@ public final class Preflight {
     return new Preflight(run.rootModule(), found, sampler);
   }
 
-  /** Returns whether the engine can check a class against this model. */
+  /** Returns whether an implementation can be checked for conformance with this model. */
   public boolean fits() {
     return problem().isEmpty();
   }
 
-  /** Returns why the engine cannot check a class against this model; empty if it can. */
+  /** Returns why an implementation cannot be checked for conformance with this model; empty if it can. */
   public String problem() {
     Outcome outcome = found.tlc().outcome();
     if (found.divergence().isPresent()) {

@@ -15,7 +15,7 @@ final class Samples {
   }
 
   private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-  /** The first distinct values. A size above {@link #MAX_EXAMPLES} means that the set may be incomplete. */
+  /** The first few distinct values seen. Collection stops once there are more than {@link #MAX_EXAMPLES}. */
   private final Set<Value> examples = new TreeSet<>();
   private boolean isHuge;
   private Samples keys;

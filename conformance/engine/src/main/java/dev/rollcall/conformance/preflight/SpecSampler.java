@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A stub system that adopts every state that the spec expects, and records the actions and values. It can only diverge
- * if the engine misinterprets the spec. Thread-safe.
+ * A stub implementation that copies each next state from the spec, and records the actions and values that it sees. It
+ * can diverge from the spec only if the conformance engine misinterprets the spec. Thread-safe.
  */
 final class SpecSampler implements ExplorableSystem.Factory {
   private final Map<String, Map<String, Samples>> actions = new LinkedHashMap<>();
@@ -76,7 +76,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
     values.forEach((name, value) -> samples.computeIfAbsent(name, key -> new Samples()).add(value));
   }
 
-  /** An instance of the stub, whose state is the one that the spec last expected. */
+  /** A stub implementation that sets its state to whatever the spec expects after each step. */
   private final class Recording implements ExplorableSystem {
     private Map<String, Value> state;
 

@@ -37,7 +37,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     Translation translation, List<Instance> instances) {
   /** The default bound, in transitions. */
   public static final long BOUND = 50_000;
-  /** The bound, in transitions, for a check that should take about a second. */
+  /** The transition limit for a TLC cross-check that should take about a second. */
   public static final long QUICK_BOUND = 1_000;
   static final CrossCheck NOT_RUN = new CrossCheck(Result.NOT_RUN, 0, 0, 0, SpecInfo.NONE, new Outcome.Cancelled());
 
@@ -47,7 +47,10 @@ public record CrossCheck(Result result, long states, long transitions, double se
     instances = List.copyOf(instances);
   }
 
-  /** Creates the result of a single TLC run, without a translation check or other constants. */
+  /**
+   * Creates the result of a cross-check that only ran TLC once, and did not test the Z3 translation or try other
+   * constant values.
+   */
   public CrossCheck(Result result, long states, long transitions, double seconds, SpecInfo spec, Outcome outcome) {
     this(result, states, transitions, seconds, spec, outcome, new Translation(0, 0, ""), List.of());
   }
@@ -87,11 +90,14 @@ public record CrossCheck(Result result, long states, long transitions, double se
   public enum Result {
     /** All states of the configuration were explored without a violation. */
     COMPLETE,
-    /** No violation within the bound. */
+    /** TLC found no violation before it reached the transition limit. */
     BOUNDED,
-    /** No violation until the time limit; another run may get further. */
+    /** TLC found no violation before it reached the time limit. Another run may explore more states. */
     TIMED_OUT,
-    /** TLC found a violation or an error, or could not check a single state; or the translation drops a sample. */
+    /**
+     * TLC found a violation or an error, or checked no state at all; or the Z3 translation excludes an initial state or
+     * a step that TLC found.
+     */
     FAILED,
     NOT_RUN
   }
@@ -103,7 +109,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
 
   /** Returns the proof with its cross-check. If that fails, no property counts as proved. */
   public static Proof of(Proof proof, TlcRun run, Effort effort) {
-    // Where Z3 has no counterexample, TLC may have one.
+    // Also cross-check a failed proof for which Z3 found no counterexample, because TLC may find one.
     boolean isUseful = proof.holds() || proof.gaps().stream().anyMatch(gap -> gap.counterexample().isEmpty())
         || proof.properties().stream().anyMatch(property -> property.status() == Status.PROVED);
     return isUseful ? CrossChecker.check(proof, run, effort) : proof;
@@ -124,7 +130,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
         + (result == Result.BOUNDED || result == Result.TIMED_OUT ? UNCHECKED : "");
   }
 
-  /** Returns a line about the samples, if there are any, and one for each instance. */
+  /** Returns a line about the check of the Z3 translation, if it ran, and one for each variation of the constants. */
   public List<String> details() {
     List<String> lines = new ArrayList<>();
     if (!translation.dropped().isEmpty()) {

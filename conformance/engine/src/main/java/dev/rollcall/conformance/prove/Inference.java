@@ -21,7 +21,7 @@ public record Inference(Result result, List<String> definitions, String entry, P
     NOT_NEEDED,
     /** The proof holds with the lemmas. */
     FOUND,
-    /** No candidates are sufficient, or the time limit is reached. */
+    /** No set of candidate lemmas completes the proof, or the search reached its time limit. */
     NOT_FOUND,
     /** TLC finds a violation or an error, which no lemma can correct. */
     CROSS_CHECK_FAILED

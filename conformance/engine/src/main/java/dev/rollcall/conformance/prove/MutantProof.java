@@ -35,7 +35,7 @@ public final class MutantProof {
   private final Set<Place> left = new HashSet<>();
   /** The names of the properties that use Cardinality or quantify over sets. */
   private final Set<String> counting = new HashSet<>();
-  /** The goals that may fall back to TLC, and the goals that do so in the original specification. */
+  /** The proof goals that may be left for TLC to check, and those that the proof of the unmutated spec leaves to it. */
   private final Set<GoalId> optional = new HashSet<>();
   private final Set<GoalId> fallenBack = new HashSet<>();
 
@@ -99,8 +99,9 @@ public final class MutantProof {
   }
 
   /**
-   * Returns the mutant's first unproved goal, without a counterexample, or empty if the mutant is proved like the
-   * original. A goal that is translatable only in the original counts as unproved.
+   * Returns the mutant's first unproved goal, without searching for a counterexample. Returns empty if every goal that
+   * is proved for the original spec is also proved for the mutant. A goal that is translatable only in the original
+   * counts as unproved.
    *
    * @param definition the name of the mutated definition
    * @param likely the property to check first
@@ -110,7 +111,10 @@ public final class MutantProof {
     return firstGap(mutant, definition, likely, fallenBack);
   }
 
-  /** Returns the mutant's first unproved goal, or empty if the proof holds with all optional properties left to TLC. */
+  /**
+   * Returns the mutant's first unproved goal, or empty if the proof holds without the properties that may be left for
+   * TLC to check.
+   */
   public Optional<Gap> firstRequiredGap(Spec mutant, String definition, String likely) {
     return firstGap(mutant, definition, likely)
         .flatMap(gap -> optional.isEmpty() ? Optional.of(gap) : firstGap(mutant, definition, likely, optional));

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 public final class Prover {
   /** Configuration keywords that the prover translates. */
   private static final Set<String> TRANSLATED = Set.of("CONSTANT", "CONSTANTS", "SPECIFICATION", "INIT", "NEXT");
-  /** Keywords that only shrink TLC's search or change its output, so a proof can safely ignore them. */
+  /** Configuration keywords that only shrink TLC's search or change its output, so a proof can ignore them. */
   private static final Set<String> IGNORED = Set.of(
       "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS", "SYMMETRY", "VIEW", "ALIAS");
   /** Keywords that request a check that only TLC performs. */
@@ -58,7 +58,7 @@ public final class Prover {
   private final BiConsumer<Integer, Integer> progress;
   /** Maps each constant set that was found to overlap another to the Z3 sort that they share. */
   private final Map<String, String> sorts = new HashMap<>();
-  /** Goals that are left to TLC, and so must not be assumed. */
+  /** Unproved goals that are left for TLC to check. The proofs of other goals must not assume them. */
   private final Set<ProofGoal> unproved = new HashSet<>();
   /** The reason why each property is left to TLC, by property name. */
   private final Map<String, String> reasons = new HashMap<>();
@@ -116,13 +116,13 @@ public final class Prover {
       List<Result> first = firstResults();
       Set<ProofGoal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
-      // If the proof fails even without the optional goals, the results of the first round show the root cause.
+      // If the proof still fails after goals were left to TLC, report the first attempt, which shows the root cause.
       return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
           start);
     });
   }
 
-  /** The goals that may fall back to TLC if they are not proved, and the goals that actually do. */
+  /** The proof goals that may be left for TLC to check if Z3 cannot prove them, and those that actually are. */
   record Fallback(Set<ProofGoal> optional, Set<ProofGoal> left) {}
 
   static Fallback fallback(Spec spec) {
@@ -142,8 +142,8 @@ public final class Prover {
   }
 
   /**
-   * Returns the goals that may fall back to TLC. All goals of an action property, or of an instantiated invariant, are
-   * optional if one of them is optional or left to TLC.
+   * Returns the optional goals: those that may be left for TLC to check if Z3 cannot prove them. In an action property,
+   * or an invariant from an INSTANCE, all goals are optional as soon as one is optional or left to TLC.
    */
   private static Set<ProofGoal> optional(List<Result> results) {
     Set<String> partly = results.stream().filter(result -> result.isOptional || result.status == Proof.Status.LEFT)
@@ -153,7 +153,10 @@ public final class Prover {
         .map(Result::goal).collect(Collectors.toSet());
   }
 
-  /** Repeats the proof until no goal that was left to TLC in one step is still assumed in the others. */
+  /**
+   * Repeats the proof until it assumes no unproved goal. A goal that is left to TLC for one step must be removed from
+   * the induction hypothesis of all steps.
+   */
   private List<Result> stableResults() {
     List<Result> results = results();
     while (results.stream().noneMatch(Result::isOpenInvariant) && leaveToTlc(
@@ -178,7 +181,7 @@ public final class Prover {
     return results;
   }
 
-  /** Leaves the goals of the results to TLC, and returns whether any of them is newly left. */
+  /** Marks the goal of each result as left for TLC to check. Returns whether any goal was not marked before. */
   private boolean leaveToTlc(Stream<Result> results, Function<Result, String> reason) {
     List<Result> left = results.toList();
     left.forEach(result -> reasons.putIfAbsent(result.goal.property(), reason.apply(result)));
@@ -206,7 +209,7 @@ public final class Prover {
 
   private List<Result> results() {
     AtomicInteger done = new AtomicInteger();
-    // Copied, because other workers may still be running when an overlap is found and the map changes.
+    // Copy the map: it changes when two constant sets are found to overlap, while other workers may still run.
     Map<String, String> known = Map.copyOf(sorts);
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
       try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
@@ -217,7 +220,8 @@ public final class Prover {
         }
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
-        // Z3's effort depends on the earlier steps in its context, so steps are assigned to workers statically.
+        // Assign steps to workers statically for reproducibility: Z3's effort depends on what its context proved
+        // before.
         for (int i = worker; i < steps.size(); i += workers) {
           int index = i;
           // The facts available for a step must not depend on which steps this worker proved before.
@@ -295,7 +299,7 @@ public final class Prover {
     return ProofGoal.ofBehavior(property).stream().anyMatch(goal -> goal.kind() == ProofGoal.Kind.LIVENESS);
   }
 
-  /** Marks the named properties as left to TLC, unless they already failed or have another reason. */
+  /** Marks the named properties as left for TLC to check, except those that have failed or are already marked. */
   private static void leave(Collection<String> names, String reason, Map<String, Property> properties) {
     for (String name : List.copyOf(names)) {
       Property known = properties.get(name);

@@ -27,7 +27,7 @@ public final class ActionInstance {
     this.step = TraceState.step(action, this.params);
   }
 
-  /** Returns the step to request from a system: the action without the parameters that the system chooses. */
+  /** Returns the step to request from the system under test, omitting the parameters whose values it picks itself. */
   public static ActionInstance asked(SystemUnderTest of, String action, Map<String, Value> params) {
     Map<String, Value> given = new LinkedHashMap<>(params);
     given.keySet().removeAll(of.chosenParameters(action));
@@ -35,8 +35,8 @@ public final class ActionInstance {
   }
 
   /**
-   * Returns the spec's steps that a system does not list, although it lists other steps of the same action. Even if a
-   * guard disables such a step in every state, the system must be tested to refuse it.
+   * Returns the spec's steps that the adapter does not list, although it lists the same action with other parameter
+   * values. Even if the spec never enables such a step, a test must check that the implementation refuses it.
    */
   public static List<ActionInstance> unlisted(SystemUnderTest in, Collection<ActionInstance> offered) {
     Set<ActionInstance> listed = new HashSet<>(in.instances());

@@ -46,7 +46,10 @@ final class FingerprintChanges {
     }
   }
 
-  /** Compares two records by component. If reflection is denied, adds nothing and the caller prints both. */
+  /**
+   * Compares two Java records by component. If reflective access is denied, finds no differences, and the caller prints
+   * both records in full.
+   */
   private void collectComponents(String path, Object before, Object after) {
     for (RecordComponent component : before.getClass().getRecordComponents()) {
       Method accessor = component.getAccessor();

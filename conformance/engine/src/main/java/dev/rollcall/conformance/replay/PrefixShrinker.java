@@ -29,7 +29,7 @@ public final class PrefixShrinker {
   /**
    * A trace prefix that diverges at its last state.
    *
-   * @param trace ends with the state that the implementation missed, or in which a disabled step was tried
+   * @param trace ends with the state that the implementation failed to reach, or in which a disabled step was tried
    * @param diverged the divergence, with step numbers relative to this prefix
    */
   public record Failure(Trace trace, Diverged diverged) {}

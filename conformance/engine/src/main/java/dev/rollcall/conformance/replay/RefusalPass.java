@@ -8,23 +8,27 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Tries disabled steps on one system as it follows a path. The first pass tries all of them in each state. That is not
- * enough if the system's hidden state cannot be inspected, because a second faulty refusal may undo the side effect of
- * the first. Later passes, each on a new system, therefore try one disabled step every few states. Not thread-safe.
+ * One replay of a path, which checks that the system under test refuses the steps that the spec disables. The first
+ * pass tries every disabled step in each state. That is not enough if the system's internal state cannot be inspected:
+ * one refused step may wrongly change that state, and the next may undo the change. Each later pass therefore starts a
+ * new system and tries only one disabled step every few states. Not thread-safe.
  */
 public final class RefusalPass {
-  /** The number of steps between two refusals after the first pass. The number of passes is proportional to it. */
+  /**
+   * Each replay pass after the first tries one disabled step per this many states of the trace. The number of passes is
+   * proportional to this value.
+   */
   private static final int SPACING = 5;
   private static final int ALL = -1;
 
   private final int offset;
   private final int index;
-  /** The maximum number of disabled steps in a state, indexed by the state's position modulo {@link #SPACING}. */
+  /** Entry i is the largest number of disabled steps in any state whose trace index is i modulo {@link #SPACING}. */
   private final int[] widths = new int[SPACING];
   private final List<String> tried = new ArrayList<>();
   private int position;
 
-  /** Creates the first pass. */
+  /** Creates the first replay pass, which tries every disabled step in every state. */
   public RefusalPass() {
     this(0, ALL);
   }
@@ -38,13 +42,13 @@ public final class RefusalPass {
     return index == ALL;
   }
 
-  /** Runs a path once for each pass, and returns the first failure. */
+  /** Replays a path repeatedly, each time trying another selection of disabled steps. Returns the first failure. */
   public static <T> Optional<T> runAll(Function<RefusalPass, Optional<T>> path) {
     RefusalPass first = new RefusalPass();
     return path.apply(first).or(() -> first.repeat(path));
   }
 
-  /** Tries this pass's share of a state's disabled steps, and returns the first failure. Call it once per state. */
+  /** Tries the disabled steps that this pass selects in a state, and returns the first failure. Call once per state. */
   public <T> Optional<T> tryDisabled(List<ActionInstance> disabled, Function<ActionInstance, Optional<T>> check) {
     for (ActionInstance step : select(disabled)) {
       Optional<T> failure = check.apply(step);
@@ -67,7 +71,7 @@ public final class RefusalPass {
     return List.of(disabled.get(index));
   }
 
-  /** Runs the remaining passes after the first one has ended, and returns the first failure. */
+  /** After the first pass, replays the path with each selection of disabled steps, and returns the first failure. */
   <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
     for (int start = 0; start < SPACING; start++) {
       for (int step = 0; step < widths[start]; step++) {
@@ -80,7 +84,10 @@ public final class RefusalPass {
     return Optional.empty();
   }
 
-  /** Adds a note that lists the refusals of a later pass, because the trace does not show them. */
+  /**
+   * Adds a note to the divergence that lists the disabled steps tried in this pass, because the trace does not show
+   * them. The first pass, which tries all disabled steps, adds no note.
+   */
   public Diverged noted(Diverged found) {
     return tried.isEmpty() ? found : new Diverged(found.step(), found.kind(), found.expected(), found.tried(),
         new Mismatch(found.kind(), found.details()).withNote("The same object was also asked for "

@@ -29,8 +29,8 @@ public sealed interface ReplayResult {
   /**
    * The implementation diverged from the spec.
    *
-   * @param step the index of the state that the implementation missed, or in which {@code tried} was tried; the initial
-   *     state is 0
+   * @param step the index of the state that the implementation failed to reach, or in which the step {@code tried} was
+   *     attempted; the initial state is 0
    * @param expected the spec's state at that index, with the action that leads to it
    * @param tried the step that diverged if it is not in the trace: a disabled step, or one with a store failure
    */
@@ -38,7 +38,7 @@ public sealed interface ReplayResult {
       int step, Kind kind, TraceState expected, Optional<ActionInstance> tried, Details details)
       implements ReplayResult {
 
-    /** Creates a divergence at one of the trace's own steps. */
+    /** Creates a divergence at a step of the trace, as opposed to an additional step that the replayer tried. */
     public Diverged(int step, Kind kind, TraceState expected, Details details) {
       this(step, kind, expected, Optional.empty(), details);
     }

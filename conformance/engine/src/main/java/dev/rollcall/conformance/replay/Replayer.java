@@ -34,7 +34,10 @@ public final class Replayer {
     this(factory, List.of());
   }
 
-  /** Creates a replayer that also tries the {@code offered} steps where disabled, even if the system omits them. */
+  /**
+   * Creates a replayer that also tries each {@code offered} step in the states where the spec disables it, even if the
+   * adapter does not list that step.
+   */
   public Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered) {
     this.factory = factory;
     this.offered = List.copyOf(offered);
@@ -81,7 +84,7 @@ public final class Replayer {
     private final TraceStream trace;
     private final ActionCoverage coverage;
     private final RefusalPass pass;
-    /** The states replayed so far. Recorded only if later refusal passes need them. */
+    /** The states replayed so far. Recorded only if the trace must be replayed again to try disabled steps singly. */
     private final List<TraceState> kept = new ArrayList<>();
     private boolean keeps;
     private TraceState state;

@@ -33,8 +33,9 @@ public final class StepCheck {
   }
 
   /**
-   * Marks a system whose fingerprint is the state that the implementation declares. That state may omit something that
-   * a variable or an invariant reads, so variables and invariants are also checked after a refusal.
+   * Marks a system whose fingerprint, the snapshot used to detect changes, covers only the state that the
+   * implementation declares. A spec variable or invariant may depend on undeclared state, so variables and invariants
+   * are also checked after a refused step.
    */
   public interface DeclaredFingerprint extends SystemUnderTest {}
 
@@ -119,7 +120,7 @@ public final class StepCheck {
     return heading + "\n  " + String.join("\n  ", lines);
   }
 
-  /** Throws unless the trace and the projection have the same variables, so that no variable goes unchecked. */
+  /** Throws unless the adapter exposes exactly the variables of the trace, so that no variable goes unchecked. */
   public static void checkVariables(Set<String> inTrace, Set<String> projected) {
     if (!inTrace.equals(projected)) {
       throw new UnreplayableTraceException("the trace and the projection have different variables"
@@ -158,7 +159,10 @@ public final class StepCheck {
     }
   }
 
-  /** Requests a disabled step. An unlisted step whose parameter types the adapter rejects counts as refused. */
+  /**
+   * Asks the implementation to take a step that the spec disables. If the adapter does not list the step and rejects
+   * its parameter types, the step counts as refused.
+   */
   public StepResult attempt(ActionInstance step) {
     try {
       return system.perform(step.action(), step.params());
@@ -175,7 +179,10 @@ public final class StepCheck {
     return !before.equals(system.fingerprint()) || (system instanceof DeclaredFingerprint && compare(vars).isPresent());
   }
 
-  /** Like {@link #seen}, but if no variable has changed, lists the changes since the fingerprint {@code before}. */
+  /**
+   * Describes how the system differs from the spec's variables, as {@link #seen} does. If no variable differs, lists
+   * the changes to its internal state since the snapshot {@code before}.
+   */
   public Details changed(Object before, Map<String, Value> vars, String reason) {
     Details seen = seen(vars, reason);
     if (!seen.differences().isEmpty() || seen.crash().isPresent()) {

@@ -14,7 +14,10 @@ public sealed interface StepResult {
     }
   }
 
-  /** An action's return value, which must equal the parameter, or else the next-state variable, with this name. */
+  /**
+   * A value that the implementation returned from a step. It must equal the action's parameter with the given name or,
+   * if there is no such parameter, the spec variable with that name after the step.
+   */
   record Returned(String name, Value value) {
     /**
      * Returns the value that the spec expects from a step with these parameters and this successor state.
@@ -42,7 +45,7 @@ public sealed interface StepResult {
     return new Performed();
   }
 
-  /** Returns a performed step whose return value must equal the spec's parameter or variable of this name. */
+  /** Creates the result of a step that returned a value, which must equal the named spec parameter or variable. */
   static StepResult returned(String name, Value value) {
     return new Performed(Optional.of(new Returned(name, value)));
   }

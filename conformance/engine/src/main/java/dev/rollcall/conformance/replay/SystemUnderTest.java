@@ -59,16 +59,16 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
-   * Returns an immutable value that equals an earlier fingerprint if and only if the system is unchanged, including
-   * state outside the projection. The default is the projection.
+   * Returns an immutable snapshot that equals an earlier one if and only if the system is unchanged, including internal
+   * state that no spec variable shows. The default returns only the values of the spec variables.
    */
   default Object fingerprint() {
     return project();
   }
 
   /**
-   * Returns whether the {@link #fingerprint} covers more than the variables. If not, a trace is replayed several times,
-   * so that later steps can expose the side effect of a single refusal.
+   * Returns whether the {@link #fingerprint} includes internal state beyond the spec variables. If not, each trace is
+   * replayed several times, so that later steps can expose a side effect of a single refused step.
    */
   default boolean showsHiddenState() {
     return !fingerprint().equals(project());
@@ -96,12 +96,13 @@ public interface SystemUnderTest extends AutoCloseable {
   /** Starts systems under test. Must be thread-safe. */
   interface Factory {
 
-    /** Returns the names of the spec variables that every projection contains. */
+    /** Returns the names of the spec variables whose values the adapter reads from the implementation. */
     Set<String> variables();
 
     /**
-     * Returns the spec variables that the projection omits. Exploration tracks their possible values. A variable that
-     * is neither here nor in {@link #variables} is an error, so that none goes unchecked by mistake.
+     * Returns the spec variables that the adapter does not read from the implementation. Exploration tracks their
+     * possible values instead. Every variable must be listed here or in {@link #variables}, so that none goes unchecked
+     * by mistake.
      */
     default Set<String> unobserved() {
       return Set.of();

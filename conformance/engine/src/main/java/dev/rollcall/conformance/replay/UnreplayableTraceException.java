@@ -57,14 +57,19 @@ public class UnreplayableTraceException extends RuntimeException {
   public static final class BadParameterException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception from what the adapter expects and what the trace has, which may be "nothing". */
+    /**
+     * Creates the exception from the expected and actual values of a parameter. A missing one is given as "nothing".
+     */
     public BadParameterException(String action, String parameter, String expected, Object found) {
       super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found " + found
           + ". Quantify it around the action in Next, and record it in traces, under this name");
     }
   }
 
-  /** The spec takes a step that the adapter does not list, so its refusal would never be tested. */
+  /**
+   * Thrown if the spec takes a step that the adapter does not list. Such a step would never be tried in the states
+   * where the implementation must refuse it.
+   */
   public static final class UnaskedStepException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 

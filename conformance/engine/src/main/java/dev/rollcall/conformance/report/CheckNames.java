@@ -1,10 +1,10 @@
 package dev.rollcall.conformance.report;
 
-/** Translates the titles of checks, which are fixed values in {@code verdict.json}, to their printed names. */
+/** Maps the stable titles that identify checks in {@code verdict.json} to the names shown to the user. */
 public final class CheckNames {
   private CheckNames() {}
 
-  /** Returns the printed name for a title. {@code report.js} has the same mapping. */
+  /** Returns the display name for a check's title in verdict.json. {@code report.js} has the same mapping. */
   public static String of(String title) {
     return switch (title) {
       case "torn steps" -> "store failures";

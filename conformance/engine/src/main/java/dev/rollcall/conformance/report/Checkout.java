@@ -19,7 +19,8 @@ public record Checkout(String commit, boolean dirty) {
 
   /** Returns the checkout that tracks files in this directory; {@link #UNKNOWN} if none does or Git is missing. */
   public static Checkout of(Path directory) throws InterruptedException {
-    // An archive may be unpacked inside an unrelated repository, whose commit says nothing about it.
+    // If Git tracks no file here, the sources may have been unpacked inside an unrelated repository, whose commit does
+    // not identify their version.
     if (git(directory, "ls-files").orElse("").isEmpty()) {
       return UNKNOWN;
     }

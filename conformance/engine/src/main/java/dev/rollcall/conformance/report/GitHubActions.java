@@ -104,7 +104,7 @@ public final class GitHubActions {
       String headline = problem.substring(Math.max(0, divergence)).lines().findFirst().orElse("");
       boolean isOfProduction = divergence >= 0 || headline.startsWith("the implementation ")
           || headline.startsWith("implementation mutant ");
-      // Skip the model's name, which may also be the name of a definition.
+      // Ignore the model's name in the message, so that it is not mistaken for a TLA+ definition of the same name.
       for (MatchResult word : NAME.matcher(headline.replaceFirst("\\bmodel \\S+", "")).results().toList()) {
         String name = word.group();
         Optional<Place> inJava = isOfProduction

@@ -72,7 +72,10 @@ final class JUnitReport {
     }
   }
 
-  /** @param about a regular expression for the start of this case's problems, with {@code %s} for the name */
+  /**
+   * @param about a regular expression that matches the start of the failure messages that belong to this test case,
+   *     with {@code %s} in place of its name
+   */
   private Case result(String name, double seconds, boolean passed, String about) {
     Pattern isAboutIt = Pattern.compile(about.formatted(Pattern.quote(name)), Pattern.DOTALL);
     List<String> problems = passed ? List.of()

@@ -29,7 +29,7 @@ public interface Progress extends AutoCloseable {
         p.distinct(), p.seconds() > 0 ? p.generated() / p.seconds() : 0, p.queued(), p.depth()));
   }
 
-  /** Ends the stage. */
+  /** Ends the progress display for this stage of the verification. */
   @Override
   void close();
 }

@@ -30,9 +30,10 @@ public final class ReportPage {
   }
 
   /**
-   * Describes how the player draws a variable. If a trace has fewer than two tracks, all its variables are drawn.
+   * A track: how the trace player draws one variable on its timeline. If fewer than two tracks apply to a trace, all of
+   * the trace's variables are drawn.
    *
-   * @param variable the variable's name; a function's values are drawn in the lanes of its arguments
+   * @param variable the variable's name; for a function f, each f[x] is drawn in the timeline lane of x
    * @param label the display name
    * @param rest a value to leave blank, in addition to FALSE, 0, None and empty collections
    */
@@ -43,8 +44,9 @@ public final class ReportPage {
   }
 
   /**
-   * A property that the page shows first, with its evidence. The implementation's adapter must assert it in every model
-   * that checks it: the page counts the states of those models as asserted.
+   * A property that the HTML report shows first, with its evidence. The adapter must assert the property on the
+   * implementation in every model that checks it, because the report claims that it was asserted in all states of those
+   * models.
    *
    * @param property its name in the spec
    * @param statement what it guarantees, in one sentence
@@ -90,7 +92,7 @@ public final class ReportPage {
   private final List<Played> traces = new ArrayList<>();
   private final List<JsonNode> graphs = new ArrayList<>();
 
-  /** @param tracks the timeline tracks, in drawing order */
+  /** @param tracks the variables to draw on the timeline of a trace, in drawing order */
   public ReportPage(List<Track> tracks) {
     put("tracks", tracks);
   }

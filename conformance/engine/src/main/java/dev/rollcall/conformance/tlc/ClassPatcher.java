@@ -40,8 +40,9 @@ final class ClassPatcher extends ClassVisitor {
       "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;");
 
   /**
-   * Redirected instance calls: maps "calling class.method name" to the hook's receiver type. The hook takes a
-   * supertype, because the exact receiver type differs between TLC versions.
+   * The instance method calls that are redirected to static hooks. Each key is "calling class.called method", and its
+   * value is the type as which the hook takes the receiver. That is a supertype, because the exact type differs between
+   * TLC versions.
    */
   private static final Map<String, String> INSTANCE_CALLS = Map.of(
       "tlc2/tool/Worker.getNextStates", "tlc2/tool/ITool",
@@ -55,7 +56,10 @@ final class ClassPatcher extends ClassVisitor {
       FUNCTION + ".takeExcept", "tlc2/value/impl/Value",
       "tlc2/value/impl/OpLambdaValue.eval", "tlc2/tool/ITool");
 
-  /** Makes a predicate return {@code result} early if the hook, which takes {@code Object}s, returns true. */
+  /**
+   * A patch for a boolean TLC method: the method first calls the hook, whose parameters are {@code Object}s, and
+   * returns {@code result} at once if the hook returns true.
+   */
   private record Shortcut(String hook, boolean result) {}
 
   private static final Shortcut FINITE = new Shortcut("isFinite", true);
@@ -69,7 +73,7 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
   private final String caller;
-  /** The patch sites found so far. */
+  /** The places to patch that have been found in TLC's bytecode so far. */
   private final Set<String> matched;
 
   private ClassPatcher(ClassVisitor next, String caller, Set<String> matched) {
@@ -152,7 +156,7 @@ final class ClassPatcher extends ClassVisitor {
       @Override
       public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
         if (method.equals(TO_DNF) && called.equals("multiplyExact")) {
-          // TLC release 1.8.0 detects the overflow itself.
+          // TLC release 1.8.0 already detects overflow of the disjunct count, so this method needs no patch.
           matched.add(TO_DNF);
         }
         // TLC's trace files also have writeState methods, which must not be redirected.

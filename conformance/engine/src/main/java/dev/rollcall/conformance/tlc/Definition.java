@@ -26,7 +26,7 @@ public record Definition(String module, String head, List<Part> parts) {
     GUARD,
     /** A conjunct of an action that refers to the next state. */
     EFFECT,
-    /** A local definition, or a conjunct of a definition that is not an action. */
+    /** A LET definition, or a conjunct of a non-action definition such as an invariant. */
     FORMULA
   }
 

@@ -82,7 +82,7 @@ public sealed interface Expression {
       body = definition;
     }
 
-    /** Records that a module which extends the root module can use this name. */
+    /** Marks this symbol as visible to modules that extend the root module. */
     public void export() {
       isExported = true;
     }

@@ -19,13 +19,13 @@ public record GivenStep(Map<Symbol, Value> constants, Set<String> modelValues, L
   public enum Role {
     /** An ASSUME, named by its source location. */
     ASSUMPTION,
-    /** An invariant, in the state before the step. */
+    /** An invariant, evaluated in the state before the step. */
     INVARIANT_BEFORE,
     /** A conjunct of the initial predicate. */
     INIT,
     /** A disjunct of the next-state relation. */
     ACTION,
-    /** An invariant in the last state, or a part of a property that is about the step or the initial state. */
+    /** An invariant evaluated in the last supplied state, or the action formula or initial condition of a PROPERTY. */
     PROPERTY
   }
 

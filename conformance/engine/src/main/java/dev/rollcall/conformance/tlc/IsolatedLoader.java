@@ -189,7 +189,10 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     libraries.close();
   }
 
-  /** Checks the TLC jar once, lazily. For the bundled jar, the compiler has checked all but the patch sites. */
+  /**
+   * Checks once, lazily, that the TLC jar is compatible. For the bundled jar, it only looks for the bytecode to patch,
+   * because the compiler has already checked linkage.
+   */
   private static final class Jar {
     static final List<String> MISSING = Stream.of(
         isBundled() ? List.<String>of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE, LEXER),

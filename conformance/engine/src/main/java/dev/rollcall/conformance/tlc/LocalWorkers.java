@@ -90,7 +90,7 @@ public final class LocalWorkers implements AutoCloseable {
         worker.process.destroyForcibly();
         Thread.currentThread().interrupt();
       }
-      // If this fails, the log is deleted when the JVM exits.
+      // If the deletion fails, the worker's log file is deleted when the JVM exits.
       worker.log.toFile().delete();
     }
   }

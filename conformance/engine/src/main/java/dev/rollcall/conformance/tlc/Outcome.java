@@ -26,7 +26,7 @@ public sealed interface Outcome {
     ACTION_PROPERTY,
     /** A temporal formula: the counterexample is infinite, by its loop or its stuttering. */
     TEMPORAL,
-    /** A PROPERTY that is itself a specification; the counterexample shows which part of it fails. */
+    /** A refinement: a PROPERTY that is a whole specification. The counterexample shows which part of it fails. */
     REFINEMENT,
     /** A state without successor. */
     DEADLOCK,

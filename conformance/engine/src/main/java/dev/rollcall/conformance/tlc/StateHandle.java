@@ -41,20 +41,21 @@ public interface StateHandle {
   }
 
   /**
-   * Returns a step's parameters, extended by each combination of the nondeterministic choices inside its action, such
-   * as {@code m} in {@code Ready /\ \E m \in inbox : ...}. The result is never empty.
+   * Returns one map for each combination of values that the action's existential quantifiers can choose, such as
+   * {@code m} in {@code Ready /\ \E m \in inbox : ...}. Each map also has the step's parameters. The result is never
+   * empty.
    *
-   * @param to the successor that the choices must lead to; empty for all choices, whether or not the guards hold
+   * @param to the state that the choices must lead to; empty for all choices, whether or not the guards hold
    */
   default List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     return List.of(step.params());
   }
 
   /**
-   * Maps each guard of an {@link #offered} step, identified by its text and location, to whether that guard alone
-   * disables the step in this state. A guard that cannot be evaluated counts as true.
+   * Returns, for each guard of a step from {@link #offered}, whether it is the only guard that disables the step in
+   * this state. Guards are keyed by text and location. A guard that cannot be evaluated is assumed to hold.
    *
-   * @param isWanted the guards for which the answer matters, which are evaluated first
+   * @param isWanted selects the guards that the caller is interested in, which are evaluated first
    */
   default Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
     return Map.of();

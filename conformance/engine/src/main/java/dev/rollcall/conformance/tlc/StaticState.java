@@ -90,7 +90,7 @@ final class StaticState {
     }
   }
 
-  /** Saves a map's entries. They are written back only if they changed, because the map may be unmodifiable. */
+  /** Snapshots a map. Restoring writes to the map only if it has changed, because it may be unmodifiable. */
   private <K, V> void saveEntries(Map<K, V> map) {
     Map<K, V> copy = new LinkedHashMap<>(map);
     saved.add(() -> {

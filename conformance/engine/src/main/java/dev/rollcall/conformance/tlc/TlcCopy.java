@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * or a thread of the last run is still busy.
  */
 final class TlcCopy implements AutoCloseable {
-  /** The classes with static state that ordinary runs load. */
+  /** The TLC classes that have static state and are loaded by a typical run. */
   private static final List<String> STATEFUL = Stream.of(
       in("util", "UniqueString ToolIO TLCRuntime NamedInputStream StringHelper FilenameToStream$TLAFile"),
       in("tlc2", "TLCGlobals TLC"),
@@ -48,7 +48,7 @@ final class TlcCopy implements AutoCloseable {
       in(TlcCopy.class.getPackageName() + ".engine", "TlcHooks ValueConverter"))
       .flatMap(names -> names).toList();
 
-  /** The pool of idle copies. The most recently used comes first, because the JIT has optimized it most. */
+  /** The pool of idle copies of TLC. The most recently used comes first, because the JIT has optimized it most. */
   private static final Deque<TlcCopy> IDLE = new ConcurrentLinkedDeque<>();
   private static final int MAX_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
   private static final int THREAD_EXIT_MILLIS = 200;
@@ -68,12 +68,12 @@ final class TlcCopy implements AutoCloseable {
     return Arrays.stream(names.split(" ")).map(name -> prefix + "." + name);
   }
 
-  /** Returns a copy that no other run has used or will use, for a run whose states outlive it. */
+  /** Returns a copy of TLC that is never shared or reused, for a run whose states are still used after it ends. */
   static TlcCopy exclusive(List<Path> libraries) {
     return new TlcCopy(libraries, false);
   }
 
-  /** Returns a copy that goes back to the pool when closed, which invalidates all TLC objects of the run. */
+  /** Borrows a loaded copy of TLC. Closing it returns it to the pool and invalidates all TLC objects of the run. */
   static TlcCopy borrow(List<Path> libraries) {
     if (!libraries.isEmpty() || !IsolatedLoader.isBundled()) {
       return exclusive(libraries);
@@ -83,8 +83,8 @@ final class TlcCopy implements AutoCloseable {
   }
 
   /**
-   * Starts the first thread of a run, whose thread group will contain all others. Called on the borrower's thread, so
-   * that {@link #close} sees the new thread even if it has not been scheduled yet.
+   * Starts the first thread of a run, whose thread group will contain all others. Must be called by the thread that
+   * acquired this copy of TLC, so that {@link #close} sees the new thread even before it is scheduled.
    */
   void launch(Thread first) {
     threads = first.getThreadGroup();
@@ -97,7 +97,8 @@ final class TlcCopy implements AutoCloseable {
       if (pristine != null) {
         pristine.restore();
       } else if (IsolatedLoader.isBundled()) {
-        // Needed even without reuse: class initializers intern strings, which determines the order of sets.
+        // Initialize these classes even if this copy of TLC is not reused: their initializers intern strings, and the
+        // interning order determines the order of set elements.
         List<Class<?>> stateful = new ArrayList<>();
         for (String name : STATEFUL) {
           stateful.add(Class.forName(name, true, loader));
@@ -127,7 +128,7 @@ final class TlcCopy implements AutoCloseable {
     }
   }
 
-  /** Returns whether a class that was loaded since the last call has static state outside the checkpoint. */
+  /** Returns whether a TLC class loaded since the last call has static state that is not reset between runs. */
   private boolean hasUnknownState() {
     return loader.takeDefined().stream().anyMatch(type -> !STATEFUL.contains(type.getName()) && !type.isEnum()
         && Arrays.stream(type.getDeclaredFields()).anyMatch(TlcCopy::isState));

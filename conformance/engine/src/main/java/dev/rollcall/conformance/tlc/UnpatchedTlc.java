@@ -40,7 +40,7 @@ public final class UnpatchedTlc {
             + (run.workers() == 1 ? ", depth " + stats.depth() : "");
     Path scratch = Files.createTempDirectory("rollcall-unpatched");
     try {
-      // A time limit is needed because the search might terminate only with the patches.
+      // Limit the time, because unpatched TLC might not terminate on a model on which patched TLC does.
       String found = check(run, scratch, 300 + 20 * (long) stats.seconds());
       return found.equals(expected) || (!patched.passed() && found.startsWith(expected)) ? Optional.empty()
           : Optional
@@ -95,7 +95,7 @@ public final class UnpatchedTlc {
     return command;
   }
 
-  /** Returns the first match, or else all of the output, which then explains what went wrong. */
+  /** Returns the pattern's first match in TLC's output or, if there is none, the whole output for diagnosis. */
   private static String first(Pattern pattern, String output) {
     return pattern.matcher(output).results().map(match -> match.group(1)).findFirst().orElse(output.strip());
   }

@@ -56,7 +56,7 @@ public final class ItfReader implements TraceStream {
           return whole;
         }));
       } catch (TraceFormatException e) {
-        // The main pass reports the error, with the state in which it occurs.
+        // Ignore the error in this header-only pass: the pass that reads the states reports it with the state's index.
         return Optional.empty();
       }
     }

@@ -46,7 +46,10 @@ final class ItfStates {
     return List.copyOf(vars);
   }
 
-  /** Returns the first state's non-variable fields as constants, since "params" may come only after the states. */
+  /**
+   * Returns the trace's constants: the fields of the first state that are not variables. The ITF field "params", which
+   * names the constants, may appear only after the states.
+   */
   Map<String, Value> constants() {
     return constants;
   }
@@ -176,7 +179,10 @@ final class ItfStates {
   private static final class StepFields {
     /** The prefix of Quint's step metadata, which no spec variable has. */
     private static final String QUINT = "mbt::";
-    /** Older Quint versions declare both of these fields or neither. One declared alone is a spec variable. */
+    /**
+     * The step metadata of older Quint versions, which declare both fields or neither. If a trace declares only one, it
+     * is an ordinary spec variable.
+     */
     private static final String OLD_ACTION = "action_taken";
     private static final String OLD_PICKS = "nondet_picks";
 
@@ -234,7 +240,7 @@ final class ItfStates {
           "Name a variable that holds the action's name, or a record with the name as " + String.join(", ", NAMES));
     }
 
-    /** Unwraps Quint's Some and None values, dropping those that the step did not pick. */
+    /** Unwraps Quint's nondeterministic picks: keeps the value of each Some, and drops each None. */
     private static Map<String, Value> picked(Map<String, Value> options) {
       Map<String, Value> picks = new TreeMap<>();
       options.forEach((name, option) -> {

@@ -35,9 +35,9 @@ public final class ItfWriter implements AutoCloseable {
 
   /** The formatting of the JSON output. */
   public enum Layout {
-    /** One line for each variable of each state, for committed traces. */
+    /** One line for each variable of each state, for traces that are checked into Git. */
     READABLE,
-    /** No white space, for suites that only tools read. */
+    /** No white space, for trace files that only tools read. */
     COMPACT
   }
 

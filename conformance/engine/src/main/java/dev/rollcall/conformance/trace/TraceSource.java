@@ -20,7 +20,7 @@ public interface TraceSource {
    */
   TraceStream open() throws IOException;
 
-  /** Opens the trace of a source. */
+  /** A function that opens a new stream over a trace. */
   @FunctionalInterface
   interface Opening {
     TraceStream open() throws IOException;

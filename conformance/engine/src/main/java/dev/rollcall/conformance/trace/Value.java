@@ -227,14 +227,14 @@ public sealed interface Value extends Comparable<Value> {
     return entries;
   }
 
-  /** Returns the elements of a set, and the results of a function; empty for any other value. */
+  /** Returns the elements of a set, or the values in the range of a function; empty for any other kind of value. */
   default Collection<Value> parts() {
     return this instanceof Set set ? set.elements : asFunction().values();
   }
 
   /** Like {@code toString}, but quotes strings other than plain names, so that different values read differently. */
   default String literal() {
-    // The prover has already quoted a string that has the name of a model value.
+    // Do not quote twice: the prover already quotes a string that is spelled like a model value.
     return text(string -> string.matches("(\"?)(?!(TRUE|FALSE|-?\\d+)\\1$)[\\w.-]+\\1") ? string
         : '"' + string.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"');
   }

@@ -15,14 +15,17 @@ final class PartialValue {
 
   private PartialValue() {}
 
-  /** Returns whether {@code part} equals {@code whole}, or is a function whose entries recursively match it. */
+  /**
+   * Returns whether {@code part} equals {@code whole}, or is a function with a subset of its entries, compared
+   * recursively.
+   */
   static boolean isPart(Value part, Value whole) {
     if (part.equals(whole)) {
       return true;
     }
     Map<Value, Value> all = whole.asFunction();
     Map<Value, Value> shown = part.asFunction();
-    // A logged sequence is never partial.
+    // A log may omit entries of a function, but must contain a sequence in full.
     return !(part instanceof Value.Seq) && !shown.isEmpty() && shown.entrySet().stream().allMatch(
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
   }
@@ -60,7 +63,7 @@ final class PartialValue {
   static Value merged(Value part, Value whole) {
     SortedMap<Value, Value> all = new TreeMap<>(whole.asFunction());
     SortedMap<Value, Value> shown = part.asFunction();
-    // Keys of another type replace the function instead of extending it, as when a record follows a tuple.
+    // If the key types differ, as between a record and a tuple, the logged value replaces the old one without merging.
     if (part instanceof Value.Seq || shown.isEmpty() || all.isEmpty()
         || !all.firstKey().getClass().isInstance(shown.firstKey())) {
       return part;
@@ -69,7 +72,7 @@ final class PartialValue {
     return like(whole, all);
   }
 
-  /** Returns a function as a record or sequence, if the other value is one and the keys allow it. */
+  /** Builds a function from the entries, as a record or sequence if the other value is one and the keys allow it. */
   private static Value like(Value other, SortedMap<Value, Value> all) {
     if (other instanceof Value.Rec) {
       Map<String, Value> fields = new HashMap<>();

@@ -16,10 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The first event of a log that no behaviour of the spec explains, compared with the closest step. Immutable.
+ * The first event of a log that no behaviour of the spec matches, and how it differs from the most similar step of the
+ * spec. Immutable.
  *
  * @param recent the preceding events, oldest first
- * @param guards the false conjuncts of the event's action, in the candidate state that has the fewest
+ * @param guards the false conjuncts of the event's action, in the searched state where the fewest are false
  * @param effects if no conjunct is false, the variables that differ between the spec and the log after the step
  * @param mismatch why no action of the spec matches the event; empty if one does
  */

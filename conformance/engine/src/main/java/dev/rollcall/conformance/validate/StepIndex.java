@@ -23,7 +23,7 @@ final class StepIndex {
   private final Evaluator spec;
   private final Set<String> unlogged;
 
-  /** The steps from which the indexes below were built. */
+  /** The spec's steps from which the lookup maps below were built. */
   private List<ActionLabel> actions = List.of();
   private final Map<String, List<ActionLabel>> byName = new HashMap<>();
   private final Map<Map<String, Value>, List<ActionLabel>> byParams = new HashMap<>();
@@ -35,7 +35,10 @@ final class StepIndex {
     this.unlogged = unlogged;
   }
 
-  /** Returns the steps with the event's name and parameters. Extra logged parameters may be inner choices. */
+  /**
+   * Returns the spec's steps with the event's action and parameter values. Ignores logged parameters that a step lacks,
+   * because they may name variables that are quantified inside the action.
+   */
   List<ActionLabel> named(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> named = byName.getOrDefault(event.action(), List.of());
@@ -49,7 +52,7 @@ final class StepIndex {
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
   }
 
-  /** Returns whether a logged parameter is neither a parameter of the event's action nor a choice inside it. */
+  /** Returns whether the event has a parameter that its action neither declares nor existentially quantifies. */
   boolean hasUnknownParameter(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> namesakes = byName.getOrDefault(event.action(), List.of());
@@ -57,7 +60,7 @@ final class StepIndex {
         .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
   }
 
-  /** Returns whether a transition is consistent with the inner choices that the event logs as parameters. */
+  /** Returns whether a transition agrees with the values that the event logs for variables quantified in its action. */
   boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))
         .stream().anyMatch(all -> has(all, event.params()));
@@ -75,7 +78,7 @@ final class StepIndex {
     return read;
   }
 
-  /** Returns the event with its parameters in the order of the spec, if it has this action. */
+  /** Returns the event with its parameters in the spec's declaration order, if the spec has a matching action. */
   TraceState inOrder(TraceState event, StateHandle state) {
     Map<String, Value> params = new LinkedHashMap<>();
     named(event, state).stream().findFirst().ifPresent(
@@ -85,7 +88,10 @@ final class StepIndex {
     return params.isEmpty() ? event : new TraceState(event.index(), event.action(), params, event.vars());
   }
 
-  /** Returns the unlogged steps whose parameters each mention one of the names, or all if there are no names. */
+  /**
+   * Returns the steps that the log may omit and in which every parameter contains one of the given values. An empty set
+   * of values matches any parameter.
+   */
   List<ActionLabel> related(Set<Value> names, StateHandle state) {
     read(state);
     return related.computeIfAbsent(names, any -> actions.stream()
@@ -147,7 +153,7 @@ final class StepIndex {
     return names;
   }
 
-  /** Adds the strings nested in a value, so that a (node, incarnation) pair is related to its node. */
+  /** Collects the strings nested in a value, so that a (node, incarnation) parameter matches an event of that node. */
   private static void addNames(Value value, Set<Value> names) {
     if (value instanceof Value.Str) {
       names.add(value);

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The result of validating a log. Immutable.
+ * The result of validating a log against a spec. Immutable.
  *
  * @param events the number of events that were accepted
- * @param unlogged the number of unlogged steps that were inserted, by action
- * @param rejection the first event that no behaviour explains
- * @param given how many {@linkplain TraceValidator#GIVEN Given} events set each variable. The spec does not check them
+ * @param unlogged the number of steps that were missing from the log and had to be inferred, by action
+ * @param rejection the first event that no behaviour of the spec matches
+ * @param given how often each variable was assigned directly by a {@linkplain TraceValidator#GIVEN Given} pseudo-event;
+ *     such assignments are not checked against the spec
  */
 public record Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection,
     Map<String, Long> given) {
@@ -20,7 +21,7 @@ public record Validation(long events, Map<String, Long> unlogged, Optional<Rejec
     given = Collections.unmodifiableMap(new TreeMap<>(given));
   }
 
-  /** Creates the result for a log without Given events. */
+  /** Creates the result for a log in which no pseudo-event assigns variables directly. */
   public Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection) {
     this(events, unlogged, rejection, Map.of());
   }

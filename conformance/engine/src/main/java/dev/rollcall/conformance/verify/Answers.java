@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Summarizes the problems of a run as their root cause, in few enough lines to fit on a screen. Immutable. */
+/** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Immutable. */
 final class Answers {
   private static final int MAX_LINES = 25;
-  /** A failed proof may use more lines, because no passed stage is printed above it. */
+  /**
+   * The summary of a failed proof may be longer than other summaries, because no stage results are printed above it.
+   */
   private static final int MAX_LINES_OF_PROOF = 30;
   private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
@@ -138,7 +140,10 @@ final class Answers {
     return shown;
   }
 
-  /** Describes how the results differ from the pinned counts, summed over all models, and the committed traces. */
+  /**
+   * Describes how the results differ from the baseline: the recorded state and transition counts, summed over the
+   * changed models, and the checked-in witness traces.
+   */
   List<String> behaviour(List<Problem> outdated, JobFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
     List<String> lines = new ArrayList<>(changedDefinitions());
@@ -163,7 +168,8 @@ final class Answers {
       lines.addAll(wrapped("Models: " + joinFirst(models)));
       lines.add(counts("states", states));
       lines.add(counts("transitions", transitions));
-      // Sort by relative change: edited actions change most, while the others only scale with the state count.
+      // Sort by relative change in transition count. Edited actions change most; the others only follow the state
+      // count.
       List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
           .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
               (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))

@@ -24,9 +24,10 @@ public final class CodeMutants {
   private CodeMutants() {}
 
   /**
-   * Explores the system's quick models that enable mutants, smallest first, until all mutants are killed.
+   * Tests the mutants in the models that a quick run uses for mutation testing, smallest first, until all mutants are
+   * killed.
    *
-   * @param traces traces to replay before exploring; the unmutated code must pass them
+   * @param traces traces to replay on the mutants first; the unmutated code must pass them
    * @throws BadSpecException if the spec does not parse
    */
   public static List<Verdict.MutantRow> run(Path specDir, String system, Implementation implementation,
@@ -52,7 +53,8 @@ public final class CodeMutants {
       if (explored.verdict().isSpecError()) {
         throw new BadSpecException(String.join("\n", explored.verdict().problems()));
       }
-      // Stale pins do not matter here, but code that diverges without a mutation would kill every mutant.
+      // Count kills only if the unmutated code conforms to the spec; otherwise every mutant would appear killed.
+      // Outdated counts in the manifest do not matter here.
       boolean conforms = explored.exploration().passed() && explored.contradiction().isEmpty();
       tried.add(model.name() + (conforms ? "" : " (fails without the mutation, so it kills nothing)"));
       if (conforms) {

@@ -25,11 +25,14 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Exports the traces of a model for replay on other stores: a suite that covers every transition or, because those
- * stores are slow, a sample of that suite. Stateless.
+ * Exports the traces of a model for replay on additional store backends: a suite that covers every transition or,
+ * because those backends are slow, a sample of that suite. Stateless.
  */
 final class CoveringJob {
-  /** Default sample size in traces. A sample grows beyond it if needed to cover every action and refusal. */
+  /**
+   * The default number of sampled traces. More are added if needed to cover every action, and every reason for which
+   * the implementation refuses a step.
+   */
   private static final int SAMPLE = 50;
 
   private final VerifyOptions options;
@@ -71,7 +74,10 @@ final class CoveringJob {
         List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
-  /** Returns a seeded random sample of walks that covers the same actions and refusals as the whole suite. */
+  /**
+   * Returns a seeded random sample of the suite's traces. Like the whole suite, it covers each action and each reason
+   * for which the implementation refuses a step.
+   */
   private List<Walk> sample(
       CoveringTraces traces, CoveringSuite suite, TraceHeader header, SystemUnderTest.Factory factory) {
     List<Walk> drawn = new ArrayList<>(suite.walks());

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Combines the effect coverage of one system's actions over all its models. Immutable. */
+/** Combines, over all models of a system, how well exploration tested each action's store writes. Immutable. */
 final class EffectFindings {
   private final String system;
   private final EffectCoverage coverage;
   private final Map<String, String> impossible;
 
-  /** @param impossible maps each coverage goal or mutant that no model can reach or kill to the reason */
+  /** @param impossible the coverage goals declared unreachable and the mutants declared unkillable, with reasons */
   EffectFindings(String system, List<JobFindings.Explored> explorations, Map<String, String> impossible) {
     this.system = system;
     this.coverage = explorations.stream().map(EffectFindings::withModel)
@@ -28,7 +28,10 @@ final class EffectFindings {
     return new EffectCoverage(explored.effects().situations(), mutants);
   }
 
-  /** Returns a problem for each missed coverage goal, surviving mutant, and entry wrongly listed as impossible. */
+  /**
+   * Returns a problem for each missed coverage goal and each surviving mutant, and for each goal or mutant that was
+   * declared impossible but was reached or killed.
+   */
   List<String> missing() {
     List<String> problems = new ArrayList<>();
     String remedy =
@@ -54,7 +57,7 @@ final class EffectFindings {
     return problems;
   }
 
-  /** Returns the effect mutants, except those that are listed as impossible to kill. */
+  /** Returns the results of the mutants that drop or add a store write, except survivors declared unkillable. */
   List<Verdict.MutantRow> mutants() {
     List<Verdict.MutantRow> rows = new ArrayList<>();
     String check = Check.TRANSITION.title();

@@ -31,7 +31,7 @@ record JobFindings(
   }
 
   /**
-   * The result of model checking, before the comparison with the pins.
+   * The result of model checking, before it is compared with the recorded counts and digest.
    *
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
@@ -41,11 +41,12 @@ record JobFindings(
   /**
    * The result of exploring the implementation within the bounds of a model.
    *
-   * @param digest the digest of the spec's state graph that was expected; empty if TLC ran in lockstep instead
-   * @param performed step counts by action
-   * @param refused refusal counts by action and reason
+   * @param digest the expected digest of the spec's state graph; empty if each step was compared with a running TLC
+   *     instead
+   * @param performed the number of performed steps, by action
+   * @param refused the number of refused steps, by action and reason
    * @param kills for each mutant and check, the first step at which the check killed the mutant
-   * @param effects the effect coverage of the explored steps
+   * @param effects how well the exploration tested each action's store writes
    */
   record Explored(
       String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
@@ -56,10 +57,10 @@ record JobFindings(
   /** The result of comparing a model's verdict and counts with those of an unpatched TLC. */
   record Comparison(List<Problem> problems) implements Finding {}
 
-  /** The result of checking the unmutated spec along a mutant's stored counterexample. */
+  /** The result of replaying a spec mutant's stored counterexample on the unmutated spec. */
   record Unmutated(List<Problem> problems) implements Finding {}
 
-  /** @param renewed the hash of the trace that replaces an outdated committed trace; otherwise empty */
+  /** @param renewed the hash of the regenerated witness trace if the checked-in one is outdated; otherwise empty */
   record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
     boolean hasNewTrace() {
       return !renewed.isEmpty();
@@ -70,7 +71,7 @@ record JobFindings(
   record Walk(Verdict.WalkRow row, String traces, List<Problem> problems) implements Finding {}
 
   /**
-   * The result of exporting covering traces for other stores.
+   * The result of exporting transition-covering traces for replay on additional store backends.
    *
    * @param written the number of exported traces
    * @param suite the number of traces needed to cover every transition of the model
@@ -85,7 +86,7 @@ record JobFindings(
   record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeCached() {
-      // A cross-check that reached its time limit may get further on a machine with less load.
+      // Do not cache the proof if TLC's cross-check of it timed out: the check may get further under less load.
       return problems.isEmpty() && notRun.isEmpty() && !row.crossCheck().result().equals("timed_out");
     }
   }
@@ -98,7 +99,7 @@ record JobFindings(
     }
   }
 
-  /** Returns a copy whose models and explorations are restricted to one system. */
+  /** Returns a copy with only the model-checking and exploration results of one system under test. */
   JobFindings of(String system) {
     return new JobFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
@@ -118,7 +119,7 @@ record JobFindings(
     return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
   }
 
-  /** Returns the steps that the implementation performed and refused during exploration. */
+  /** Returns how often the implementation performed and refused each action during exploration. */
   ActionCoverage coverage() {
     ActionCoverage coverage = new ActionCoverage();
     for (Explored explored : explorations) {

@@ -19,7 +19,7 @@ record Problem(Kind kind, String subject, String text, String trace) {
     VIOLATED,
     UNPROVED,
     DIVERGED,
-    /** A mutant of the spec survives, a witness is unreachable, or an action never fires. */
+    /** A mutant of the spec survives, a scenario that must be reachable is not, or an action never fires. */
     WEAK_SPEC,
     /** A mutant of the implementation survives, or some of its code is never exercised. */
     UNTESTED,

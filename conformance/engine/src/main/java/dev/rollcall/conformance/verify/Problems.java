@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects the problems of a run, and decides when a fail-fast run knows their cause. An outdated file never ends a
- * run. A failed proof ends it only after TLC has searched the models for a trace. A divergence ends it only after the
- * first proof of an edited spec, since the spec may be the side that is wrong. Thread-safe.
+ * Collects the problems of a run, and decides when a fail-fast run knows their root cause and can stop. An outdated
+ * generated file never stops the run. After a failed proof, the run continues until TLC has searched for a
+ * counterexample. If the code diverges from an edited spec, the run continues until the first proof ends, since the
+ * spec may be at fault. Thread-safe.
  */
 final class Problems {
   private final boolean failFast;
@@ -46,7 +47,9 @@ final class Problems {
     areModelsChecked = true;
   }
 
-  /** Returns whether any problem has the given kind, or one that precedes it in root-cause order. */
+  /**
+   * Returns whether any problem has the given kind or an earlier one. Kinds are ordered from causes to consequences.
+   */
   synchronized boolean hasAnyUpTo(Kind kind) {
     return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
   }
@@ -56,13 +59,19 @@ final class Problems {
     return failFast && hasAnyUpTo(Kind.UNTESTED);
   }
 
-  /** Returns whether a fail-fast run knows the root cause and must skip all remaining checks. Stays true. */
+  /**
+   * Returns whether a fail-fast run has found the root cause and must skip all remaining checks. Once true, the result
+   * never changes.
+   */
   synchronized boolean shouldStop() {
     return isFailingFast()
         && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
   }
 
-  /** Returns the problems in root-cause order. If TLC found a violation, advice to waive a proof is omitted. */
+  /**
+   * Returns the problems, likely causes first. If TLC found a violation, omits the problems that suggest exempting a
+   * property from its proof.
+   */
   synchronized List<Problem> all() {
     return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && hasAnyUpTo(Kind.VIOLATED)))
         .sorted(Comparator.comparing(Problem::kind)).toList();

@@ -77,7 +77,7 @@ final class ProofJob {
               + result.mutant().name()))
           .toList());
     } catch (LinkageError e) {
-      // The proof jobs already report that Z3 cannot be loaded.
+      // Report no problem here, because the regular proof jobs already report that Z3 cannot be loaded.
       return new JobFindings.MutantProofs(false, List.of());
     }
   }
@@ -96,7 +96,8 @@ final class ProofJob {
             VerificationJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
-    // Without a "left" list in the manifest, properties that fall back to TLC do not fail the proof.
+    // Unless the manifest lists which properties may stay unproved, any property may fall back to model checking
+    // without failing the proof.
     List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
     for (Gap gap : gaps) {
       GapReport.write(entry, gap, options.counterexamplesDir(), command);

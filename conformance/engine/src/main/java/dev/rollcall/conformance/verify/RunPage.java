@@ -73,7 +73,7 @@ public final class RunPage {
     this.page = new ReportPage(tracks);
   }
 
-  /** Creates a page for traces of a single model, without a manifest. The page draws all variables. */
+  /** Creates an HTML report for traces of a single model, without a manifest. The report shows all variables. */
   public RunPage(TlcRun model) {
     this.specDir = model.specDir();
     this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -118,7 +118,8 @@ public final class RunPage {
    * The Java class that implements an action of the spec.
    *
    * @param type the class name
-   * @param refusals maps the name of each guard, as used by mutants, to its refusal reason
+   * @param refusals maps each guard, by the name that its mutants use, to the reason with which the class refuses a
+   *     step if the guard is false
    */
   public record ActionCode(String action, String type, Map<String, String> refusals) {}
 
@@ -137,7 +138,7 @@ public final class RunPage {
   }
 
   private void addGraphs(Path outDir) throws IOException {
-    // Also draw the model of the first witness, which is usually small.
+    // Besides the small models, draw the state graph of the first witness trace's model, which is usually small too.
     Stream<Manifest.Configured> small = Stream.concat(manifest.witnesses().stream().limit(1),
         manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
     ResultCache cache = new ResultCache(outDir.resolve("kept"));
@@ -262,12 +263,12 @@ public final class RunPage {
     }
   }
 
-  /** Returns the first violated guard in the added traces, with its source location; empty if there is none. */
+  /** Returns the first spec guard that a trace in the report violates, with its source location; empty if none. */
   public String brokenGuard() {
     return brokenGuard;
   }
 
-  /** Writes the page, replacing an older one, and returns its file. */
+  /** Writes the HTML report to the file, overwriting it, and returns the file. */
   public Path write(Path file) throws IOException {
     page.write(file);
     return file;

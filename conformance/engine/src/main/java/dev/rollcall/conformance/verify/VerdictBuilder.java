@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Concludes a {@link Verification}: explains its failure or accepts its changes, and assembles the verdict. */
+/** Concludes a {@link Verification}: explains a failure or records a new baseline, and builds the verdict. */
 final class VerdictBuilder {
   private final long startNanos = System.nanoTime();
   private final VerifyOptions options;
@@ -29,7 +29,7 @@ final class VerdictBuilder {
     this.checkout = Checkout.of(options.specDir());
   }
 
-  /** Returns the verdict. If the run stopped early, its incomplete coverage and code mutants are omitted. */
+  /** Returns the verdict. If the run stopped early, omits the incomplete results for coverage and code mutants. */
   Verdict build(Manifest manifest, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
       throws IOException {
     boolean isComplete = !problems.shouldStop();

@@ -25,7 +25,7 @@ public record VerifyOptions(
     Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command,
     boolean failFast, boolean fresh, boolean everyTransition) {
 
-  /** Creates options that replay every transition on other stores. */
+  /** Creates options under which every transition, not just a sample, is replayed on additional store backends. */
   public VerifyOptions(
       Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command, boolean failFast,
       boolean fresh) {

@@ -16,7 +16,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and writes the committed witness traces, which every run compares with TLC's current output. */
+/**
+ * Reads and writes the checked-in witness traces, which show that scenarios are reachable. Every run compares them with
+ * TLC's current output.
+ */
 public final class WitnessFiles {
   private final Path directory;
 
@@ -33,7 +36,9 @@ public final class WitnessFiles {
     return options.workDir().resolve("renewed").resolve(witness + ItfWriter.SUFFIX);
   }
 
-  /** Has TLC follow the committed trace, or search for a new one if it is missing, unreadable or outdated. */
+  /**
+   * Replays the checked-in witness trace in TLC. If it is missing, unreadable or outdated, TLC searches for a new one.
+   */
   public Witnesses.Result find(Witnesses search, Manifest.Witness witness) {
     try {
       return search.follow(witness, ItfReader.readAll(file(witness)));
@@ -42,14 +47,14 @@ public final class WitnessFiles {
     }
   }
 
-  /** Writes a witness trace in the committed format, and returns its file. */
+  /** Writes a witness trace in the format used for checked-in traces, and returns its file. */
   public Path write(Manifest.Witness witness, Trace trace) throws IOException {
     Files.createDirectories(directory);
     return Files.writeString(file(witness), text(witness, trace));
   }
 
   /**
-   * Returns a message if the committed trace is missing or differs from the one that TLC has found.
+   * Returns a message if the checked-in witness trace is missing or differs from the one that TLC has found.
    *
    * @param command the command that regenerates the witness traces
    */

@@ -55,7 +55,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void two_members_with_the_same_spec_name_are_rejected() {
+  void two_fields_or_methods_that_map_to_the_same_name_in_the_spec_are_rejected() {
     class Twins extends Fine {
       @SpecAction("Step")
       void other() {}
@@ -90,7 +90,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void a_parameter_without_a_domain_is_rejected() {
+  void an_adapter_method_is_rejected_if_a_parameter_does_not_declare_its_set_of_values() {
     class Boundless extends Fine {
       @SpecAction
       boolean take(String client) {
@@ -257,12 +257,12 @@ class AdapterErrorsTest {
     ClassVisitor dropping = new ClassVisitor(Opcodes.ASM9, writer) {
       @Override
       public void visitInnerClass(String name, String outer, String inner, int access) {
-        // The copy has a different class loader than its outer class, so it cannot be an inner class.
+        // Drops the inner class attribute, because the copy and its outer class have different class loaders.
       }
 
       @Override
       public void visitNestHost(String host) {
-        // A class in a different class loader cannot be a nestmate.
+        // Drops the nest host attribute, because the copy and its outer class have different class loaders.
       }
 
       @Override

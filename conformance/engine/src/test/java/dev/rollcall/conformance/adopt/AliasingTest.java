@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("unused") // Fields and methods are found by reflection.
 class AliasingTest {
 
-  /** Gives resources to clients. */
+  /** A class under test that records which resources are allocated to each client. */
   static class Allocator {
     Map<String, Set<String>> held = new HashMap<>();
 
@@ -64,7 +64,7 @@ class AliasingTest {
   }
 
   @Test
-  void a_copy_that_duplicates_a_shared_object_is_rejected() {
+  void a_copy_method_is_rejected_if_it_turns_two_references_to_one_object_into_two_objects() {
     class Shared extends Allocator {
       Shared() {
         Set<String> none = new HashSet<>();
@@ -87,7 +87,7 @@ class AliasingTest {
   }
 
   @Test
-  void a_copy_that_makes_a_retained_argument_modifiable_is_rejected() {
+  void a_copy_method_is_rejected_if_it_turns_a_stored_unmodifiable_argument_into_a_modifiable_one() {
     ExplorableSystem system = start(Allocator::new);
     system.snapshot();
     Value resources = Value.setOf(Value.of("x"));
@@ -161,7 +161,7 @@ class AliasingTest {
   }
 
   @Test
-  void aliasing_inside_an_immutable_holder_is_reported_with_its_path() {
+  void a_copy_that_changes_aliasing_inside_an_immutable_wrapper_is_reported_with_the_field_path() {
     assertThat(difference(twice(new Box(new ArrayList<>())), List.of(new Box(new ArrayList<>()),
         new Box(new ArrayList<>())))).startsWith("it[0].content and it[1].content refer to one object, but to two");
     assertThat(difference(List.of(new ArrayList<>(), new ArrayList<>()), twice(new ArrayList<>())))

@@ -188,7 +188,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void each_uninspectable_class_is_reported_with_its_path() {
+  void each_class_whose_state_cannot_be_read_is_reported_with_the_field_path_that_leads_to_it() {
     Map<String, Object> held = new TreeMap<>(Map.of("a", new Pair(new Thread(), 1), "b", List.of(1, new Odd())));
     held.put("c", new Thread());
     assertThatThrownBy(() -> snapshot(new Holder(held))).isInstanceOf(BadAdapterException.class)
@@ -216,7 +216,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void an_uninspectable_object_in_a_field_marked_may_differ_is_compared_by_class() throws NoSuchFieldException {
+  void an_unreadable_object_in_a_field_annotated_may_differ_is_compared_only_by_its_class() throws NoSuchFieldException {
     ObjectInspector lenient = new ObjectInspector(Set.of(Holder.class.getDeclaredField("held")), Set.of(), null);
     Thread thread = new Thread();
     Object seen = lenient.snapshot("it", new Holder(new Pair(thread, 1)));

@@ -339,7 +339,7 @@ class SnapshotRestoreTest {
     void add() {
       mutex.lock();
       Stamp stamp = new Stamp(stamps.size());
-      // Caches the hash code, as a hash map would. The copy's stamp has no cached hash code.
+      // Makes the Stamp cache its hash code, as a hash map would. A copied Stamp then differs in that field.
       stamp.hashCode();
       stamps.add(stamp);
       mutex.unlock();
@@ -358,7 +358,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
-  void a_copy_may_differ_in_parts_declared_immutable_or_irrelevant() {
+  void a_copy_may_differ_from_its_original_in_ignored_fields_and_in_the_internals_of_immutable_classes() {
     assertRestores(start(Guarded::new));
   }
 
@@ -417,7 +417,7 @@ class SnapshotRestoreTest {
   interface LenientSpec extends LogSpec {}
 
   @Test
-  void a_field_marked_may_differ_is_restored_and_fingerprinted_but_is_not_hidden_state() {
+  void a_field_annotated_may_differ_is_saved_and_restored_but_excluded_from_the_hidden_state_check() {
     Log log = new Log();
     log.reader = new Thread();
     ExplorableSystem.Factory factory = AnnotatedSystem.of(LenientSpec.class, () -> log);
@@ -433,7 +433,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
-  void an_undeclared_uninspectable_object_is_rejected() {
+  void a_snapshot_fails_on_an_object_with_unreadable_state_unless_an_annotation_exempts_it() {
     Log log = new Log();
     log.reader = new Thread();
     ExplorableSystem system = start(AnnotatedSystem.of(LogSpec.class, () -> log));

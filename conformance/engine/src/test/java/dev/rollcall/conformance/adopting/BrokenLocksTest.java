@@ -63,7 +63,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_can_be_stolen_fails_the_refusal_check() throws IOException {
+  void a_lock_that_can_be_stolen_fails_the_check_that_disabled_steps_are_refused() throws IOException {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
@@ -119,7 +119,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_remembers_its_last_holder_fails_the_hidden_state_check() {
+  void a_lock_that_remembers_its_last_holder_fails_because_its_internal_state_depends_on_the_path_taken() {
     Divergence found = explore(Nostalgic::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.HIDDEN_STATE);
     assertThat(found.diverged().kind()).isEqualTo(Kind.HIDDEN_STATE_DIFFERS);
@@ -194,7 +194,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void an_incomplete_copy_is_an_adapter_error_and_not_a_divergence() {
+  void a_faulty_copy_method_is_reported_as_an_adapter_error_and_not_as_a_divergence_from_the_spec() {
     assertThatThrownBy(() -> explore(HalfCopied::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining("HalfCopied was HalfCopied(").hasMessageContaining("It must have the same class");
   }

@@ -23,15 +23,15 @@ class DiceTest {
   @TempDir
   private Path temp;
 
-  /** A die that fails to count its third throw, unless it was copied in between. */
+  /** A deliberately faulty die: it fails to count its third throw. Copying it between throws hides the bug. */
   static class Die {
-    /** The number of throws per die. Static, so that copies and snapshots do not include it. */
+    /** How often each die has been thrown. Static, so that copies and snapshots of a die do not include its count. */
     private static final Map<Die, Integer> WORN = new WeakHashMap<>();
     private static int lots;
     private String shown = "b";
     private int throwsSoFar;
 
-    /** Picks a side that cannot be predicted from a copy of the die. */
+    /** Throws the die. The result depends on state outside the object, so a copy may show a different side. */
     boolean toss() {
       if (throwsSoFar == 3) {
         return false;
@@ -84,7 +84,7 @@ class DiceTest {
   }
 
   @Test
-  void a_live_walk_continues_when_the_class_chooses_a_different_successor() throws IOException {
+  void a_walk_without_snapshots_continues_if_the_class_chooses_another_valid_next_state_than_planned() throws IOException {
     assertThatThrownBy(() -> dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 3, Throw: the implementation reaches a different state",
@@ -92,14 +92,14 @@ class DiceTest {
   }
 
   @Test
-  void live_walks_are_skipped_if_the_configuration_has_a_view() throws IOException {
+  void walks_without_snapshots_are_skipped_if_the_tlc_configuration_has_a_view() throws IOException {
     Walked walked = dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}", "VIEW Count").check().walked();
     assertThat(walked.walks()).isZero();
     assertThat(walked.notTaken()).contains("VIEW");
   }
 
   @Test
-  void an_initial_state_that_symmetry_removes_is_explained_in_the_error() throws IOException {
+  void the_error_explains_when_the_class_starts_in_an_initial_state_that_symmetry_reduction_removed() throws IOException {
     assertThatThrownBy(() -> dice("INIT Init", "CONSTANT Sides = {a, b}", "SYMMETRY Alike").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("SYMMETRY", "@SpecInit");

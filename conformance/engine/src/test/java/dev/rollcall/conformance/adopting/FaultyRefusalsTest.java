@@ -25,7 +25,10 @@ class FaultyRefusalsTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/Fifo.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/Fifo.cfg");
 
-  /** Each refused put switches the end from which items are taken. A full queue refuses two. */
+  /**
+   * A faulty queue: each refused put toggles between FIFO and LIFO order. Two puts are tried on a full queue, so their
+   * side effects cancel out.
+   */
   static class Switching {
     final Deque<Integer> items = new ArrayDeque<>();
     private boolean takesLast;
@@ -47,7 +50,7 @@ class FaultyRefusalsTest {
     }
   }
 
-  /** Each refused put blocks or unblocks the queue. */
+  /** A faulty queue in which each refused put toggles a hidden flag that blocks the queue. */
   @Unobserved("held")
   static class Blocking {
     private int size;
@@ -73,7 +76,7 @@ class FaultyRefusalsTest {
     }
   }
 
-  /** A queue that leaks a refused item into its variable, through a field outside its declared state. */
+  /** A faulty queue: a refused item is kept in a field that snapshots omit, and shows up in the spec variable. */
   static class Leaking {
     @SpecState
     List<Integer> items = List.of();
@@ -101,25 +104,25 @@ class FaultyRefusalsTest {
   }
 
   @Test
-  void a_refusal_that_changes_a_variable_but_not_the_declared_state_diverges() {
+  void a_refused_step_that_changes_a_variable_is_detected_even_if_the_snapshot_fields_are_unchanged() {
     assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Leaking::new))::check)
         .isInstanceOf(AssertionError.class).hasMessageContaining("trying Put(i = ");
   }
 
   @Test
-  void side_effects_of_refusals_that_cancel_out_are_detected_in_a_walk() {
+  void a_walk_through_the_state_graph_detects_two_refused_steps_whose_side_effects_cancel_out() {
     assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))::check)
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
   }
 
   @Test
-  void side_effects_of_refusals_that_cancel_out_are_detected_with_unobserved_variables() {
+  void two_refused_steps_whose_side_effects_cancel_out_are_detected_even_if_a_variable_is_unobserved() {
     assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Blocking::new))::check)
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
   }
 
   @Test
-  void side_effects_of_refusals_that_cancel_out_are_detected_in_a_replay() {
+  void trace_replay_detects_two_refused_steps_whose_side_effects_cancel_out() {
     List<DynamicTest> traces =
         ConformanceTests.perTrace(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))).toList();
     assertThat(traces).anySatisfy(

@@ -37,7 +37,7 @@ class FencedLockLogTest {
   }
 
   @Test
-  void an_unlogged_expiry_of_the_lock_is_inferred() {
+  void log_validation_infers_a_lock_expiry_that_is_missing_from_the_log() {
     Validation found = validate("Acquire a 1", "Write a 1", "Acquire b 2", "Write b 2", "Release b 2");
     assertThat(found.rejection()).isEmpty();
     assertThat(found.unlogged()).containsExactly(Map.entry("Expire", 1L));

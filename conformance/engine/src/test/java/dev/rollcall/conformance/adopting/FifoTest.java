@@ -73,7 +73,7 @@ class FifoTest {
     List<Integer> held();
   }
 
-  /** An adapter whose domain omits the item 8, so that refusing it would never be tested. */
+  /** An adapter that omits the spec's item 8 from the arguments of put, so the guard would go untested for 8. */
   interface NarrowFifo extends FifoSpec {
     @Override
     @SpecAction(refusal = "it is full")
@@ -81,7 +81,7 @@ class FifoTest {
   }
 
   @Test
-  void a_domain_that_omits_values_of_the_spec_is_an_adapter_error() {
+  void an_adapter_is_rejected_if_it_omits_parameter_values_that_the_spec_uses() {
     assertThatThrownBy(() -> Conformance.check(SPEC, CFG, NarrowFifo.class, Ring::new))
         .isInstanceOf(UnaskedStepException.class)
         .hasMessageContainingAll("at the start", "the spec takes Put(i = 8), but the adapter does not list it",
@@ -89,7 +89,7 @@ class FifoTest {
   }
 
   @Test
-  void a_live_walk_detects_a_bug_that_copying_hides() {
+  void a_walk_without_snapshots_detects_a_bug_that_is_hidden_when_the_object_is_copied() {
     Conformance conformance = Conformance.of(SPEC, CFG, FifoSpec.class, Ring::new);
     conformance.without(Check.LIVE_WALK).check();
     assertThatThrownBy(conformance::check).isInstanceOf(AssertionError.class)

@@ -159,7 +159,7 @@ class MeterTest {
   }
 
   @Test
-  void store_calls_are_not_limited_while_no_failure_is_injected() {
+  void a_step_may_make_any_number_of_store_calls_if_failure_injection_is_off() {
     class Thorough extends Meter {
       @Override
       boolean count() {
@@ -178,7 +178,7 @@ class MeterTest {
     Conformance.of(SPEC, CFG, MeterSpec.class, Thorough::new).without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP).check();
   }
 
-  /** An adapter that passes the expected next value to the meter as a hint. */
+  /** An adapter whose action method receives the value that the spec expects the counter to have after the step. */
   @SpecState(copy = "copy")
   interface HintedMeterSpec {
     @SpecAction(value = "Count", refusal = "it is full")
@@ -192,7 +192,7 @@ class MeterTest {
   }
 
   @Test
-  void hints_are_also_passed_to_steps_with_injected_store_failures() {
+  void the_desired_next_value_of_a_variable_is_also_passed_to_steps_with_injected_store_failures() {
     class Hinted extends Meter {
       @SuppressWarnings("unused") // Called by reflection through the adapter interface.
       boolean countTo(Integer next) {

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A step that a guard in Next always disables is tried, even if the adapter lists only the others. */
+/**
+ * Checks that the engine tries argument values that a guard in Next always rejects, even if the adapter does not list
+ * those values.
+ */
 class OfferedStepsTest {
   @TempDir
   Path directory;
@@ -65,7 +68,10 @@ class OfferedStepsTest {
     }
   }
 
-  /** Creates the check. The argument "guest" is not an int, so that step counts as refused. */
+  /**
+   * Creates the conformance check. The spec's step Wipe("guest") counts as refused, because the Java method takes an
+   * int.
+   */
   private Conformance of(Supplier<Disk> disks, boolean checksUser) throws IOException {
     return Conformance.of(Files.writeString(directory.resolve("Disk.tla"), """
         ---- MODULE Disk ----
@@ -82,7 +88,7 @@ class OfferedStepsTest {
   }
 
   @Test
-  void exploration_tries_an_always_disabled_step_with_and_without_snapshots() throws IOException {
+  void exploration_with_or_without_snapshots_tries_a_step_that_the_spec_disables_in_every_state() throws IOException {
     for (Supplier<Disk> disks : List.<Supplier<Disk>>of(Replayed::new, Copied::new, Hidden::new)) {
       assertThat(of(disks, true).check().coverage().refusals().total()).isEqualTo(4);
       assertThatThrownBy(of(disks, false)::check).hasMessageContaining("trying Wipe(u = 2)");
@@ -90,14 +96,14 @@ class OfferedStepsTest {
   }
 
   @Test
-  void a_replay_with_a_model_tries_an_always_disabled_step() throws Throwable {
+  void trace_replay_with_a_model_also_tries_a_step_that_the_spec_disables_in_every_state() throws Throwable {
     ConformanceTests.perTrace(of(Replayed::new, true)).toList().get(0).getExecutable().execute();
     assertThatThrownBy(ConformanceTests.perTrace(of(Replayed::new, false)).toList().get(0).getExecutable()::execute)
         .hasMessageContaining("trying Wipe(u = 2)");
   }
 
   @Test
-  void a_replay_tries_a_disabled_step_whose_text_is_a_prefix_of_an_enabled_one() throws IOException {
+  void trace_replay_does_not_mistake_a_disabled_step_with_argument_1_for_an_enabled_one_with_argument_10() throws IOException {
     Conformance check = Conformance.of(Files.writeString(directory.resolve("Ten.tla"), """
         ---- MODULE Ten ----
         VARIABLE wiped

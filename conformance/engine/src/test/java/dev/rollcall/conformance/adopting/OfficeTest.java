@@ -118,8 +118,8 @@ class OfficeTest {
   }
 
   @Test
-  void a_deterministic_class_conforms_and_its_missed_choices_are_reported() {
-    // Closing both rooms uses up the clock, so Reopen is never enabled.
+  void a_deterministic_class_conforms_and_the_report_lists_allowed_outcomes_that_it_never_produced() {
+    // After both rooms are closed, the model's clock is at its limit, so the action Reopen is never enabled.
     Conformance lucky = Conformance.of(SPEC, CFG, LuckyOffice.class, Office::new).withRareActions("Reopen");
     Exploration found = lucky.check();
     assertThat(found.choices().counts()).containsEntry("Init", new Choice(3, 1, "it starts in 1 of 3 initial states"));
@@ -130,7 +130,7 @@ class OfficeTest {
   }
 
   @Test
-  void a_class_that_follows_hints_reaches_every_successor() {
+  void a_class_that_lets_the_engine_steer_its_choices_reaches_every_next_state_that_the_spec_allows() {
     Exploration found =
         Conformance.of(SPEC, CFG, SteeredOffice.class, Office::new).withEverySuccessor().check();
     assertThat(found.choices().counts().values()).allSatisfy(

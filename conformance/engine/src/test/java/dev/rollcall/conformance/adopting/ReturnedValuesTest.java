@@ -34,7 +34,7 @@ class ReturnedValuesTest {
   @TempDir
   private Path temp;
 
-  /** Hands out the numbers 1 and 2. */
+  /** A ticket dispenser under test, which hands out the tickets 1 and 2. */
   static class Tickets {
     private final TreeSet<Integer> free = new TreeSet<>(Set.of(1, 2));
     private final int offset;
@@ -77,7 +77,7 @@ class ReturnedValuesTest {
   }
 
   @Test
-  void a_class_that_returns_its_chosen_parameter_conforms() throws IOException {
+  void a_class_conforms_if_it_chooses_an_action_parameter_itself_and_returns_the_chosen_value() throws IOException {
     assertThat(tickets(TicketsSpec.class, 0).check().walked().steps()).isEqualTo(2);
   }
 
@@ -88,13 +88,13 @@ class ReturnedValuesTest {
   }
 
   @Test
-  void a_return_value_mapped_to_an_unknown_name_is_rejected() {
+  void an_adapter_is_rejected_if_it_maps_a_return_value_to_neither_a_parameter_nor_a_variable() {
     assertThatThrownBy(() -> tickets(Misspelt.class, 0).check()).isInstanceOf(UnreplayableTraceException.class)
         .hasMessageContaining("returns u, which is neither");
   }
 
   @Test
-  void a_replay_compares_return_values() {
+  void trace_replay_checks_the_return_value_of_each_step_against_the_trace() {
     Trace trace = new Trace(TraceHeader.of("Tickets", "", "", List.of("free")),
         List.of(new TraceState(0, TraceState.INIT, Map.of(), free(1, 2)),
             new TraceState(1, "Draw", Map.of("t", Value.of(2)), free(1)),

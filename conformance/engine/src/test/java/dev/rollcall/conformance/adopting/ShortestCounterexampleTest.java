@@ -30,7 +30,7 @@ class ShortestCounterexampleTest {
 
   /** Counts modulo 20, in steps of one or two. */
   static class Dial {
-    /** The number of turns per dial. Static, so that copies do not include it. */
+    /** How often each Dial object has been turned. Static, so that copying a Dial does not copy its count. */
     private static final Map<Dial, Integer> WORN = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final int breaksAtStep;
@@ -50,7 +50,10 @@ class ShortestCounterexampleTest {
       turn(2);
     }
 
-    /** Turns the dial, but loses a step of one at the faulty position or after enough turns. */
+    /**
+     * Advances the position. The deliberate bug: a turn by 1 is ignored at one configured position, or at every fourth
+     * position after a configured number of turns.
+     */
     private void turn(int by) {
       int steps = WORN.merge(this, 1, Integer::sum);
       boolean isLost = by == 1 && (position == breaksAtPosition || (steps >= breaksAtStep && position % 4 == 3));
@@ -103,14 +106,15 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void a_counterexample_from_a_walk_without_loops_is_shortened() throws IOException {
+  void a_counterexample_from_a_long_walk_is_shortened_even_if_it_has_no_loops_to_remove() throws IOException {
     assertShortest(Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
         Check.LIVE_WALK, 6);
   }
 
   @Test
-  void a_shortest_path_is_reported_even_if_the_first_path_to_a_state_misses_the_bug() throws IOException {
-    // The first paths to 3, 7 and 11 have 2, 4 and 6 steps, so that exploration meets the fault at step 7.
+  void the_counterexample_is_shortest_even_if_the_bug_depends_on_the_path_taken_to_a_state() throws IOException {
+    // The bug can occur from step 6 on, at positions 3, 7, 11 and so on. Exploration reaches these in 2, 4 and 6 steps,
+    // so it first hits the bug at step 7.
     assertShortest(Explorer.run(model(), AnnotatedSystem.of(Replayed.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
         Check.TRANSITION, 6);
   }
@@ -137,7 +141,7 @@ class ShortestCounterexampleTest {
     assertThat(found.divergence().orElseThrow().text("")).contains("not known to be a shortest one");
   }
 
-  /** A faulty ladder, on which climbing gets stuck at rung 4. */
+  /** A faulty implementation of the Ladder spec: its Climb action never gets past rung 4. */
   static class Ladder {
     private int rung;
 
@@ -173,8 +177,9 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void a_shortest_path_is_reported_if_the_class_chooses_other_successors_than_tlc() throws IOException {
-    // TLC first comes to rung 7 by a climb that the class does not choose, so that the leaps are explored last.
+  void the_counterexample_is_shortest_even_if_the_class_reaches_states_in_another_order_than_tlc() throws IOException {
+    // TLC first reaches rung 7 by Climb, but the class reaches it only by Leap. The shortest path to the bug leads
+    // through rung 7, and is therefore explored last.
     Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",
         "VARIABLE rung", "Init == rung = 0", "Climb == rung < 5 /\\ rung' \\in IF rung = 0 THEN {1, 7} ELSE {rung + 1}",
         "Leap == rung \\in {0, 7} /\\ rung' = IF rung = 0 THEN 7 ELSE 4", "Next == Climb \\/ Leap", "===="));

@@ -40,7 +40,7 @@ class UnobservedTest {
     NONE, OPENS_BOTH, OPENS_NEITHER, OPENS_UNHIDDEN, WRONG_ROOM_IF_RIGHT, PEEK_LIES, REFUSAL_MOVES_PRIZE
   }
 
-  /** Hides a prize behind one of two doors. Only that door opens. */
+  /** The class under test: a game that hides a prize behind one of two doors, and lets only that door open. */
   static class Game {
     final Fault fault;
     String phase = "start";
@@ -108,7 +108,7 @@ class UnobservedTest {
   @SpecState(copy = "copy")
   interface Copied extends Replayed {}
 
-  /** An adapter whose Peek does not return the position of the prize. */
+  /** An adapter whose Peek action returns no door, so only attempts to open a door reveal where the prize is. */
   @Unobserved("prize")
   interface Blind {
     @SpecAction
@@ -180,34 +180,34 @@ class UnobservedTest {
   }
 
   @Test
-  void a_possible_state_outside_the_constraint_is_still_tracked() throws IOException {
+  void a_state_that_the_class_may_be_in_is_still_tracked_if_it_violates_the_state_constraint() throws IOException {
     assertThat(game(Copied.class, Fault.NONE, "CONSTRAINT NotRight").check().passed()).isTrue();
   }
 
   @Test
-  void two_refusals_that_no_single_state_explains_diverge() {
+  void a_class_diverges_if_it_refuses_two_steps_and_no_state_that_it_may_be_in_disables_both() {
     assertThatThrownBy(() -> game(Blind.class, Fault.OPENS_NEITHER).check()).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 2, Open(d = right)", "the implementation refuses it",
             "In state 1 the implementation refused Open(d = left), which ruled out 1 of 2 possible states");
   }
 
   @Test
-  void a_correct_class_conforms_if_only_refusals_distinguish_its_states() throws IOException {
+  void a_correct_class_conforms_even_if_only_refused_steps_reveal_its_unobserved_variable() throws IOException {
     assertThat(game(Blind.class, Fault.NONE).check().passed()).isTrue();
   }
 
   @Test
-  void taking_a_step_that_a_return_value_has_ruled_out_diverges() {
+  void a_class_diverges_if_it_performs_a_step_that_contradicts_a_value_that_it_returned_earlier() {
     assertDiverges(Fault.OPENS_BOTH, "in state 2, trying Open(", "did what the spec forbids");
   }
 
   @Test
-  void taking_a_step_that_no_possible_state_allows_diverges() {
+  void a_class_diverges_if_it_performs_a_step_that_is_disabled_in_every_state_that_it_may_be_in() {
     assertDiverges(Fault.OPENS_UNHIDDEN, "in state 0, trying Open(", "did what the spec forbids");
   }
 
   @Test
-  void a_bug_in_one_unobserved_choice_is_reported_with_the_possible_states() {
+  void the_report_of_a_bug_that_depends_on_an_unobserved_variable_lists_the_possible_values() {
     assertDiverges(Fault.WRONG_ROOM_IF_RIGHT, "at step 2, Open(d = right)", "reaches a different state", "2 states",
         "prize = left", "prize = right");
   }
@@ -223,7 +223,7 @@ class UnobservedTest {
         .hasMessageContaining("but changes its");
   }
 
-  /** Correct, but ignores where it is asked to hide the prize, and chooses differently each time. */
+  /** A correct game that ignores the door that the engine requests for the prize, and varies its own choice. */
   static class Unsteerable extends Game {
     private static final AtomicInteger LOTS = new AtomicInteger();
 
@@ -265,7 +265,7 @@ class UnobservedTest {
   }
 
   @Test
-  void features_that_do_not_support_unobserved_variables_are_rejected() {
+  void using_unobserved_variables_with_a_feature_that_does_not_support_them_is_an_error() {
     assertRejected(Copied.class, "SYMMETRY or a VIEW", "VIEW Phase");
     assertRejected(OpenedByEnvironment.class, "some of the possible states allow this step and others do not");
     assertRejected(WithStore.class, "store failures cannot be injected");
@@ -274,7 +274,7 @@ class UnobservedTest {
   }
 
   @Test
-  void a_model_with_too_many_possible_states_is_rejected() throws IOException {
+  void a_model_is_rejected_if_its_unobserved_variables_leave_too_many_candidate_states_to_track() throws IOException {
     Path spec = Files.write(temp.resolve("Wide.tla"), List.of("---- MODULE Wide ----", "EXTENDS Naturals",
         "VARIABLES phase, prize", "Doors == {\"left\"}", "Init == phase = \"start\" /\\ prize \\in 0..1000",
         "Next == UNCHANGED <<phase, prize>>", "===="));
@@ -285,7 +285,7 @@ class UnobservedTest {
   }
 
   @Test
-  void a_trace_with_an_unobserved_variable_cannot_be_replayed() {
+  void a_trace_cannot_be_replayed_if_the_adapter_does_not_expose_one_of_its_variables() {
     Trace trace = new Trace(TraceHeader.of("Game", "", "", List.of("phase", "prize")), List.of(
         new TraceState(0, TraceState.INIT, Map.of(), Map.of("phase", Value.of("start"), "prize", Value.of("none")))));
     Replayer replayer = new Replayer(AnnotatedSystem.forReplay(Replayed.class, () -> new Game(Fault.NONE)));
@@ -295,7 +295,7 @@ class UnobservedTest {
   }
 
   @Test
-  void a_walk_detects_an_unobserved_side_effect_of_a_refusal() throws IOException {
+  void a_walk_through_the_state_graph_detects_a_refused_step_that_changes_unobserved_state() throws IOException {
     Conformance sticking = game(Replayed.class, () -> new Game(Fault.NONE) {
       private boolean isStuck;
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a passing result lists the guards that were never tested on their own. */
+/** Checks that a passing result lists each guard that was never the only reason for refusing a step. */
 class UntriedGuardsTest {
   @TempDir
   Path directory;
@@ -66,7 +66,7 @@ class UntriedGuardsTest {
   }
 
   @Test
-  void redundant_guards_and_guards_of_environment_actions_are_listed_as_untried() throws IOException {
+  void redundant_guards_and_guards_of_environment_actions_are_reported_as_untested() throws IOException {
     List<String> expected = List.of("Down: n # 0 (Count.tla, line 6)", "Down: n > 0 (Count.tla, line 9)",
         "Reset: n = 2 (Count.tla, line 7)", "Up: n < 9 (Count.tla, line 4)");
     assertThat(untried(Shown::new)).isEqualTo(expected);

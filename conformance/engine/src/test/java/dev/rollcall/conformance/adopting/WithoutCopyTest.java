@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An adapter without a state to copy is checked by replay. */
+/** Tests the exploration of a class that cannot be copied: each state is reached by replaying its steps. */
 class WithoutCopyTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/FileLocks.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/FileLocks.cfg");
@@ -67,7 +67,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void each_step_of_a_conforming_class_needs_at_most_one_new_object() {
+  void exploration_by_replay_creates_at_most_one_new_instance_of_a_conforming_class_per_step() {
     Exploration found = of(Locks::new).without(Check.LIVE_WALK).check();
 
     assertThat(found.reached()).isEqualTo(8);
@@ -75,12 +75,12 @@ class WithoutCopyTest {
     assertThat(found.coverage().refusals().total()).isEqualTo(44);
     assertThat(found.audited()).isZero();
     assertThat(AnnotatedSystem.of(Locks::new).impossibleChecks()).containsOnlyKeys(Check.HIDDEN_STATE);
-    // One object per step, one more per step for the final repetition, and a few for startup.
+    // One object for each of the 64 steps tried, 64 more for the final determinism check, and a few for startup.
     assertThat(created.get()).isLessThanOrEqualTo(64 + 64 + 8 + 5);
   }
 
   @Test
-  void an_earlier_refusal_cannot_mask_a_missing_guard() {
+  void a_side_effect_of_an_earlier_refused_step_cannot_mask_a_missing_guard() {
     Conformance masking = of(() -> new Locks() {
       private boolean hasRefused;
 
@@ -112,7 +112,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void a_walk_detects_a_refusal_that_changes_hidden_state() {
+  void a_walk_through_the_state_graph_detects_a_refused_step_that_changes_internal_state() {
     Conformance sticking = of(() -> new Locks() {
       private boolean isStuck;
 
@@ -128,7 +128,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void a_crashing_step_diverges_even_if_close_also_fails() {
+  void an_exception_from_a_step_is_reported_as_a_divergence_even_if_closing_the_object_also_throws() {
     Conformance crashing = of(() -> new Locks() {
       private boolean isBroken;
 
@@ -195,7 +195,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void state_shared_between_objects_is_reported_as_nondeterminism() {
+  void state_shared_between_instances_of_the_class_under_test_is_reported_as_nondeterminism() {
     Set<Integer> everLocked = new HashSet<>();
     Conformance sharing = of(() -> new Locks() {
       @Override

@@ -65,7 +65,7 @@ class DiagramTest {
   }
 
   @Test
-  void the_note_for_a_step_of_three_processes_spans_all_lifelines() {
+  void a_sequence_diagram_draws_the_note_for_a_step_that_involves_three_processes_across_all_lifelines() {
     List<Value> three = List.of(Value.of("a"), Value.of("b"), Value.of("c"));
     Value counters =
         Value.funOf(Map.of(three.get(0), Value.of(0), three.get(1), Value.of(0), three.get(2), Value.of(0)));

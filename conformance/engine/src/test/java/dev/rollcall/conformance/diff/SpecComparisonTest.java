@@ -40,7 +40,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void removing_a_guard_allows_a_step_that_the_implementation_refuses() throws IOException {
+  void removing_a_guard_from_the_spec_is_reported_as_a_newly_allowed_step_that_the_implementation_refuses() throws IOException {
     after.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     SpecDiff diff = compare();
     Path trace = temp.resolve("out/Acquire-after.itf.json");
@@ -75,7 +75,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void a_changed_effect_is_reported_as_one_removed_and_one_added_step() throws IOException {
+  void changing_the_effect_of_an_action_is_reported_as_one_removed_and_one_added_transition() throws IOException {
     after.replacing("Door.tla", "[uses EXCEPT ![c] = @ + 1]", "[uses EXCEPT ![c] = @ + 2]");
     assertThat(compare().steps()).extracting(SpecDiff.StepChange::allowed, step -> step.changes().get(1))
         .containsExactly(tuple("after", "uses[c1]: 0 -> 2"),
@@ -101,7 +101,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void a_new_model_is_not_counted_as_unchanged() throws IOException {
+  void a_model_that_only_the_new_spec_version_has_is_reported_as_not_compared() throws IOException {
     before.without("Small.cfg");
     assertThat(compare().text()).isEqualTo("""
         Small
@@ -112,7 +112,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void converting_a_configuration_to_a_derived_one_is_a_change_only_if_constants_differ() throws IOException {
+  void rewriting_a_tlc_configuration_to_extend_another_counts_as_a_change_only_if_its_constants_differ() throws IOException {
     Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
     Files.createDirectory(after.file("configs"));
     after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base");
@@ -192,7 +192,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void actions_missing_from_next_are_reported_as_never_firing_but_properties_are_not() throws IOException {
+  void an_action_outside_the_next_state_relation_is_reported_as_never_firing_but_a_property_is_not() throws IOException {
     after.replacing("Door.tla", "Next == ", kick("TRUE") + "Forgotten == holder' = {} /\\ UNCHANGED uses\n"
         + "Grows == uses' # uses\nLive == []<><<Grows>>_vars\nNext == (\\E c \\in {} : Kick(c)) \\/ ")
         .replacing("Door.tla", "SomeoneComesOut == ", "SomeoneComesOut == TRUE /\\ ");

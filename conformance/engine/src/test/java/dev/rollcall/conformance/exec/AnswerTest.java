@@ -51,7 +51,7 @@ class AnswerTest {
   }
 
   @Test
-  void a_randomly_corrupted_response_is_rejected_or_round_trips() {
+  void a_randomly_corrupted_response_is_either_rejected_or_parsed_to_a_value_that_survives_serialization() {
     int rejected = 0;
     int runs = 5_000;
     for (int seed = 0; seed < runs; seed++) {

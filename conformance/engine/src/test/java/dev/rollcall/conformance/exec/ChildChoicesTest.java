@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the values of a quantifier inside an action are sent to the child as choice parameters. */
+/**
+ * Checks that a value chosen by an existential quantifier inside an action is sent to the child process as an extra
+ * parameter (a choice parameter).
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
 class ChildChoicesTest {
   private static final String SPEC = """
@@ -40,7 +43,7 @@ class ChildChoicesTest {
       ====
       """;
   private static final String AT_THE_END = "n >= 4 /\\ UNCHANGED vars";
-  /** A shell script that implements only Add, where a missing k defaults to 0. */
+  /** A shell script that implements only the action Add. If a request omits the parameter k, the script uses 0. */
   private static final String CHILD = """
       while read -r r; do a=; case $r in
         *'"reset"'*) n=0; a='%s' ;;
@@ -73,7 +76,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_uses_choice_parameters_reaches_every_state_without_terminating(boolean hides)
+  void a_child_that_follows_requested_choices_reaches_every_state_and_is_not_sent_the_terminating_action(boolean hides)
       throws IOException {
     Exploration found = explore(AT_THE_END, hides, GUARDS, "k");
 
@@ -86,7 +89,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_ignores_choice_parameters_may_reach_any_successor(boolean hides) throws IOException {
+  void a_child_process_conforms_if_it_ignores_the_requested_choice_and_makes_another_valid_one(boolean hides) throws IOException {
     Exploration found = explore(AT_THE_END, hides, "[ $n -lt 4 ]", "3");
 
     assertThat(found.divergence()).isEmpty();
@@ -95,7 +98,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_missing_guard_on_a_choice_parameter_is_detected(boolean hides) throws IOException {
+  void a_child_process_diverges_if_it_accepts_a_nondeterministic_choice_that_a_guard_forbids(boolean hides) throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -ne 0 ]", "k").divergence().orElseThrow();
 
     assertThat(found.text("")).contains("Add(k = 2)");
@@ -103,7 +106,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void refusing_a_request_without_a_choice_does_not_hide_a_missing_guard(boolean hides) throws IOException {
+  void a_missing_guard_is_detected_even_if_the_child_refuses_all_requests_that_specify_no_choice(boolean hides) throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $k -ne 0 -a $k -ne 2 ]", "k").divergence().orElseThrow();
 
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
@@ -111,7 +114,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_enabled_choice_must_not_be_refused(boolean hides) throws IOException {
+  void a_child_process_diverges_if_it_refuses_a_nondeterministic_choice_that_the_spec_allows(boolean hides) throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -eq 1 ]", "k").divergence().orElseThrow();
 
     assertThat(found.trace().states()).map(TraceState::step).containsExactly("Init", "Add(k = 3)");
@@ -119,7 +122,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void choice_parameters_are_omitted_for_a_child_that_crashes_on_all_of_them(boolean hides) throws IOException {
+  void nondeterministic_choices_are_left_out_of_requests_if_the_child_process_crashes_on_all_of_them(boolean hides) throws IOException {
     TlcRun run = run(AT_THE_END);
     try (ChildProcess child = child(run, hides, "[ $k -eq 0 ] || exit 1; [ $n -lt 4 ]", "3")) {
       Exploration found = Explorer.run(run, child, ExploreOptions.ALL);
@@ -132,12 +135,12 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void a_child_that_crashes_on_only_one_choice_is_an_error(int k) {
+  void it_is_an_error_if_the_child_process_crashes_on_only_one_value_of_a_nondeterministic_choice(int k) {
     assertThatThrownBy(() -> explore(AT_THE_END, false, "[ $k -ne " + k + " ] || exit 1; [ $n -lt 4 ]", "3"))
         .isInstanceOf(ChildProcessException.class).hasMessageContaining("{\"#bigint\":\"" + k + "\"}");
   }
 
-  /** Returns a model that enables Add for the first argument, and offers it for the second behind a false guard. */
+  /** Returns a model in which Add is enabled with the first value, and always disabled with the second. */
   private TlcRun offering(String enabled, String disabled) throws IOException {
     TlcRun run = run(AT_THE_END);
     Files.writeString(directory.resolve("Sum.tla"), """
@@ -153,7 +156,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_argument_of_a_type_that_is_never_enabled_is_not_sent(boolean hides) throws IOException {
+  void an_argument_is_not_sent_to_the_child_if_no_enabled_step_has_an_argument_of_that_type(boolean hides) throws IOException {
     TlcRun run = offering("1", "\"none\"");
     try (ChildProcess child = child(run, hides, "[ $k -eq 1 ] || exit 1", "0")) {
       assertThat(Explorer.run(run, child, ExploreOptions.ALL).passed()).isTrue();
@@ -161,7 +164,7 @@ class ChildChoicesTest {
   }
 
   @Test
-  void a_child_may_crash_on_an_unexpected_record_shape_but_must_not_accept_it() throws IOException {
+  void a_child_process_may_crash_on_a_record_argument_with_unexpected_fields_but_must_not_accept_it() throws IOException {
     TlcRun run = offering("[vote |-> 1]", "[ask |-> 2]");
     try (ChildProcess failing = child(run, false, "[ $k -eq 1 ] || exit 1", "0");
         ChildProcess taking = child(run, false, "true", "0")) {
@@ -172,7 +175,7 @@ class ChildChoicesTest {
   }
 
   @Test
-  void the_trace_of_a_divergence_has_the_choices_and_can_be_replayed() throws IOException {
+  void a_counterexample_records_the_nondeterministic_choices_so_that_it_can_be_replayed() throws IOException {
     TlcRun run = run(AT_THE_END);
     try (ChildProcess child = child(run, false, GUARDS, "(n == 3 && k == 3 ? 2 : k)")) {
       Divergence found = Explorer.run(run, child, ExploreOptions.ALL).divergence().orElseThrow();
@@ -184,7 +187,7 @@ class ChildChoicesTest {
   }
 
   @Test
-  void an_action_named_terminating_that_has_an_effect_is_sent() throws IOException {
+  void an_action_named_terminating_is_sent_to_the_child_process_if_it_changes_the_state() throws IOException {
     Exploration found = explore("n >= 4 /\\ n' = 0 /\\ UNCHANGED u", false, GUARDS, "k");
 
     assertThat(found.divergence().orElseThrow().text("")).contains("Terminating");

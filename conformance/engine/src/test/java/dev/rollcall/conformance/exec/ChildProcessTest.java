@@ -85,12 +85,12 @@ class ChildProcessTest {
   }
 
   @Test
-  void replays_reuse_the_process_of_a_child_without_snapshots() throws IOException {
+  void a_child_process_without_snapshot_support_is_reused_instead_of_restarted_for_each_replay() throws IOException {
     Exploration found = explore(UP, "", GUARD);
     assertThat(found.passed()).isTrue();
     assertThat(found.performed()).isEqualTo(2);
     assertThat(found.coverage().refusals().total()).isEqualTo(1);
-    // The live walk may need a second process, because the explorer's can still be in use.
+    // The final walk without snapshots may start a second process, because exploration may still hold the first.
     assertThat(log()).containsOnly("started").hasSizeLessThanOrEqualTo(2);
   }
 
@@ -101,19 +101,19 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_missing_guard_is_detected_except_in_an_environment_action() throws IOException {
+  void a_missing_guard_is_detected_unless_the_child_declares_that_the_environment_takes_the_action() throws IOException {
     assertThat(explore(UP, "", "true").divergence().orElseThrow().trace().steps()).isEqualTo(2);
     assertThat(explore(UP, "\"environment\":[\"Up\"]", "true").passed()).isTrue();
   }
 
   @Test
-  void a_state_dependent_parameter_is_also_tried_with_values_from_other_states() throws IOException {
+  void a_parameter_whose_domain_depends_on_the_state_is_also_tried_with_values_from_other_states() throws IOException {
     String next = "Up(k) == k < 2 /\\ n' = k + 1\nNext == \\E k \\in {n} : Up(k)";
     assertThat(explore(next, "", GUARD).divergence().orElseThrow().text("")).contains("Up(k = 1)");
   }
 
   @Test
-  void a_returned_value_is_compared_with_an_unobserved_variable() throws IOException {
+  void a_value_that_the_child_returns_is_checked_against_a_spec_variable_that_it_does_not_expose() throws IOException {
     String spec = "VARIABLES n, r\nInit == n = 0 /\\ r = 0\nUp == n < 2 /\\ n' = n + 1 /\\ r' = n'\nNext == Up";
     String child = COUNTER.formatted("\"unobserved\":[\"r\"]", GUARD)
         .replace("echo '{}'; else", "echo '{\"returned\":{\"r\":'RESULT'}}'; else");
@@ -175,13 +175,13 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_response_to_project_without_the_state_is_an_error() throws IOException {
+  void a_child_process_that_answers_a_state_query_without_the_state_causes_an_error() throws IOException {
     failure(sh("while read r; do echo '{}'; done"), options())
         .hasMessageContainingAll("answered without \"state\"", "{\"op\":\"project\"}");
   }
 
   @Test
-  void a_refusal_that_changes_a_variable_but_not_the_snapshot_diverges() throws IOException {
+  void a_refused_step_that_changes_a_variable_is_detected_even_if_the_snapshot_is_unchanged() throws IOException {
     String child = COUNTER.formatted("\"snapshots\":true", GUARD).replace("else echo", "else n=3; echo")
         .replace("snapshot\\\":$n", "snapshot\\\":$((n < 2 ? n : 2))");
     assertThat(explore("VARIABLE n\nInit == n = 0\n" + UP, child).divergence().orElseThrow().diverged().kind())
@@ -199,7 +199,7 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_step_whose_argument_is_undefined_behind_a_false_guard_is_not_sent() throws IOException {
+  void a_disabled_step_is_not_sent_to_the_child_if_its_argument_cannot_be_evaluated() throws IOException {
     String next = "Up(k) == n' = k\nNext == n < 2 /\\ Up(<<1, 2>>[n + 1])";
     Exploration found = explore(next, "", GUARD + " && [ -z \"${r##*\\\"$((n + 1))\\\"*}\" ]");
     assertThat(found.passed()).isTrue();

@@ -36,18 +36,18 @@ class ModelStepsTest {
   }
 
   @Test
-  void all_argument_combinations_are_tried_even_if_next_omits_some() throws IOException {
+  void all_argument_combinations_are_tried_even_if_the_next_state_relation_omits_some() throws IOException {
     assertThat(asked(steps("\\E i \\in 0..1 : B(i, 1 - i)")))
         .containsExactlyInAnyOrder("B(x = 0, y = 0)", "B(x = 0, y = 1)", "B(x = 1, y = 0)", "B(x = 1, y = 1)");
   }
 
   @Test
-  void steps_with_different_kinds_of_arguments_are_not_combined() throws IOException {
+  void argument_combinations_do_not_mix_values_from_steps_whose_argument_types_differ() throws IOException {
     assertThat(asked(steps("B(\"n\", 1) \\/ B(\"r\", [f |-> 1]) \\/ B(\"s\", [g |-> 1])"))).hasSize(3);
   }
 
   @Test
-  void the_limit_on_argument_combinations_is_reported_and_keeps_all_steps_of_the_spec() throws IOException {
+  void the_cap_on_extra_argument_combinations_is_reported_and_drops_no_step_of_the_spec() throws IOException {
     ModelSteps steps = steps("\\E i \\in 1..40 : B(i, i)");
 
     assertThat(steps.asked()).hasSize(1040).containsAll(steps.instances());
@@ -56,26 +56,26 @@ class ModelStepsTest {
   }
 
   @Test
-  void values_excluded_by_a_state_dependent_intersection_or_difference_are_tried() throws IOException {
+  void arguments_that_a_set_intersection_or_difference_removes_from_a_quantifier_domain_are_still_tried() throws IOException {
     assertThat(asked(steps("\\E u \\in on \\cap {\"a\"} : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in {\"a\"} \\cap on : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in on \\ {\"b\"} : A(u)"))).contains("A(x = b)");
   }
 
   @Test
-  void a_next_relation_that_is_a_single_quantified_action_is_sent_as_next() throws IOException {
+  void a_next_state_relation_without_named_subactions_is_treated_as_one_action_named_next() throws IOException {
     assertThat(asked(steps("\\E u \\in Users : u \\in on /\\ on' = on \\ {u} /\\ UNCHANGED holder")))
         .containsExactly("Next(u = a)", "Next(u = b)");
   }
 
   @Test
-  void unnamed_steps_are_reported_as_not_checked() throws IOException {
+  void steps_written_inline_in_the_next_state_relation_are_reported_as_not_checked() throws IOException {
     assertThat(steps("A(1) \\/ (on' = {} /\\ UNCHANGED holder)").notChecked())
         .contains("the refusals and choices of steps that are written in Next without a name");
   }
 
   @Test
-  void the_terminating_action_of_an_instantiated_module_is_skipped() throws IOException {
+  void the_pluscal_terminating_action_is_skipped_even_if_it_comes_from_an_instantiated_module() throws IOException {
     Files.writeString(directory.resolve("Inner.tla"), """
         ---- MODULE Inner ----
         VARIABLE x
@@ -99,7 +99,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void an_argument_type_that_is_never_enabled_is_omitted_and_reported() throws IOException {
+  void steps_with_an_argument_type_that_no_enabled_step_has_are_skipped_and_reported_as_not_checked() throws IOException {
     ModelSteps steps = steps("\\E u \\in Users \\cup {None} : u = \"a\" /\\ A(u)");
 
     assertThat(asked(steps)).containsExactly("A(x = a)", "A(x = b)");
@@ -107,7 +107,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void an_argument_type_that_is_enabled_only_in_a_later_state_is_tried() throws IOException {
+  void a_step_is_tried_even_if_no_step_with_its_argument_type_is_enabled_in_the_initial_state() throws IOException {
     assertThat(asked(steps("A(1) \\/ (holder # None /\\ A(None))"))).containsExactly("A(x = 1)", "A(x = None)");
   }
 }

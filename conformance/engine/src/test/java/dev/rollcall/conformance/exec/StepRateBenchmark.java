@@ -31,7 +31,7 @@ class StepRateBenchmark {
       for (int round = 1; round <= ROUNDS; round++) {
         try (SystemUnderTest system = child.start(model.header(), model.first())) {
           long start = System.nanoTime();
-          // The token rises, so no two answers are equal, and each is parsed.
+          // The fencing token keeps increasing, so all responses differ and none is served from the parse cache.
           for (int step = 0; step < STEPS; step++) {
             system.perform(step % 2 == 0 ? "Acquire" : "Release", client);
           }

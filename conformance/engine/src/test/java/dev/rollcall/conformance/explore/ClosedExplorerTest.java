@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the exploration of a closed system without TLC. */
+/** Tests exploration without TLC, on a system that simulates its own environment. */
 class ClosedExplorerTest {
   private static final Path SPEC = Path.of("src/test/resources/door");
   private static final TlcRun RUN = TlcRun.of(SPEC, "Door", SPEC.resolve("Small.cfg")).withWorkers(1);
@@ -44,7 +44,7 @@ class ClosedExplorerTest {
     return Explorer.run(model, Door.factory(flaws), checks, List.of(), ClosedExplorer.Options.DEFAULT);
   }
 
-  /** The checks' text is part of a cache key, so their order must be the same in every JVM. */
+  /** The list of check names is part of a cache key, so its order must be the same in every JVM. */
   @Test
   void the_set_of_checks_has_a_stable_order() {
     assertThat(ClosedExplorer.CHECKS).containsExactly(Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE);
@@ -64,7 +64,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void the_digest_is_the_same_with_several_threads_and_a_full_heap() {
+  void the_state_graph_digest_is_unaffected_by_multiple_threads_and_by_a_full_heap() {
     Exploration found = Explorer.run(model, Door.factory(), STEPS.withHeapIsFull(() -> true).withNotices(notice -> {}),
         List.of(), ClosedExplorer.Options.DEFAULT.withThreads(3));
     assertThat(found.digest()).contains(ofSpec);
@@ -99,7 +99,7 @@ class ClosedExplorerTest {
   @CsvSource({
       "APPLIES_TWICE, UNKNOWN_OUTCOME", "TORN, TORN_STEP", "OVERWRITES, LATE_SETTLEMENT", "WEARS_OUT, LIVE_WALK",
   })
-  void failure_injection_and_live_walks_also_run_without_tlc(Flaw flaw, Check check) {
+  void exploration_without_tlc_also_injects_store_failures_and_runs_walks_without_snapshots(Flaw flaw, Check check) {
     assertThat(explore(ExploreOptions.ALL).digest()).contains(ofSpec);
     Exploration found = explore(ExploreOptions.ALL.withChecks(EnumSet.of(check)), flaw);
     assertThat(found.divergence()).map(Divergence::check).contains(check);

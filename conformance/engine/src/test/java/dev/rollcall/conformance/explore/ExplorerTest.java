@@ -52,18 +52,20 @@ class ExplorerTest {
   }
 
   @Test
-  void every_transition_is_performed_and_everything_else_refused() {
+  void a_correct_system_performs_every_enabled_step_and_refuses_every_disabled_one() {
     Exploration found = explore(ExploreOptions.ALL);
     assertThat(found.passed()).isTrue();
     assertThat(found.tlc().stats().distinct()).isEqualTo(21);
     assertThat(found.coverage().counts()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
     assertThat(found.performed()).isEqualTo(24);
-    // Four steps are tried in each of 21 states, and all but the 24 transitions are refused.
+    // Four steps are tried in each of 21 states. The spec enables 24 of these attempts; the rest are refused.
     assertThat(found.coverage().refusals().total()).isEqualTo(4 * 21 - 24);
     assertThat(found.coverage().refusals().counts().get("Acquire")).containsOnlyKeys("OCCUPIED", "TOO_OFTEN");
-    // Each outcome is resolved once immediately, and once after each of the other client's two steps.
+    // Each of the 24 transitions gets an unknown commit outcome three times: it is resolved immediately, after the
+    // other client tries Acquire, and after the other client tries Release.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_COMMITTED)).isEqualTo(24 + 2 * 24);
-    // The other client has an enabled step only in the four states in which both clients may enter.
+    // If the commit was not applied, only enabled steps of the other client are interleaved. They exist only in the
+    // four states in which both clients can take Acquire.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_NOT_COMMITTED)).isEqualTo(24 + 2 * 4);
     assertThat(found.faults().total(StoreFault.Kind.UNAVAILABLE)).isEqualTo(2 * 24);
     assertThat(found.faults().counts()).containsOnlyKeys("Acquire", "Release");
@@ -101,7 +103,7 @@ class ExplorerTest {
       "RESTLESS_IN_DOUBT, LATE_SETTLEMENT, NOT_ONE_EXECUTION, 0",
       "THROWS_IN_DOUBT, LATE_SETTLEMENT, CRASHED, 0",
   })
-  void each_flaw_is_detected_by_its_check_with_a_shortest_trace(Flaw flaw, Check check, Kind kind, int steps) {
+  void each_deliberate_bug_is_detected_by_the_expected_check_with_a_shortest_trace(Flaw flaw, Check check, Kind kind, int steps) {
     Divergence divergence = divergence(flaw);
     assertThat(divergence.check()).isEqualTo(check);
     assertThat(divergence.diverged().kind()).isEqualTo(kind);
@@ -121,7 +123,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_report_names_the_injected_failure_or_the_differing_hidden_state() {
+  void a_divergence_report_names_the_injected_store_failure_or_shows_the_path_dependent_internal_state() {
     assertThat(report(divergence(Flaw.TORN)))
         .contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
@@ -155,7 +157,7 @@ class ExplorerTest {
   }
 
   @Test
-  void two_workers_produce_the_same_counts_as_one() {
+  void exploration_with_two_threads_counts_the_same_steps_refusals_and_faults_as_with_one() {
     Exploration one = explore(ExploreOptions.ALL);
     Exploration two = Explorer.run(run().withWorkers(2), Door.factory(), ExploreOptions.ALL);
     assertThat(two.coverage().counts()).isEqualTo(one.coverage().counts());
@@ -182,7 +184,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_projection_that_lacks_a_variable_is_an_adapter_error() {
+  void an_adapter_that_omits_a_spec_variable_from_the_state_it_reports_causes_an_error() {
     ExplorableSystem.Factory doors = Door.factory();
     ExplorableSystem.Factory bad = new ExplorableSystem.Factory() {
       @Override

@@ -10,14 +10,14 @@ import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link Program} as an annotated class, whose states the engine reaches by replay. */
+/** Wraps a {@link Program} in an annotated class without a copy method, so states are restored by replay. */
 class AnnotatedProgram {
   final Program program;
   @SpecDomain
   final List<Value> messages;
   Program.State state;
 
-  /** A variant whose states the engine restores from copies. */
+  /** A subclass with a copy method, so that the engine restores its states from copies instead of by replay. */
   @SpecState(copy = "copy", immutable = {Program.class, Program.State.class, Value.class})
   static final class Copied extends AnnotatedProgram {
     Copied(Program program, List<Value> messages) {

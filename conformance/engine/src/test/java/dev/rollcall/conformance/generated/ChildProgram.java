@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@link Program} as a child process. Its snapshot has the variables as last committed, as that of a database would.
- * A file names the program at each reset, so that one JVM serves all faults of a model.
+ * Runs a {@link Program} as a child process. Like a database snapshot, its snapshot holds only committed values. Each
+ * reset reads from a file which program to run, so that one JVM can run all faulty programs of a model.
  */
 final class ChildProgram {
   private ChildProgram() {}

@@ -95,7 +95,10 @@ record Expr(String text, Function<Map<String, Value>, Value> meaning) {
     });
   }
 
-  /** Applies a prefix operator. The tail of an empty queue is empty, for a program that has lost its guard. */
+  /**
+   * Applies a prefix operator. Tail of an empty queue is defined as empty, because a faulty program may lack the guard
+   * against that case.
+   */
   Expr op(String name) {
     return unary("(" + name + "(" + this + "))", value -> switch (name) {
       case "DOMAIN" -> Value.setOf(value.asFunction().keySet());

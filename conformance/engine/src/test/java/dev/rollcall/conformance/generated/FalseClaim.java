@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Properties that the interpreter finds violated with some constants that satisfy the assumptions. Each is nearly true,
- * so that a translation which loses states, steps or constants would prove it.
+ * False properties that the prover must not prove: the reference interpreter finds a violation for some constants that
+ * satisfy the assumptions. Each fails only in a few cases, so an unsound translation to Z3 that omits states, steps or
+ * constant values would prove it.
  *
  * @param formulas the properties by name
  * @param checks the configuration lines that list the properties and their supporting invariants
@@ -23,13 +24,13 @@ record FalseClaim(Map<String, String> formulas, String checks) {
   private static final int ATTEMPTS = 1000;
 
   enum Fault {
-    /** Action properties, which need no induction, that say that an action is never taken. */
+    /** False claims that an action is never taken. They are action properties, so proving them needs no induction. */
     NEVER_TAKEN,
-    /** Type invariants that wrongly exclude None. */
+    /** Type invariants that falsely claim that an optional variable is never None. */
     ALWAYS_A_NODE, ALWAYS_A_SET,
     /** An invariant that holds with the configured constants, but not with one more node. */
     MORE_NODES,
-    /** An invariant that holds with the configured constants, but not with a larger Max. */
+    /** An invariant that holds with the configured constants, but not if the constant Max is increased. */
     LARGER_MAX
   }
 
@@ -43,7 +44,10 @@ record FalseClaim(Map<String, String> formulas, String checks) {
     };
   }
 
-  /** Claims that two actions are never taken, which {@link RandomModel#of} has refuted. More would be slow. */
+  /**
+   * Claims falsely that two actions are never taken; {@link RandomModel#of} ensures that every action is. Claims about
+   * more actions would slow the test.
+   */
   private static FalseClaim neverTaken(Model model) {
     Map<String, String> formulas = new TreeMap<>();
     Stream.of(model.actions().get(0), model.action("Receive").orElseThrow())

@@ -59,10 +59,10 @@ class GeneratedFaultsTest {
   @TempDir
   Path directory;
 
-  /** The number of cases with the expected verdict, by route and fault. */
+  /** The number of cases that got the expected verdict, by checking method and injected fault. */
   private final Map<String, Integer> exercised = new TreeMap<>();
   private final List<AssertionError> failures = new ArrayList<>();
-  /** The specification that is being tried, and the command that repeats it. */
+  /** For failure messages: the current generated specification, and the command that reruns the test on it. */
   private String context = "";
 
   @Test
@@ -72,12 +72,12 @@ class GeneratedFaultsTest {
   }
 
   @Test
-  void a_log_is_accepted_unless_it_has_a_fault(TestInfo test) {
+  void log_validation_accepts_a_generated_log_unless_a_fault_was_injected_into_it(TestInfo test) {
     forEachModel(test, 4, this::checkLogs, Stream.concat(cases("log", Logs.Fault.values()), Stream.of("log, ASSUME")));
   }
 
   @Test
-  void a_property_that_is_violated_at_some_size_is_not_proved(TestInfo test) {
+  void the_prover_does_not_prove_a_property_that_is_violated_for_some_model_size(TestInfo test) {
     forEachModel(test, 6, this::checkProofs,
         Stream.concat(cases("proof", FalseClaim.Fault.values()), Stream.of("proof, NONE")));
   }
@@ -86,7 +86,10 @@ class GeneratedFaultsTest {
     return Stream.of(faults).map(fault -> route + ", " + fault);
   }
 
-  /** @param quick the default number of specifications, which must exercise every case in {@code required} */
+  /**
+   * @param quick how many specifications to generate by default; together they must cover every case in
+   *     {@code required}
+   */
   private void forEachModel(TestInfo test, int quick, ThrowingConsumer<Model> check, Stream<String> required) {
     int specs = Integer.getInteger("specs", quick);
     for (long seed = SEED; seed < SEED + specs; seed++) {
@@ -105,7 +108,7 @@ class GeneratedFaultsTest {
     assertAll(failures.stream().map(failure -> () -> {
       throw failure;
     }));
-    // A small run with a custom seed may not exercise every fault.
+    // Skip this coverage check for a few specs from a custom seed, which may not exercise every kind of fault.
     if (specs >= (SEED == 1 ? quick : MANY_SPECS)) {
       assertThat(exercised.keySet()).as("routes and faults that were exercised").containsAll(required.toList());
     }
@@ -212,7 +215,8 @@ class GeneratedFaultsTest {
             expect("proof", fault, property.name() + " == " + claim.formulas().get(property.name()),
                 () -> isProved ? Optional.empty() : Optional.of(property.reason()));
           } else if (fault == FalseClaim.Fault.NEVER_TAKEN) {
-            // Without the type invariant, nothing would be proved, whatever the translation.
+            // TypeOK must be proved. Otherwise even an unsound prover would prove nothing, and the test would be
+            // vacuous.
             expect("proof", Program.Fault.NONE, "TypeOK",
                 () -> isProved ? Optional.empty() : Optional.of(proof.text()));
           }

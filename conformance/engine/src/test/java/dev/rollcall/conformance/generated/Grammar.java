@@ -29,7 +29,7 @@ final class Grammar {
   private final List<Expr> messages = new ArrayList<>();
   private int bound;
 
-  /** The next value of a variable, and the guards that keep it in its type and the model finite. */
+  /** A variable's next value, with the guards that keep the variable type-correct and the state space finite. */
   record Update(Expr value, List<Expr> guards) {
     Update(Expr value, Expr... guards) {
       this(value, List.of(guards));
@@ -75,7 +75,7 @@ final class Grammar {
         () -> guard(depth - 1).and(guard(depth - 1)).not(), () -> quantified(NODES, nodes, p -> guard(depth - 1)));
   }
 
-  /** Returns a guard that reads no variable, so that a step which it disables is never taken. */
+  /** Returns a guard that reads no state variable, so that any step it disables is disabled in every state. */
   Expr parameterGuard() {
     return either(() -> node().op(one("\\in", "\\notin"), name("Admins")), () -> node().op(one("=", "#"), node()),
         () -> model.constants().containsKey("Zone") ? name("Zone").at(node()).op("=", literal(random.nextInt(2)))
@@ -106,7 +106,7 @@ final class Grammar {
     };
   }
 
-  /** Returns a guard on a message. It reads the field {@code val} only in votes, as other messages lack it. */
+  /** Returns a guard on a message. It reads the field {@code val} only from vote messages, as the others lack it. */
   Expr about(Expr message) {
     Expr isVote = either(() -> message.field("type").op("=", literal(Value.of("vote"))), () -> hasValue(message));
     return either(() -> either(() -> isVote, isVote::not, () -> message.field(one("from", "to")).op("#", node())),
@@ -161,7 +161,10 @@ final class Grammar {
         either(() -> MSGS.op("=", EMPTY_SET), () -> MSGS.forAll("o", name("o").field("from").op("#", from))));
   }
 
-  /** Returns a state predicate: a closed guard, or that at most two nodes satisfy a guard. */
+  /**
+   * Returns a random state predicate: either a condition without free parameters, or the claim that at most two nodes
+   * satisfy a condition.
+   */
   Expr invariant() {
     if (random.nextBoolean()) {
       return guard(2);
@@ -174,7 +177,7 @@ final class Grammar {
     return NODES.forAll("a", NODES.forAll("b", NODES.forAll("c", all.not().or(twoAreEqual))));
   }
 
-  /** Returns a formula about the constants, which may be true or false. */
+  /** Returns a random ASSUME formula, which the model's constants may or may not satisfy. */
   Expr assumption() {
     return either(() -> MAX.op(one("<", ">="), literal(random.nextInt(5))),
         () -> name("Admins").op(one("=", "#"), set()), () -> NODES.op("Cardinality").op(one("<", ">="), number()),

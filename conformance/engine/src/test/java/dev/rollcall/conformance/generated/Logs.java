@@ -23,7 +23,10 @@ final class Logs {
 
   enum Fault {
     NONE, WRONG_EVENT, WRONG_STATE, MISSING_EVENT,
-    /** A {@code Given} event sets one entry of a function, and the next step is disabled. */
+    /**
+     * A {@code Given} log event states the value of only one entry of a function variable, and the step logged after it
+     * is disabled.
+     */
     DISABLED_AFTER_PARTIAL_GIVEN
   }
 
@@ -39,7 +42,10 @@ final class Logs {
     this.steps = model.steps(states);
   }
 
-  /** Returns a log that the fault makes invalid, or a valid log for NONE; empty if none is found. */
+  /**
+   * Returns a log that is invalid because of the given fault, or a valid log if the fault is NONE. The result is empty
+   * if no such log is found.
+   */
   Optional<List<TraceState>> with(Fault fault) {
     return Stream.generate(() -> walk(fault)).limit(ATTEMPTS)
         .filter(log -> !log.isEmpty() && isValid(log) == (fault == Fault.NONE)).findFirst();

@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr> assumptions,
     List<Variable> variables, List<Action> actions) {
 
-  /** The constant function {@code Zone}, which a configuration can only give as a definition. */
+  /**
+   * The value of the function constant {@code Zone}. A TLC configuration has no syntax for functions, so the value must
+   * be a definition in the module.
+   */
   static final Expr ZONES =
       Expr.NODES.mapping("p", Expr.name("p").op("\\in", Expr.name("Admins")).choose(Expr.literal(1), Expr.literal(0)));
 
@@ -63,7 +66,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
           : parameters.stream().map(Parameter::name).collect(joining(", ", name + "(", ")"));
     }
 
-    /** Returns the disjunct of {@code Next}. */
+    /** Returns the TLA+ text of this action's disjunct in {@code Next}. */
     String disjunct() {
       return parameters.stream().map(each -> "\\E " + each.name + " \\in " + each.domain + " : ").collect(joining())
           + conjuncts(Place.NEXT).map(guard -> guard + " /\\ ").collect(joining()) + head();
@@ -108,7 +111,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
         .map(action -> action.apply(state, scope));
   }
 
-  /** Returns each action with each value that its parameters range over in any of these states, enabled or not. */
+  /** Returns all steps, enabled or not: each action with all arguments that it ranges over in any of these states. */
   List<Step> steps(List<Map<String, Value>> states) {
     List<Step> steps = new ArrayList<>();
     for (Action action : actions) {

@@ -22,11 +22,14 @@ final class Program {
 
   enum Fault {
     NONE, DROPPED_GUARD, DROPPED_GUARD_OF_NEXT, WEAKENED_GUARD, EXTRA_GUARD, WRONG_EFFECT, MISSING_EFFECT,
-    /** A dropped guard that admits only steps which the specification takes in no state. */
+    /** A guard is missing, and the only effect is to accept arguments that the specification rejects in every state. */
     DROPPED_GUARD_OF_PARAMETERS,
     /** A refused step still applies one of the action's effects. */
     MISSING_ROLLBACK,
-    /** A refusal toggles a hidden flag that suppresses effects. Each state has an even number of such refusals. */
+    /**
+     * Refusing a step toggles a hidden flag that suppresses the effects of later steps. Each state has an even number
+     * of such steps, so trying them all hides the bug.
+     */
     CANCELLING_REFUSALS
   }
 
@@ -43,7 +46,7 @@ final class Program {
   private final String variable;
   private final Action faulty;
 
-  /** Creates a program whose fault may be unobservable; {@link #withObservable} finds an observable one. */
+  /** Creates a program whose injected fault may not change its behaviour; {@link #withObservable} ensures it does. */
   Program(Model model, Fault fault, long seed) {
     this.model = model;
     this.fault = fault;
@@ -73,7 +76,7 @@ final class Program {
     faulty = new Action(action.name(), action.parameters(), guards, effects);
   }
 
-  /** Returns a program with such a fault that is not equivalent to the model; empty if none is found. */
+  /** Returns a program in which a fault of this kind causes behaviour that differs from the model, if one is found. */
   static Optional<Program> withObservable(Fault fault, Model model) {
     List<Map<String, Value>> states = model.states();
     List<Step> steps = model.steps(states);
@@ -124,7 +127,7 @@ final class Program {
         isFaulty && fault == Fault.CANCELLING_REFUSALS ? new State(state.variables, !state.toggled) : state);
   }
 
-  /** Returns the fault and the seed, from which {@link ChildProgram} recreates this program. */
+  /** Returns an id made of the injected fault and the seed, from which {@link ChildProgram} recreates this program. */
   String id() {
     return fault + " " + seed;
   }

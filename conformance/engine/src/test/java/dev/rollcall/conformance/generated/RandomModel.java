@@ -36,7 +36,7 @@ final class RandomModel {
 
   private RandomModel() {}
 
-  /** Returns the first candidate that is small, and in which every action changes some state. */
+  /** Generates random models until one is small and each of its actions changes the state at least once. */
   static Model of(long seed) {
     return new SplittableRandom(seed).longs().mapToObj(RandomModel::candidate).filter(RandomModel::isUsable).findFirst()
         .orElseThrow();

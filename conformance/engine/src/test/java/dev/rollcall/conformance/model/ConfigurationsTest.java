@@ -28,7 +28,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void a_derived_configuration_can_override_add_and_remove_entries_of_its_base() {
+  void a_tlc_configuration_that_extends_another_can_override_entries_and_add_or_remove_them() {
     door.with("Base.cfg", "SPECIFICATION Spec (* (* VIEW *) V *)", "CONSTANT A = {\"x = 1\", \"VIEW\"} B=1",
         "  C <- Other \\* D = 4", "CONSTRAINTS Low High", "SYMMETRY Same", "INVARIANT I J", "PROPERTY P");
     Configurations all = with("\\* Two levels.", "CONFIG One EXTENDS Base", "  WITHOUT SYMMETRY",
@@ -49,7 +49,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void plain_and_derived_configurations_are_compared_by_their_entries() throws IOException {
+  void a_generated_tlc_configuration_equals_a_cfg_file_with_the_same_entries_in_another_layout() throws IOException {
     DoorSpec earlier = DoorSpec.in(Files.createDirectory(temp.resolve("earlier")))
         .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
     Configurations plain = Configurations.in(earlier.directory());

@@ -66,7 +66,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void covering_traces_take_exactly_the_transitions_of_the_model() throws IOException {
+  void the_generated_traces_contain_every_transition_of_the_model_and_no_others() throws IOException {
     Set<Step> inModel = new HashSet<>();
     Tlc.check(run.withWorkers(1).withTransitions(new TransitionListener() {
       @Override
@@ -104,7 +104,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void traces_can_list_the_enabled_steps_only_on_the_first_visit_of_a_state() throws IOException {
+  void an_option_lists_the_enabled_steps_of_a_state_only_where_it_first_occurs_in_the_traces() throws IOException {
     List<Map<String, Value>> listed = new ArrayList<>();
     Set<Map<String, Value>> met = new HashSet<>();
     for (List<TraceState> states : read(
@@ -118,7 +118,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void a_model_with_symmetry_is_rejected_for_covering_traces() {
+  void generating_traces_that_cover_every_transition_rejects_a_model_with_symmetry() {
     Path specs = Path.of("src/test/resources/tlc");
     assertThatThrownBy(() -> new CoveringTraces().explore(TlcRun.of(specs, "Lock", specs.resolve("LockSymmetric.cfg"))))
         .isInstanceOf(IllegalArgumentException.class)

@@ -45,7 +45,7 @@ class ManifestTest {
   }
 
   @Test
-  void a_model_set_includes_the_smaller_sets_but_not_the_larger_ones() {
+  void selecting_a_model_set_also_selects_the_manifest_entries_of_smaller_sets_but_not_of_larger_ones() {
     door.replacing("models.json", "\"set\": \"quick\", \"violates\": \"Mutual",
         "\"set\": \"standard\", \"violates\": \"Mutual")
         .replacing("models.json", "\"set\": \"quick\", \"count\"", "\"set\": \"full\", \"count\"");
@@ -70,13 +70,13 @@ class ManifestTest {
   }
 
   @Test
-  void an_unknown_field_is_reported_with_its_line() {
+  void an_unknown_manifest_field_is_reported_with_its_line_number() {
     door.replacing("models.json", "\"workers\": 1", "\"workers\": 1, \"wrokers\": 1");
     isRejected("line 3: ", "wrokers");
   }
 
   @Test
-  void a_missing_field_is_reported_by_name() {
+  void a_missing_manifest_field_is_reported_by_name() {
     door.replacing("models.json", "\"count\": 3, ", "");
     isRejected("line 6: walk Wander: \"count\" is missing; add the number of walks");
   }
@@ -93,20 +93,20 @@ class ManifestTest {
   }
 
   @Test
-  void unknown_lists_and_non_object_entries_are_rejected() {
+  void a_manifest_is_rejected_if_it_has_an_unknown_list_or_an_entry_that_is_not_a_json_object() {
     door.replacing("models.json", "\"walks\"", "\"wlaks\"").replacing("models.json", "\"models\": [",
         "\"models\": [1,");
     isRejected("line 5: \"wlaks\" is not one of the lists", "line 2: an entry of \"models\" must be an object");
   }
 
   @Test
-  void an_unknown_model_set_is_rejected() {
+  void a_manifest_entry_that_names_an_unknown_set_of_models_is_rejected() {
     door.replacing("models.json", "\"set\": \"quick\", \"workers\"", "\"set\": \"tiny\", \"workers\"");
     isRejected("line 3: ", "tiny");
   }
 
   @Test
-  void duplicate_names_are_rejected_even_across_different_lists() {
+  void two_manifest_entries_with_the_same_name_are_rejected_even_if_they_are_in_different_lists() {
     door.replacing("models.json", "\"name\": \"Wander\"", "\"name\": \"Small\"");
     isRejected("two entries are named Small");
   }
@@ -126,19 +126,19 @@ class ManifestTest {
   }
 
   @Test
-  void an_unlisted_configuration_is_reported_even_in_a_subdirectory() {
+  void a_tlc_configuration_that_the_manifest_does_not_list_is_reported_even_in_a_subdirectory() {
     door.with("mutants/Forgotten.cfg", "SPECIFICATION Spec");
     isRejected("does not list", "Forgotten.cfg", "list them with their expectations, or delete them");
   }
 
   @Test
-  void an_unlisted_mutant_file_is_reported() {
+  void a_mutant_file_that_the_manifest_does_not_list_is_reported() {
     door.with("mutants/Release.holder.mutant", "What: x");
     isRejected("does not list", "Release.holder.mutant", "or delete them");
   }
 
   @Test
-  void a_mutant_without_a_file_or_a_dropped_conjunct_is_rejected() {
+  void a_mutant_entry_is_rejected_if_it_has_neither_a_mutant_file_nor_a_conjunct_to_remove() {
     door.without("mutants/Acquire.free.mutant");
     isRejected("Acquire.free needs mutants/Acquire.free.mutant, which does not exist");
   }
@@ -151,7 +151,7 @@ class ManifestTest {
   }
 
   @Test
-  void a_mutant_that_names_its_dropped_conjunct_needs_no_file() {
+  void a_mutant_needs_no_mutant_file_if_its_manifest_entry_names_the_conjunct_to_remove() {
     door.replacing("models.json", "\"Acquire.free\",", "\"Acquire.free\", \"drops\": \"holder = {}\",")
         .without("mutants/Acquire.free.mutant");
     Manifest.Mutant mutant = door.manifest().mutants().get(0);
@@ -177,7 +177,7 @@ class ManifestTest {
   }
 
   @Test
-  void pinning_a_model_wraps_its_entry_and_leaves_the_rest_of_the_manifest_unchanged() throws IOException {
+  void recording_the_results_of_a_model_rewrites_only_its_manifest_entry_and_wraps_long_lines() throws IOException {
     String before = Files.readString(door.file("models.json"));
     Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     String after = Files.readString(door.file("models.json"));
@@ -191,7 +191,7 @@ class ManifestTest {
   }
 
   @Test
-  void pinning_a_model_preserves_punctuation_inside_its_strings() throws IOException {
+  void recording_the_results_of_a_model_preserves_punctuation_in_the_strings_of_its_manifest_entry() throws IOException {
     door.replacing("models.json", "\"mutants\": true, \"about\": \"2 clients\"",
         "\"mutants\": true, \"about\": \"so: \\\"2\\\",\"");
     Manifest.Model model = door.small();

@@ -49,7 +49,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_model_that_matches_its_pinned_counts_passes() {
+  void a_model_passes_if_tlc_finds_the_expected_state_and_transition_counts() {
     ModelCheck.Result verdict = check();
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.passed()).isTrue();
@@ -58,7 +58,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_count_mismatch_reports_both_the_found_and_the_pinned_value() {
+  void a_count_mismatch_reports_both_the_count_that_tlc_found_and_the_expected_count() {
     door.replacing("models.json", "\"distinct\": 21, \"transitions\": 24", "\"distinct\": 20, \"transitions\": 30")
         .replacing("models.json", "\"Acquire\": 12, \"Release\": 12}, \"depth\": 9",
             "\"Acquire\": 17, \"Knock\": 1, \"Release\": 12}, \"depth\": 8");
@@ -80,7 +80,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_violated_property_is_reported_without_comparing_counts() {
+  void a_model_check_reports_a_violated_property_without_also_reporting_state_count_mismatches() {
     door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     ModelCheck.Result verdict = check();
     assertThat(verdict.problems()).containsExactly("MutualExclusion is violated after 2 steps");
@@ -96,13 +96,13 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_false_assumption_is_reported_without_a_step_count() {
+  void the_message_for_a_false_assume_statement_does_not_mention_a_trace_length() {
     door.replacing("Door.tla", "Init ==", "ASSUME Small == MaxUses < 2\nInit ==");
     assertThat(check().problems()).singleElement().asString().contains("Door", "is false").doesNotContain("-1 steps");
   }
 
   @Test
-  void an_unnamed_action_in_next_is_reported() {
+  void a_model_check_reports_an_action_that_is_written_inline_in_the_next_state_relation() {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)",
         "Acquire(c) \\/ (c \\in holder /\\ holder' = {} /\\ UNCHANGED uses)");
     assertThat(check().problems()).singleElement().asString().contains("has no name of its own");

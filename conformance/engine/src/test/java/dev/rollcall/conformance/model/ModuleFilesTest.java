@@ -78,7 +78,7 @@ class ModuleFilesTest {
   }
 
   @Test
-  void a_local_override_of_a_module_that_a_standard_module_extends_is_found() throws IOException {
+  void dependencies_include_a_local_file_that_overrides_an_indirectly_extended_standard_module() throws IOException {
     module("Root", "EXTENDS Integers");
     module("Naturals", "");
     assertThat(reached("Root")).containsExactly("Root", "Naturals");
@@ -100,7 +100,7 @@ class ModuleFilesTest {
   }
 
   @Test
-  void an_axiom_is_detected_anywhere_on_a_line_but_not_in_a_comment() throws IOException {
+  void the_axiom_keyword_is_detected_anywhere_on_a_line_except_in_a_comment() throws IOException {
     module("With", "(* trusted *) AXIOM FALSE");
     module("Without", "(*\nAXIOM FALSE\n*)");
     assertThat(ModuleFiles.outline(temp.resolve("With.tla")).hasAxiom()).isTrue();

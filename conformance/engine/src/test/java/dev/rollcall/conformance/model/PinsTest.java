@@ -40,7 +40,7 @@ class PinsTest {
   }
 
   @Test
-  void an_unpinned_model_fails_with_the_command_that_pins_it() {
+  void a_model_without_expected_results_fails_and_the_error_shows_the_command_that_records_them() {
     ModelCheck.Result found = check();
     assertThat(found.result().passed()).isTrue();
     assertThat(found.passed()).isFalse();
@@ -48,7 +48,7 @@ class PinsTest {
   }
 
   @Test
-  void pins_are_written_to_their_own_file_and_hold_until_the_base_configuration_changes() throws IOException {
+  void expected_results_are_recorded_in_a_separate_file_and_match_until_the_base_configuration_changes() throws IOException {
     String manifest = Files.readString(door.file("models.json"));
     assertThat(Pins.write(door.directory(), check())).isEqualTo(door.file(Pins.FILE));
     assertThat(door.file("models.json")).hasContent(manifest);
@@ -61,14 +61,14 @@ class PinsTest {
   }
 
   @Test
-  void writing_pins_drops_those_of_removed_models() throws IOException {
+  void recording_expected_results_deletes_the_results_of_models_that_are_no_longer_in_the_manifest() throws IOException {
     door.with(Pins.FILE, "{\"Gone\": {\"distinct\": 1}}");
     Pins.write(door.directory(), check());
     assertThat(door.file(Pins.FILE)).content().contains("Larger").doesNotContain("Gone");
   }
 
   @Test
-  void malformed_or_duplicated_pins_are_reported_with_their_model() {
+  void malformed_or_duplicate_expected_results_are_reported_with_the_name_of_their_model() {
     door.with(Pins.FILE, "{\"Small\": {\"distinct\": 21}, \"Larger\": {\"depth\": []}}");
     assertThatThrownBy(door::manifest).hasMessageContainingAll("model Small: it has pins both here and in pins.json",
         "pins.json: model Larger: \"depth\" is malformed");

@@ -25,7 +25,7 @@ class WitnessesTest {
   }
 
   @Test
-  void a_state_witness_gets_the_shortest_trace() {
+  void the_witness_search_finds_the_shortest_trace_that_reaches_a_state_predicate() {
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 4);
     assertThat(found.problems()).isEmpty();
     assertThat(found.trace().orElseThrow().states()).extracting(TraceState::step)
@@ -33,7 +33,7 @@ class WitnessesTest {
   }
 
   @Test
-  void the_trace_of_a_step_witness_ends_with_that_step() {
+  void the_trace_of_a_witness_that_is_defined_by_an_action_ends_with_a_step_of_that_action() {
     Witnesses.Result found = find("SomeoneComesOut", Manifest.Kind.step, 3);
     assertThat(found.passed()).isTrue();
     assertThat(found.trace().orElseThrow().states()).extracting(TraceState::step)
@@ -53,7 +53,7 @@ class WitnessesTest {
   }
 
   @Test
-  void an_unexpected_witness_depth_is_reported_and_the_trace_is_still_returned() {
+  void a_witness_trace_whose_length_differs_from_the_manifest_is_reported_but_still_returned() {
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 5);
     assertThat(found.problems()).containsExactly("reached in 4 states, the manifest says 5");
     assertThat(found.trace()).isPresent();
@@ -74,7 +74,7 @@ class WitnessesTest {
   }
 
   @Test
-  void a_false_assumption_is_not_mistaken_for_a_witness_trace() {
+  void the_witness_search_reports_a_false_assume_statement_as_a_problem_and_returns_no_trace() {
     door.replacing("Door.tla", "Init ==", "ASSUME Small == MaxUses < 2\nInit ==");
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 4);
     assertThat(found.trace()).isEmpty();

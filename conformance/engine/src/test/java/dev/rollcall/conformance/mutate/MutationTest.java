@@ -73,7 +73,7 @@ class MutationTest {
   }
 
   @Test
-  void no_mutant_file_is_read_if_the_manifest_names_the_dropped_conjunct() {
+  void no_mutant_file_is_read_if_the_manifest_entry_names_the_conjunct_to_remove() {
     Manifest.Mutant entry =
         new Manifest.Mutant("Take.free", "free", null, null, "M", "M.cfg", ModelSet.QUICK, "P", null);
     assertThat(Mutation.of(entry, temp))
@@ -115,36 +115,36 @@ class MutationTest {
   }
 
   @Test
-  void a_dropped_line_becomes_blank_so_that_line_numbers_are_preserved() {
+  void a_mutation_leaves_a_removed_line_blank_so_that_line_numbers_are_preserved() {
     assertThat(applied(replace("TakeMore", "/\\ free", ""))).isEqualTo(moduleWith(9, ""));
     assertThat(applied(replace("Take", "/\\ taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
   }
 
   @Test
-  void a_dropped_conjunct_matches_without_its_bullet_and_comment() {
+  void a_mutation_finds_the_line_to_remove_regardless_of_its_leading_connective_and_trailing_comment() {
     assertThat(applied(replace("Take", "taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
     assertThat(applied(replace("Take", "\\/ free \\* at last", ""))).isEqualTo(moduleWith(5, ""));
   }
 
   @Test
-  void a_replaced_line_keeps_its_indentation() {
+  void a_mutation_keeps_the_indentation_of_the_line_that_it_replaces() {
     assertThat(applied(replace("Take", "/\\ \\/ tired", "/\\ \\/ TRUE"))).isEqualTo(moduleWith(4, "  /\\ \\/ TRUE"));
   }
 
   @Test
-  void a_one_line_definition_can_be_replaced_entirely() {
+  void a_mutation_can_replace_the_whole_of_a_single_line_definition() {
     assertThat(applied(replace("Plain", "Plain == 1", "Plain == 2"))).isEqualTo(moduleWith(1, "Plain == 2"));
   }
 
   @Test
-  void a_mutation_is_rejected_if_its_line_is_not_in_the_definition() {
+  void a_mutation_is_rejected_if_the_line_to_change_is_not_in_the_named_definition() {
     isRejected(replace("Take", "/\\ unheard", ""), "'/\\ unheard' is not a line of Take; if the spec has changed");
     isRejected(replace("TakeMore", "/\\ taken' = TRUE", ""), "is not a line of TakeMore");
     isRejected(replace("TakeMore", "Give(n) ==", ""), "is not a line of TakeMore");
   }
 
   @Test
-  void a_mutation_is_rejected_if_its_line_occurs_twice() {
+  void a_mutation_is_rejected_if_the_line_to_change_occurs_twice_in_the_definition() {
     isRejected(replace("Give", "/\\ free", ""), "'/\\ free' occurs more than once in Give");
     isRejected(replace("Take", "free", ""), "'free' occurs more than once in Take");
   }

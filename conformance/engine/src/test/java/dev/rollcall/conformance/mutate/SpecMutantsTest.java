@@ -28,7 +28,7 @@ class SpecMutantsTest {
   }
 
   @Test
-  void a_mutant_with_a_dropped_guard_is_killed_by_its_property() {
+  void a_mutant_that_lacks_a_guard_is_killed_when_tlc_finds_the_expected_property_violation() {
     SpecMutants.Result verdict = run("Acquire.free", "MutualExclusion");
     assertThat(verdict.killed()).isTrue();
     assertThat(verdict.what()).isEqualTo("A client enters though another is inside.");
@@ -89,7 +89,7 @@ class SpecMutantsTest {
   }
 
   @Test
-  void an_infinite_unmutated_model_is_checked_only_to_the_depth_of_the_counterexample() {
+  void an_infinite_unmutated_model_is_checked_only_to_the_depth_at_which_its_mutant_failed() {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses\n", "");
     assertThat(run("Acquire.free", "MutualExclusion").killed()).isTrue();
   }

@@ -35,7 +35,7 @@ class StoredCounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_is_stored_and_kills_its_mutant_again() throws IOException {
+  void replaying_a_stored_counterexample_kills_the_mutant_for_which_it_was_found() throws IOException {
     door.with(FILE, "{\"Gone.guard\": [], \"Acquire.limit\": [\"Release(c = c1)\"]}");
     Outcome.Violated found = (Outcome.Violated) mutants.run(free).result().outcome();
     StoredCounterexamples.read(door.directory())
@@ -49,12 +49,12 @@ class StoredCounterexamplesTest {
   }
 
   @Test
-  void stored_steps_that_violate_no_property_do_not_kill_the_mutant() {
+  void a_stored_counterexample_that_violates_no_property_does_not_kill_the_mutant() {
     assertThat(mutants.follow(free, List.of("Acquire(c = c1)", "Release(c = c1)"))).isEmpty();
   }
 
   @Test
-  void stored_steps_that_also_fail_without_the_mutation_do_not_kill_the_mutant() {
+  void a_stored_counterexample_that_also_applies_to_the_unmutated_spec_does_not_kill_the_mutant() {
     door.replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {}");
     assertThat(mutants.follow(free, BOTH_ENTER)).isEmpty();
   }

@@ -77,7 +77,7 @@ class PreflightTest {
   }
 
   @Test
-  void actions_and_variables_are_listed_with_example_values() {
+  void the_preflight_report_lists_the_actions_and_variables_of_a_spec_with_example_values() {
     assertThat(of("FencedLock").text()).contains(
         "FencedLock: 1 initial, ", ", fully explored\n", "Acquire  c = a, b\n", "holder    String ", "  None, a, b\n");
     assertThat(of("TicketQueue").text()).contains("Put     self = p1, p2  several successors: your class chooses\n");
@@ -126,7 +126,7 @@ class PreflightTest {
   }
 
   @Test
-  void the_time_limit_ends_the_preflight_of_an_infinite_model() throws IOException {
+  void the_preflight_check_stops_exploring_an_infinite_model_at_the_time_limit() throws IOException {
     Preflight preflight = Preflight.of(counter("n' = n + 1").withTimeLimit(Duration.ofNanos(1)));
     assertThat(preflight.problem()).isEmpty();
     assertThat(preflight.text()).contains(", partly explored\n");
@@ -147,14 +147,14 @@ class PreflightTest {
   }
 
   @Test
-  void a_spec_with_only_assumptions_passes_the_preflight() throws IOException {
+  void a_spec_that_contains_only_assume_statements_passes_the_preflight_check() throws IOException {
     Files.writeString(classes.resolve("Sum.tla"), "---- MODULE Sum ----\nEXTENDS Naturals\nASSUME 1 + 1 = 2\n====\n");
     Path cfg = Files.writeString(classes.resolve("Sum.cfg"), "");
     assertThat(Preflight.of(TlcRun.of(classes, "Sum", cfg)).problem()).isEmpty();
   }
 
   @Test
-  void the_sampler_ignores_steps_after_it_is_closed() {
+  void a_closed_spec_sampler_records_no_further_steps() {
     SpecSampler sampler = new SpecSampler();
     Map<String, Value> vars = Map.of("x", Value.of(0));
     ExplorableSystem system = sampler.start(

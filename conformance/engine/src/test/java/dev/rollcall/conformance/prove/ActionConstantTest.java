@@ -32,7 +32,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void an_operator_constant_with_a_primed_argument_uses_its_configured_override() throws IOException {
+  void the_prover_uses_the_configured_definition_of_an_operator_constant_that_gets_a_primed_argument() throws IOException {
     Proof proof = prove("Put(x, x')", "new = old + 1");
     assertThat(proof.holds()).isTrue();
     assertThat(proof.constants()).isEmpty();
@@ -41,7 +41,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void an_operator_constant_without_primed_arguments_is_treated_as_arbitrary() throws IOException {
+  void the_prover_treats_an_operator_constant_as_uninterpreted_if_it_gets_no_primed_argument() throws IOException {
     assertThat(prove("\\E n \\in {x - 1, x + 1} : Put(x, n) /\\ x' = n", "new = old + 1").holds()).isFalse();
   }
 }

@@ -60,7 +60,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void a_counterexample_includes_a_variable_that_is_a_set_of_sets() throws IOException {
+  void a_counterexample_shows_the_value_of_a_variable_that_holds_a_set_of_sets() throws IOException {
     Proof.Gap gap = prove("""
         CONSTANT Processes
         VARIABLES holders, groups
@@ -128,7 +128,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void a_step_with_a_cardinality_guard_is_checked_for_larger_sets_than_configured() throws IOException {
+  void the_prover_checks_a_step_whose_cardinality_guard_holds_only_for_sets_larger_than_configured() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLE x
@@ -175,7 +175,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void an_invariant_that_is_left_to_tlc_is_not_assumed() throws IOException {
+  void the_prover_does_not_assume_an_invariant_that_it_leaves_for_tlc_to_check() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES holders, bad
@@ -205,7 +205,7 @@ class FalseInvariantsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Cardinality(Processes)", "Sum(2)"})
-  void a_type_declared_with_cardinality_or_recursion_must_still_be_proved(String max) throws IOException {
+  void a_type_invariant_that_uses_cardinality_or_recursion_must_be_proved_and_is_not_just_assumed(String max) throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES f, bad
@@ -336,7 +336,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void sets_of_records_can_be_equal_although_only_one_type_has_an_optional_field() throws IOException {
+  void the_prover_allows_two_sets_of_records_to_be_equal_if_only_one_record_type_has_an_optional_field() throws IOException {
     assertThat(gaps("""
         VARIABLES few, many, bad
         vars == <<few, many, bad>>
@@ -348,7 +348,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void a_step_can_choose_a_function_whose_inner_functions_have_different_domains() throws IOException {
+  void the_prover_finds_a_violation_that_uses_a_nested_function_whose_inner_domains_differ() throws IOException {
     assertThat(gaps("""
         VARIABLE bad
         Type == bad \\in BOOLEAN
@@ -371,7 +371,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void a_union_of_sets_keeps_its_elements_after_model_values_are_filtered_out() throws IOException {
+  void the_prover_keeps_the_elements_of_a_union_over_a_set_from_which_model_values_were_filtered_out() throws IOException {
     assertThat(gaps("""
         CONSTANT None
         VARIABLE x
@@ -392,7 +392,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void an_integer_comparison_with_a_model_value_is_not_proved() throws IOException {
+  void an_invariant_that_a_variable_is_positive_is_not_proved_if_the_variable_can_become_a_model_value() throws IOException {
     assertThat(gaps("""
         CONSTANTS Nodes, None
         VARIABLES x, f

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * action named Bad… is enabled and violates the invariant; an action named Good… preserves it.
  */
 class FalseProofsTest {
-  /** The common definitions of modules whose only variable must stay 0. */
+  /** Definitions shared by the test modules: the spec formula, and the invariant that the variable x stays 0. */
   private static final String ZERO = """
       TypeOK == x \\in Int
       Safe == x = 0
@@ -46,7 +46,10 @@ class FalseProofsTest {
     return Prover.prove(run(text, config), 1, (done, all) -> {});
   }
 
-  /** Asserts that each guard, which is true in TLC, enables a translated step, and that its negation does not. */
+  /**
+   * Asserts that the prover agrees with TLC that each guard is true: a step with the guard is enabled, and a step with
+   * its negation is not.
+   */
   private void assertTrue(String definitions, String config, String... guards) throws IOException {
     StringBuilder text = new StringBuilder(definitions);
     StringBuilder next = new StringBuilder("Next == FALSE");
@@ -86,7 +89,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void nested_binders_and_clashes_with_internal_names_lose_no_set_elements() throws IOException {
+  void translated_sets_lose_no_elements_with_nested_bound_variables_or_a_name_that_the_prover_also_uses() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers
         CONSTANTS Nodes, sample
@@ -132,7 +135,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void an_action_that_overrides_a_constant_definition_is_checked() throws IOException {
+  void the_prover_checks_an_action_that_the_configuration_substitutes_for_a_constant_definition() throws IOException {
     assertThat(prove("""
         EXTENDS Integers
         VARIABLE x
@@ -183,7 +186,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void an_inner_except_does_not_capture_the_old_value_of_an_outer_except() throws IOException {
+  void a_let_that_saves_the_old_value_in_an_except_expression_keeps_that_value_inside_a_nested_except() throws IOException {
     assertTrue("""
         EXTENDS Integers
         ASSUME Positive == 1 > 0
@@ -232,7 +235,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void a_definition_that_a_java_class_overrides_is_rejected() throws IOException {
+  void the_prover_rejects_a_spec_that_uses_an_operator_with_a_java_module_override() throws IOException {
     Path library = Files.createDirectory(directory.resolve("library"));
     Files.writeString(library.resolve("Native.tla"), "---- MODULE Native ----\nOne(i) == 0\n====\n");
     Path source = Files.writeString(library.resolve("Native.java"), """
@@ -249,7 +252,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void the_proof_states_that_a_constant_is_assumed_to_be_in_a_set() throws IOException {
+  void the_proof_result_states_its_assumption_that_one_constant_is_an_element_of_another() throws IOException {
     Proof proof = prove("""
         EXTENDS Integers
         CONSTANTS Users, Admin, Src, Dst, Label

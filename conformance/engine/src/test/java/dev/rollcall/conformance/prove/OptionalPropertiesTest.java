@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the fallback to TLC. The properties of the module Room are inductive only together with HolderIsInside. */
+/**
+ * Tests how unproved properties are left for TLC to check. The properties of the test module Room are inductive only
+ * together with its invariant HolderIsInside.
+ */
 class OptionalPropertiesTest {
   private static final String ROOM = """
       ---- MODULE Room ----
@@ -92,7 +95,7 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void a_cross_checked_proof_keeps_its_hypotheses() throws IOException {
+  void a_proof_result_still_lists_its_assumptions_about_constants_after_the_tlc_cross_check() throws IOException {
     assertThat(prove("").hypotheses())
         .containsExactly("Clients is a finite set of model values", "None is a model value outside Clients");
   }
@@ -106,7 +109,7 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void a_conjunct_is_still_assumed_when_another_on_the_same_line_falls_back_to_tlc() throws IOException {
+  void a_proved_conjunct_is_still_assumed_when_another_on_the_same_source_line_is_left_for_tlc_to_check() throws IOException {
     assertThat(prove("Both PROPERTY Held").properties()).extracting(Property::status)
         .containsExactly(Status.PROVED, Status.LEFT, Status.PROVED);
   }

@@ -78,7 +78,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void a_value_chosen_by_a_step_satisfies_an_existential_property_only_within_its_bound() throws IOException {
+  void a_value_chosen_by_a_step_proves_an_existential_property_only_if_it_is_in_the_quantified_set() throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][\\E i \\in 1 .. 3 : x' = x + i]_x
@@ -103,7 +103,10 @@ class SpecFormsTest {
         """, "CONSTANT Start = 4\nPROPERTIES Within Higher")).containsExactly("Within");
   }
 
-  /** Each false invariant holds initially, so a prover that kept the variable's initial type could wrongly prove it. */
+  /**
+   * Each row has a true and a false invariant. The false one holds initially, so a prover that inferred the variable's
+   * type from its initial value alone could wrongly prove it.
+   */
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '`',
       textBlock = """
@@ -140,7 +143,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void types_are_inferred_for_instantiated_variables_and_for_variables_bounded_by_others() throws IOException {
+  void types_are_inferred_for_variables_of_an_instance_even_if_the_range_of_one_depends_on_another() throws IOException {
     module("Cursor", """
         VARIABLES items, at
         Set(target, value) == target = value
@@ -159,7 +162,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void the_proof_states_a_constant_type_that_it_takes_from_the_configuration() throws IOException {
+  void the_proof_result_states_the_type_of_a_constant_if_it_was_inferred_from_the_configured_value() throws IOException {
     Proof proof = prove("""
         CONSTANT Range
         VARIABLE x

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A proof assumes nothing that neither the module nor the verdict states. There is no cross-check here. A property
- * named Bad… is false for some constants, or TLC cannot evaluate it.
+ * Tests that every assumption of a proof is stated in the module or in the proof's result. The proofs are not
+ * cross-checked with TLC here. A property named Bad… is false for some constants, or TLC cannot evaluate it.
  */
 class UnstatedHypothesesTest {
   @TempDir
@@ -47,7 +47,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void a_constant_function_does_not_fix_the_set_that_is_its_domain() throws IOException {
+  void the_prover_does_not_assume_that_the_domain_of_a_function_constant_keeps_its_configured_elements() throws IOException {
     assertThat(proved("""
         CONSTANTS Nodes, Ids, Zone, Rank
         ASSUME DOMAIN Zone = Nodes /\\ DOMAIN Rank = Ids
@@ -88,7 +88,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void a_step_that_equals_the_initial_predicate_is_checked_against_action_properties() throws IOException {
+  void action_properties_are_checked_for_a_step_that_assigns_the_same_values_as_the_initial_predicate() throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][x' = 0 \\/ x' = x + 1]_x
@@ -97,7 +97,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void an_action_whose_case_may_have_no_true_arm_is_rejected() throws IOException {
+  void the_prover_rejects_an_action_with_a_case_expression_that_may_have_no_matching_arm() throws IOException {
     String module = """
         CONSTANT Max
         VARIABLE x
@@ -112,7 +112,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_type_in_an_assume_takes_precedence_over_the_configured_value() throws IOException {
+  void the_type_that_an_assume_statement_gives_a_constant_overrides_the_type_of_its_configured_value() throws IOException {
     assertThat(proved("""
         CONSTANTS Drift, Limit, Unset, None
         ASSUME Drift \\in Int /\\ Limit \\in Nat \\cup {None} /\\ Unset \\in Nat \\cup {None}
@@ -127,7 +127,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_verdict_states_types_disjointness_and_overrides() throws IOException {
+  void the_proof_summary_lists_the_assumed_constant_types_and_disjointness_and_the_configured_overrides() throws IOException {
     assertThat(prove("""
         CONSTANTS Nodes, Standby, None, Nil, Max, Floor, Drift, Unused
         ASSUME Drift \\in Int /\\ Drift >= Floor
@@ -145,7 +145,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void a_proof_under_an_override_is_not_called_unbounded() throws IOException {
+  void the_proof_summary_states_that_the_configuration_replaced_nat_with_a_finite_range() throws IOException {
     assertThat(prove("""
         Few == 0 .. 3
         VARIABLE x

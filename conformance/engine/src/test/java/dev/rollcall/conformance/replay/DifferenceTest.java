@@ -18,12 +18,12 @@ class DifferenceTest {
   }
 
   @Test
-  void equal_values_do_not_differ() {
+  void comparing_two_equal_values_reports_no_differences() {
     assertThat(Difference.between("v", Value.seqOf(ONE), Value.seqOf(ONE))).isEmpty();
   }
 
   @Test
-  void a_nested_difference_is_reported_at_the_innermost_key() {
+  void a_difference_between_nested_values_is_reported_with_the_path_to_the_innermost_differing_key() {
     Value left = Value.funOf(Map.of(Value.of("n1"), Value.recOf(Map.of("a", ONE, "b", ONE))));
     Value right = Value.funOf(Map.of(Value.of("n1"), Value.recOf(Map.of("a", ONE, "b", TWO))));
     assertThat(Difference.between("v", left, right))
@@ -38,7 +38,7 @@ class DifferenceTest {
   }
 
   @Test
-  void a_key_missing_on_one_side_is_reported_as_absent() {
+  void a_key_that_only_one_of_two_compared_functions_has_is_reported_as_absent_in_the_other() {
     Value left = Value.funOf(Map.of(Value.of("n1"), ONE));
     Value right = Value.funOf(Map.of(Value.of("n2"), ONE));
     assertThat(Difference.between("v", left, right))
@@ -56,7 +56,7 @@ class DifferenceTest {
   }
 
   @Test
-  void small_sets_are_printed_in_full_and_large_sets_by_their_differing_elements() {
+  void a_diff_prints_small_sets_in_full_and_only_the_differing_elements_of_large_sets() {
     assertThat(Difference.between("v", range(0, 2), range(0, 1)))
         .containsExactly(new Difference("v", "{0, 1}", "{0}"));
     assertThat(Difference.between("v", range(0, 8), range(1, 9)))
@@ -66,7 +66,7 @@ class DifferenceTest {
   }
 
   @Test
-  void different_values_never_print_the_same() {
+  void two_different_values_are_never_formatted_as_the_same_text() {
     Value a = Value.of("a");
     List<Value> atoms = List.of(ONE, Value.of("1"), Value.of("\"1\""), Value.of(-1), Value.of("-1"), Value.of(true),
         Value.of("TRUE"), a, Value.of("\"a\""), Value.of("a "), Value.of(""), Value.of("a, b"), Value.of("{}"),
@@ -81,7 +81,7 @@ class DifferenceTest {
   }
 
   @Test
-  void a_string_of_digits_is_quoted_as_a_key_and_as_an_element() {
+  void a_diff_quotes_numeric_strings_in_keys_and_set_elements_to_distinguish_them_from_integers() {
     assertThat(Difference.between("v", Value.funOf(Map.of(TWO, ONE)), Value.recOf(Map.of("2", ONE))))
         .containsExactly(new Difference("v[2]", "1", "(absent)"), new Difference("v[\"2\"]", "(absent)", "1"));
     Value mixed = Value.setOf(Value.of(0), ONE, TWO, Value.of("3"));
@@ -91,7 +91,7 @@ class DifferenceTest {
   }
 
   @Test
-  void a_returned_string_of_digits_is_quoted() {
+  void a_return_value_mismatch_quotes_a_numeric_string_to_distinguish_it_from_an_integer() {
     assertThat(StepCheck.compare(new StepResult.Returned("n", Value.of("1")), List.of(ONE)).orElseThrow().toString())
         .contains("returned \"1\". The spec allows n = 1.");
   }

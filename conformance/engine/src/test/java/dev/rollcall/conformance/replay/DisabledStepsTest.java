@@ -38,8 +38,8 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_system_that_refuses_every_disabled_step_conforms() {
-    // The number of disabled steps, out of five, after each step: Init 2, Ask 2, Ask 3, Grant 2, Release 2, Grant 1.
+  void replay_passes_if_the_implementation_refuses_every_step_that_the_spec_disables() {
+    // Of the lock's five possible steps, the trace's six states disable 2, 2, 3, 2, 2 and 1, which makes 12 refusals.
     assertThat(replay(ToyLock.Fault.NONE, handOver())).isEqualTo(new Conforms(5, 12));
     assertThat(coverage.refusals().total()).isEqualTo(12);
     assertThat(coverage.refusals().counts().get("Release"))
@@ -48,12 +48,12 @@ class DisabledStepsTest {
 
   @ParameterizedTest
   @EnumSource(value = ToyLock.Fault.class, names = {"GREEDY", "SLOPPY", "SECRETIVE", "BRITTLE"})
-  void a_trace_that_omits_its_enabled_steps_cannot_detect_a_missing_guard(ToyLock.Fault fault) {
+  void replay_cannot_detect_a_missing_guard_if_the_trace_does_not_list_the_enabled_steps(ToyLock.Fault fault) {
     assertThat(replay(fault, ToyLock.handOver())).isEqualTo(new Conforms(5));
   }
 
   @Test
-  void a_missing_guard_diverges_in_the_state_where_the_disabled_step_was_tried() {
+  void replay_reports_a_divergence_in_the_state_where_the_implementation_performs_a_disabled_step() {
     Diverged diverged = diverge(ToyLock.Fault.GREEDY, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(diverged.step()).isEqualTo(1);
@@ -68,7 +68,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_refusal_that_changes_a_variable_diverges() {
+  void replay_reports_a_divergence_if_a_refused_step_changes_a_variable() {
     Diverged diverged = diverge(ToyLock.Fault.SLOPPY, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(diverged.details().reason()).isEqualTo("nobody holds the lock");
@@ -76,7 +76,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_refusal_that_changes_hidden_state_diverges() {
+  void replay_reports_a_divergence_if_a_refused_step_changes_internal_state_outside_the_spec_variables() {
     Diverged diverged = diverge(ToyLock.Fault.SECRETIVE, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(diverged.details().differences()).isEmpty();
@@ -100,7 +100,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void enabled_steps_that_the_system_does_not_list_are_ignored() {
+  void replay_ignores_a_step_that_the_trace_lists_as_enabled_but_the_adapter_does_not_offer() {
     Trace trace = handOver();
     List<String> enabled = new ArrayList<>(trace.states().get(0).enabled().orElseThrow());
     enabled.add("LightningStrikes");
@@ -108,7 +108,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void refusing_a_step_of_the_trace_diverges() {
+  void replay_reports_a_divergence_if_the_implementation_refuses_a_step_of_the_trace() {
     Diverged diverged = diverge(ToyLock.Fault.NARROW, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.REFUSED);
     assertThat(diverged.tried()).isEmpty();

@@ -168,7 +168,7 @@ class DivergenceReportTest {
 
   @ParameterizedTest
   @EnumSource(value = ToyLock.Fault.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void no_line_is_wider_than_100_columns(ToyLock.Fault fault) {
+  void no_line_of_a_divergence_report_is_wider_than_100_columns(ToyLock.Fault fault) {
     boolean worn = fault == ToyLock.Fault.WORN_OUT;
     Trace trace = worn ? many() : ToyLock.withEnabled(ToyLock.handOver());
     assertThat(report(fault, trace, "").text().lines())
@@ -187,7 +187,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void the_prefix_is_saved_as_a_trace_that_fails_again(@TempDir Path folder) throws IOException {
+  void the_steps_up_to_a_divergence_are_saved_as_a_trace_that_reproduces_it(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("prefix.itf.json");
     report(ToyLock.Fault.UNFAIR, ToyLock.handOver(), "").writePrefix(file);
     Trace saved = ItfReader.readAll(file);

@@ -78,7 +78,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void an_action_takes_its_parameters_by_name_from_quint_nondet_picks() throws IOException {
+  void replay_reads_action_parameters_by_name_from_the_nondeterministic_choices_in_a_quint_trace() throws IOException {
     assertThat(replay(ItfOptions.DEFAULT, HEAD + on(12, PICKS) + "," + OFF + "]}")).isEqualTo(new Conforms(2));
     assertThat(replay(ItfOptions.DEFAULT, HEAD + on(13, PICKS) + "]}")).isInstanceOf(Diverged.class);
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, HEAD + on(12, "") + "]}"))
@@ -97,7 +97,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void comparing_an_unserializable_value_is_an_error() {
+  void replay_throws_if_a_variable_to_compare_is_marked_as_unserializable_in_the_trace() {
     String trace = HEAD + on(12, PICKS).replace("12", "{\"#set\": [{\"#unserializable\": \"Int\"}]}") + "]}";
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, trace))
         .isInstanceOf(UnreplayableTraceException.class)
@@ -106,7 +106,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void a_looping_trace_is_closed_with_the_action_of_the_first_loop_state() throws IOException {
+  void a_lasso_trace_returns_to_the_start_of_its_loop_with_the_action_recorded_for_that_state() throws IOException {
     String around = HEAD + on(12, PICKS) + "," + OFF + "], \"loop\": ";
     assertThat(replay(ItfOptions.DEFAULT, around + "1}")).isEqualTo(new Conforms(2));
     assertThat(replay(ItfOptions.DEFAULT, around + "0}")).as("the last state is the first again")
@@ -114,7 +114,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void a_looping_trace_is_rejected_if_no_known_action_closes_the_loop() {
+  void a_lasso_trace_is_rejected_if_no_recorded_action_leads_back_to_the_start_of_its_loop() {
     String dimmed = "{\"lit\": true, \"hue\": %s, \"mbt::actionTaken\": \"dim\"}";
     String open = HEAD + on(12, PICKS) + "," + dimmed.formatted(11) + "," + dimmed.formatted(10) + "], \"loop\": ";
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, open + "0}"))

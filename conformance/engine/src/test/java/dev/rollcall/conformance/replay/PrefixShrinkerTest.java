@@ -76,10 +76,10 @@ class PrefixShrinkerTest {
   }
 
   @Test
-  void a_loop_that_the_failure_does_not_need_is_cut_out() {
+  void shrinking_a_trace_removes_a_loop_that_is_not_needed_to_reproduce_the_failure() {
     Replayer replayer = Switch.replayer(500);
     List<TraceState> states = new ArrayList<>(flicker(40).states());
-    // The switch treats Toggle as Off, so this step diverges regardless of the steps before it.
+    // The switch under test handles the action Toggle like Off, so this step diverges whatever steps precede it.
     states.add(new TraceState(41, "Toggle", Map.of(), Map.of("on", Value.of(true))));
     Trace trace = new Trace(flicker(40).header(), states);
     var diverged = (Diverged) replayer.replay(trace.stream("t"), new ActionCoverage());
@@ -90,7 +90,7 @@ class PrefixShrinkerTest {
   }
 
   @Test
-  void a_failing_prefix_without_loops_is_unchanged() {
+  void shrinking_leaves_a_failing_trace_unchanged_if_it_never_revisits_a_state() {
     Trace toy = ToyLock.trace("Ask alice", "Ask bob", "Grant");
     Replayer unfair = new Replayer(ToyLock.factory(ToyLock.Fault.UNFAIR));
     var diverged = (Diverged) unfair.replay(toy.stream("t"), new ActionCoverage());
@@ -99,24 +99,24 @@ class PrefixShrinkerTest {
   }
 
   @Test
-  void steps_that_the_failure_needs_are_kept() {
+  void shrinking_a_trace_keeps_the_steps_that_are_needed_to_reproduce_the_failure() {
     var failure = shrink(3, 500);
     assertThat(failure.trace()).isEqualTo(flicker(5));
     assertThat(failure.diverged().step()).isEqualTo(5);
   }
 
   @Test
-  void a_prefix_is_not_shortened_if_the_replay_limit_is_zero() {
+  void shrinking_leaves_a_trace_unchanged_if_it_is_allowed_zero_replays() {
     assertThat(shrink(20, 0).trace()).isEqualTo(flicker(39));
   }
 
   @Test
-  void a_loop_is_cut_only_if_the_same_failure_remains() {
+  void shrinking_removes_a_loop_only_if_the_shorter_trace_fails_in_the_same_way() {
     assertThat(shrink(20, 500).trace()).isEqualTo(flicker(39));
   }
 
   @Test
-  void a_prefix_ends_with_the_state_in_which_a_forbidden_step_was_tried() {
+  void a_shrunk_trace_ends_with_the_state_in_which_the_implementation_took_a_disabled_step() {
     Replayer replayer = Switch.replayer(500);
     List<TraceState> states = new ArrayList<>(flicker(41).states());
     states.set(41, states.get(41).withEnabled(List.of("Off")));

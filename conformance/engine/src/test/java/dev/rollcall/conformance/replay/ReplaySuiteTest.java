@@ -42,7 +42,7 @@ class ReplaySuiteTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
-  void all_traces_are_replayed_and_failures_come_in_order(int threads) throws Exception {
+  void a_suite_replays_all_traces_and_reports_failures_in_trace_order(int threads) throws Exception {
     List<String> progress = new ArrayList<>();
     var summary = run(threads, false, traces(100), progress);
     assertThat(summary.passed()).isFalse();
@@ -71,7 +71,8 @@ class ReplaySuiteTest {
         ToyLock.trace("Ask bob").source("does not say what is enabled"));
     var summary = run(2, false, traces, new ArrayList<>());
     assertThat(summary.passed()).isTrue();
-    // Refused after Init: Grant and Release. After Ask: the same Ask and Release. After Grant: Grant.
+    // The lock refuses two steps initially (Grant, Release), two after an Ask (the same Ask again, Release), and one
+    // after a Grant (another Grant).
     assertThat(summary.refusals()).isEqualTo(5 + 4);
     var counts = summary.coverage().refusals().counts();
     assertThat(counts.keySet()).containsExactly("Ask", "Grant", "Release");
@@ -82,21 +83,21 @@ class ReplaySuiteTest {
   }
 
   @Test
-  void an_empty_suite_is_an_error() {
+  void replaying_a_suite_without_traces_throws_an_exception() {
     assertThatThrownBy(() -> run(1, false, List.of(), new ArrayList<>()))
         .isInstanceOf(EmptySuiteException.class)
         .hasMessageContaining("no traces");
   }
 
   @Test
-  void a_missing_file_is_an_error() {
+  void replaying_a_missing_trace_file_throws_an_exception() {
     var missing = List.of(TraceSource.file(Path.of("no-such.itf.json")));
     assertThatThrownBy(() -> run(2, false, missing, new ArrayList<>()))
         .isInstanceOf(NoSuchFileException.class);
   }
 
   @Test
-  void a_trace_that_does_not_fit_the_adapter_is_an_error() {
+  void replay_throws_if_a_trace_is_incompatible_with_the_adapter() {
     Trace lock = ToyLock.trace("Ask bob");
     var steal = new TraceState(1, "Steal", Map.of(), Map.of());
     Trace trace = new Trace(lock.header(), List.of(lock.states().get(0), steal));

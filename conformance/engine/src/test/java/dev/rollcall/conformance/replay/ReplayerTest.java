@@ -31,14 +31,14 @@ class ReplayerTest {
   }
 
   @Test
-  void a_system_that_matches_every_step_conforms() {
+  void replay_passes_if_the_implementation_matches_the_spec_at_every_step() {
     assertThat(replay(ToyLock.Fault.NONE, ToyLock.handOver())).isEqualTo(new Conforms(5));
     assertThat(coverage.counts()).isEqualTo(Map.of("Ask", 2L, "Grant", 2L, "Release", 1L));
     assertThat(coverage.missing(List.of("Ask", "Steal"))).containsExactly("Steal");
   }
 
   @Test
-  void a_refused_step_diverges_with_the_refusal_reason() {
+  void the_divergence_for_a_refused_step_includes_the_reason_that_the_implementation_gave() {
     var diverged = (Diverged) replay(ToyLock.Fault.NARROW, ToyLock.handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.REFUSED);
     assertThat(diverged.step()).isEqualTo(2);
@@ -60,7 +60,7 @@ class ReplayerTest {
   }
 
   @Test
-  void a_violated_invariant_diverges_even_if_the_variables_match() {
+  void replay_reports_an_invariant_violation_in_the_implementation_even_if_its_variables_match_the_spec() {
     var diverged = (Diverged) replay(ToyLock.Fault.SHARED, ToyLock.handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.INVARIANT_VIOLATED);
     assertThat(diverged.step()).isEqualTo(5);
@@ -70,7 +70,7 @@ class ReplayerTest {
   }
 
   @Test
-  void an_exception_diverges_and_keeps_its_stack_trace() {
+  void an_exception_in_the_implementation_is_reported_as_a_divergence_with_its_stack_trace() {
     Trace trace = ToyLock.trace("Ask bob", "Grant", "Release", "Ask bob", "Grant", "Release",
         "Ask carol", "Grant");
     var diverged = (Diverged) replay(ToyLock.Fault.WORN_OUT, trace);
@@ -81,14 +81,14 @@ class ReplayerTest {
   }
 
   @Test
-  void a_different_initial_state_diverges_at_step_0() {
+  void replay_reports_a_divergence_at_step_0_if_the_initial_states_differ() {
     Trace trace = ToyLock.trace("Ask alice");
     Trace late = new Trace(trace.header(), List.of(trace.states().get(1).at(0)));
     assertThat(((Diverged) replay(ToyLock.Fault.NONE, late)).step()).isZero();
   }
 
   @Test
-  void an_unknown_action_is_an_error_that_names_trace_and_state() {
+  void an_action_unknown_to_the_adapter_causes_an_error_that_names_the_trace_and_the_state_index() {
     Trace trace = withState(new TraceState(1, "Steal", Map.of(), Map.of()));
     assertThatThrownBy(() -> replay(ToyLock.Fault.NONE, trace))
         .isInstanceOf(UnknownActionException.class)
@@ -115,7 +115,7 @@ class ReplayerTest {
   }
 
   @Test
-  void a_variable_missing_from_the_trace_or_the_projection_is_an_error() {
+  void replay_throws_if_the_trace_and_the_adapter_do_not_have_the_same_variables() {
     var header = TraceHeader.of("Lock", "", "", List.of("holder", "fair"));
     var vars = Map.of("holder", Value.of("none"), "fair", Value.of(true));
     var trace = new Trace(header, List.of(new TraceState(0, "Init", Map.of(), vars)));

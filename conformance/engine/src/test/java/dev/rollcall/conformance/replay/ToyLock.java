@@ -23,15 +23,15 @@ final class ToyLock implements SystemUnderTest {
     UNFAIR,
     /** Refuses to queue a second waiter. */
     NARROW,
-    /** The third grant throws. */
+    /** Throws an exception when the lock is granted for the third time. */
     WORN_OUT,
     /** The previous holder still believes that it holds the lock after a release. */
     SHARED,
     /** Lacks a guard, so that a waiting client can be queued twice. */
     GREEDY,
-    /** Refuses to release a free lock, but counts a grant. */
+    /** Correctly refuses to release a free lock, but increments the grant counter as a side effect. */
     SLOPPY,
-    /** Refuses to release a free lock, but changes hidden state. */
+    /** Correctly refuses to release a free lock, but changes internal state that no spec variable shows. */
     SECRETIVE,
     /** Throws where it should refuse to release a free lock. */
     BRITTLE

@@ -49,13 +49,13 @@ class GitHubActionsTest {
       "Lock is not proved: after Acquire(c = c1), Safe may not hold (Lock.tla, line 5); Lock.tla,line=5",
       "model Small: distinct states: found 5, the manifest says 4; models.json,line=2",
       "spec mutant Acquire.free (It is taken.) was not refuted by Safe; Lock.tla,line=3"})
-  void a_spec_problem_is_annotated_at_its_source_line(String problem, String place) throws IOException {
+  void the_github_annotation_for_a_spec_problem_points_to_its_source_line(String problem, String place) throws IOException {
     assertThat(report(problem, Map.of("GITHUB_ACTIONS", "true")))
         .isEqualTo("::error file=spec%2C old/" + place + "::" + problem);
   }
 
   @Test
-  void a_divergence_is_annotated_at_the_java_class_of_its_action() throws IOException {
+  void the_github_annotation_for_a_divergence_points_to_the_java_class_that_implements_the_action() throws IOException {
     assertThat(report("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
         + "100%): Safe",
         Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error file=src/Acquire.java,line=3::"
@@ -64,7 +64,7 @@ class GitHubActionsTest {
   }
 
   @Test
-  void a_problem_without_a_source_location_is_still_annotated() throws IOException {
+  void a_problem_without_a_source_location_still_gets_a_github_annotation() throws IOException {
     assertThat(report("Release is nowhere", Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error::Release is nowhere");
   }
 

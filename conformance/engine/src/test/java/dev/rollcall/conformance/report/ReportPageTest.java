@@ -47,7 +47,7 @@ class ReportPageTest {
   }
 
   @Test
-  void the_page_stores_only_the_variables_that_each_step_changes(@TempDir Path folder) throws IOException {
+  void the_html_report_stores_only_the_variables_that_each_step_changes(@TempDir Path folder) throws IOException {
     JsonNode states = data(page(folder, trace(Value.of(false), Value.of(true)))).at("/traces/0/states");
     assertThat(states.get(0).get("vars")).hasSize(2);
     assertThat(states.get(1)).hasToString("{\"from\":0,\"step\":\"Step(p = n1)\",\"vars\":{\"x\":true}}");

@@ -33,7 +33,7 @@ class SummaryTest {
   }
 
   @Test
-  void the_verdict_line_mentions_skipped_proofs() {
+  void the_last_line_of_the_summary_says_that_the_proofs_were_skipped() {
     Verdict verdict = new Verdict(true, "quick", 1, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
         List.of(Verdict.NotRun.ofProof("Cluster", "no Z3")), Map.of(), Map.of(), Map.of(), List.of(), List.of(),
         List.of(), false, List.of(), 2);

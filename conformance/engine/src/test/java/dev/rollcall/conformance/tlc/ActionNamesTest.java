@@ -13,7 +13,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that splitting actions to name them preserves the spec. The expected counts are those of plain TLC. */
+/**
+ * Tests that splitting the next-state relation into named actions does not change the spec's behaviours. The expected
+ * state counts come from unmodified TLC.
+ */
 class ActionNamesTest {
   @TempDir
   private Path temp;
@@ -44,7 +47,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_guard_after_a_primed_conjunct_still_protects_a_quantifier_from_an_undefined_set() throws IOException {
+  void the_set_of_a_quantifier_causes_no_error_behind_a_false_guard_that_follows_a_primed_conjunct() throws IOException {
     configure("INIT Init", "NEXT Next");
     CheckResult result = check("VARIABLES q, clock",
         "Init == q = <<1, 2>> /\\ clock = 0",
@@ -74,7 +77,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_guard_overridden_by_an_action_is_evaluated_as_an_action() throws IOException {
+  void a_guard_that_the_configuration_replaces_with_an_action_formula_is_evaluated_as_an_action() throws IOException {
     configure("INIT Init", "NEXT Next", "CONSTANT Time <- Tick");
     CheckResult result = check("VARIABLES x, y", "Init == x = 0 /\\ y = 0", "Time == TRUE", "Tick == y' = 1 - y",
         "Up == x' = 1", "Down == x' = 0", "Next == Time /\\ (Up \\/ Down)");

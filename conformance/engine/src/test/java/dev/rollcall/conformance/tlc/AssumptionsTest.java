@@ -46,7 +46,7 @@ class AssumptionsTest {
   }
 
   @Test
-  void a_false_assumption_prevents_loading_a_closed_model() {
+  void a_false_assumption_fails_loading_a_model_for_exploration_of_the_implementation() {
     assertThatThrownBy(() -> ClosedModel.read(run, "Small", Set.of())).hasMessageContaining("ASSUME is false");
   }
 
@@ -57,7 +57,7 @@ class AssumptionsTest {
   }
 
   @Test
-  void a_false_assumption_fails_replay_against_a_child_process() throws IOException {
+  void a_false_assumption_fails_trace_replay_on_an_implementation_that_runs_in_a_child_process() throws IOException {
     TraceSource trace = TraceSource.file(
         Files.writeString(directory.resolve("one.itf.json"), "{\"vars\": [\"n\"], \"states\": [{\"n\": 0}]}"));
     ChildProcess.Options options = ChildProcess.Options.forTraces(trace, header -> Optional.of(run));

@@ -46,7 +46,7 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INVARIANT SetsAreJudgedRightly", "PROPERTY NeverNegative", "PROPERTY FalseLeadsAnywhere",
       "PROPERTY ProductReachesSix"})
-  void true_properties_that_unpatched_tlc_rejects_pass(String property) throws IOException {
+  void patched_tlc_accepts_the_true_properties_that_unpatched_tlc_wrongly_reports_as_violated(String property) throws IOException {
     assertThat(faults("SPECIFICATION FairSpec " + property, 1).outcome()).isEqualTo(new Outcome.Passed());
   }
 
@@ -59,7 +59,7 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INIT Pairs NEXT PutUnsorted INVARIANT SetIsIntact",
       "SPECIFICATION Marking PROPERTY BoundSetIsIntact"})
-  void an_unsorted_set_shared_by_workers_loses_no_elements(String config) throws IOException {
+  void a_set_loses_no_elements_when_several_tlc_workers_share_it_before_it_is_sorted(String config) throws IOException {
     CheckResult result = faults(config, 4);
     assertThat(result.outcome().getClass()).isEqualTo(Outcome.Passed.class);
     assertThat(result.stats().distinct()).isEqualTo(16);
@@ -75,7 +75,7 @@ class CorrectionsTest {
   }
 
   @Test
-  void an_evaluation_error_in_an_invariant_is_located_there_even_if_a_step_also_fails()
+  void an_evaluation_error_in_an_invariant_points_to_the_invariant_even_if_an_action_also_has_an_error()
       throws IOException {
     Outcome.SpecError error = Specs.error(faults("INIT Init NEXT BrokenBeside INVARIANT Undefined", 1));
     assertThat(error.message()).contains("Tail");
@@ -117,12 +117,12 @@ class CorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"C <- Element", "C <- Subset", "C = 1 One <- Element", "C = 1 One <- [Draw] Element"})
-  void overriding_a_constant_with_a_random_value_is_rejected(String constants) throws IOException {
+  void overriding_a_constant_with_a_definition_that_draws_a_random_value_is_rejected(String constants) throws IOException {
     assertThat(Specs.error(drawing(constants)).message()).contains("is random", "in the module instead");
   }
 
   @Test
-  void random_definitions_are_allowed_if_no_override_uses_them() throws IOException {
+  void a_spec_may_have_definitions_with_random_values_if_no_constant_is_overridden_with_them() throws IOException {
     assertThat(Specs.violated(drawing("C <- RandomLooking")).property()).isEqualTo("Differs");
   }
 }

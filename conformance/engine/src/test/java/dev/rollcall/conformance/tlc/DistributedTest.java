@@ -66,7 +66,7 @@ class DistributedTest {
   }
 
   @Test
-  void an_action_property_is_checked_on_the_step_that_leads_to_a_known_state() {
+  void an_action_property_is_also_checked_on_a_step_that_leads_to_an_already_visited_state() {
     Violated violated = Specs.violated(TlcCluster.check(Specs.run("Wheel", "WheelNeverBack")));
     assertThat(violated.kind()).isEqualTo(Kind.ACTION_PROPERTY);
     List<TraceState> steps = violated.counterexample().steps();
@@ -103,7 +103,7 @@ class DistributedTest {
   }
 
   @Test
-  void temporal_properties_are_rejected_without_waiting_for_workers() {
+  void a_distributed_run_rejects_temporal_properties_without_waiting_for_workers() {
     TlcCluster cluster = TlcCluster.ofProcesses();
     SpecError error = Specs.error(Distributed.check(cluster.of(Specs.lock("TemporalViolated"))));
     assertThat(error.message()).contains("[EventuallyHeld, HeldForEver]", "without --distributed");

@@ -60,12 +60,12 @@ class LibraryTest {
   }
 
   @Test
-  void a_library_is_loaded_from_a_directory() {
+  void a_library_of_tla_modules_is_loaded_from_a_directory() {
     grows(run.withLibrary(library));
   }
 
   @Test
-  void a_library_is_loaded_from_a_jar() throws IOException {
+  void a_library_of_tla_modules_is_loaded_from_a_jar() throws IOException {
     Path jar = directory.resolve("library.jar");
     try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file)) {
       for (String name : new String[] {"Doubling.tla", "Doubling.class"}) {

@@ -33,7 +33,10 @@ class RepeatedRunsTest {
         + result.coverage();
   }
 
-  /** Records a run's class loader. Attaching it also forces a fresh copy of TLC, as listeners may retain states. */
+  /**
+   * A listener that records a run's class loader. Like any listener, it makes the run load a fresh copy of TLC, because
+   * listeners may retain states.
+   */
   private static final class LoaderRecorder implements TransitionListener {
     volatile ClassLoader loader;
 
@@ -53,7 +56,7 @@ class RepeatedRunsTest {
 
   @Test
   void consecutive_runs_reuse_a_loaded_copy_of_tlc() {
-    // A copy may be discarded by chance, if a thread of its run is slow to end.
+    // Allow a few copies of TLC: a copy is not reused if a thread of its last run happens to exit late.
     Set<ClassLoader> copies = new HashSet<>();
     for (int i = 0; i < 4; i++) {
       Stream.of("Symmetric", "InvariantViolated", "OnlyTemporalViolated")

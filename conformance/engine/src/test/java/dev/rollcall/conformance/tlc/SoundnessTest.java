@@ -56,7 +56,7 @@ class SoundnessTest {
   }
 
   @Test
-  void a_liveness_check_under_a_view_is_rejected_with_the_line_number() throws IOException {
+  void a_liveness_check_with_a_tlc_view_is_rejected_with_the_line_number_of_the_view() throws IOException {
     SpecError error =
         Specs.error(Tlc.check(with(Specs.lock("TemporalPasses"), "\\* VIEW", "(* of", "the *) VIEW TypeOK")));
     long line = Files.readAllLines(temp.resolve("Changed.cfg")).size();

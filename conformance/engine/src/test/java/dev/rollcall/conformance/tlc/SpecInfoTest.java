@@ -80,7 +80,7 @@ class SpecInfoTest {
   }
 
   @Test
-  void an_undefined_set_is_reported_by_name() throws IOException {
+  void a_set_expression_with_an_undefined_name_is_quoted_in_the_error_message() throws IOException {
     assertThat(check(List.of("Goods", "Good")).outcome()).isInstanceOfSatisfying(Outcome.SpecError.class,
         error -> assertThat(error.message())
             .startsWith("`Good`, a set that parameters range over, cannot be evaluated in "

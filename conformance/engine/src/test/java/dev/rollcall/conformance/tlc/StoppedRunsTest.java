@@ -35,7 +35,7 @@ class StoppedRunsTest {
   void a_run_ends_at_its_time_limit_and_leaves_no_thread() throws Exception {
     List<ProgressListener.Progress> reports = new CopyOnWriteArrayList<>();
     TlcRun run = Specs.run("Endless", "Endless").withWorkers(2).withProgress(reports::add);
-    // On an overloaded machine, the limit can expire while the spec is still loading.
+    // Retry with longer time limits: on an overloaded machine, the limit can expire while the spec is still loading.
     for (long millis = 1500; millis < 30_000; millis *= 4) {
       CheckResult result = Tlc.check(run.withTimeLimit(Duration.ofMillis(millis)));
       assertThat(result.outcome()).isEqualTo(new Outcome.TimedOut());

@@ -27,7 +27,7 @@ final class TlcCluster implements ClusterListener {
     CheckResult result = Distributed.check(cluster.of(run).withLocalWorkers(0, "1g"));
     // Stop late workers from retrying a port that another test may get.
     cluster.over.set(true);
-    // A stopped run may end before any worker has connected.
+    // Ignore worker failures if the run was cancelled or timed out: it may have ended before any worker connected.
     boolean isStopped = result.outcome() instanceof Outcome.Cancelled || result.outcome() instanceof Outcome.TimedOut;
     if (!cluster.failures.isEmpty() && !isStopped) {
       throw cluster.failures.get(0);

@@ -93,7 +93,7 @@ class TransitionListenerTest {
         if (!reached.contains(from.fingerprint())) {
           throw new IllegalStateException("a step from a state that nobody has reached");
         }
-        // Give another worker a chance to expand the new states before they are recorded.
+        // Yield to provoke a race in which another worker expands the new states before this listener records them.
         Thread.yield();
         found.stream().filter(Transition::isNew).forEach(step -> reached.add(step.to().fingerprint()));
         steps.addAndGet(found.size());

@@ -67,7 +67,7 @@ class ViolationTest {
   }
 
   @Test
-  void the_violated_refinement_is_identified_among_several() {
+  void the_violated_refinement_property_is_identified_when_several_are_checked() {
     Violated violated =
         violation(Specs.counter("RefinementViolated"), Kind.REFINEMENT, "RefinesShorterCycle");
     assertThat(actions(violated)).containsExactly("Init", "Increment", "Increment", "Increment");

@@ -64,7 +64,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void the_variables_may_be_declared_after_the_states() {
+  void a_trace_file_may_declare_its_variables_after_its_states() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -77,7 +77,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void a_null_action_counts_as_not_recorded() {
+  void a_null_action_in_a_trace_file_is_read_as_a_step_without_a_recorded_action() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -123,7 +123,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void an_undeclared_state_field_is_read_as_a_constant_or_skipped() {
+  void an_undeclared_field_is_read_as_a_constant_in_the_first_state_of_a_trace_and_skipped_in_later_ones() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -154,7 +154,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void metadata_with_a_known_key_but_another_type_is_ignored() {
+  void the_trace_reader_ignores_a_known_metadata_key_whose_value_has_an_unexpected_type() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -191,7 +191,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void actions_can_be_read_from_a_spec_variable(@TempDir Path folder) throws IOException {
+  void the_trace_reader_can_take_the_action_of_each_step_from_a_spec_variable(@TempDir Path folder) throws IOException {
     List<TraceState> states =
         read(
             folder, ItfOptions.DEFAULT.actionFrom("last"),
@@ -208,7 +208,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void action_parameters_can_be_read_from_a_separate_variable(@TempDir Path folder) throws IOException {
+  void the_trace_reader_can_take_action_parameters_from_a_different_variable_than_the_action_name(@TempDir Path folder) throws IOException {
     String states = "{\"x\": 0, \"last\": \"\"}, {\"x\": 4, \"last\": \"Add\", \"with\": {\"n\": 4}}";
     assertThat(read(folder, ItfOptions.DEFAULT.actionFrom("last", "with"), states).get(1).step())
         .isEqualTo("Add(n = 4)");
@@ -226,7 +226,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void an_ignored_variable_may_be_null_or_missing(@TempDir Path folder) throws IOException {
+  void a_variable_that_the_trace_reader_is_told_to_ignore_may_be_null_or_missing(@TempDir Path folder) throws IOException {
     assertThat(read(folder, ItfOptions.DEFAULT.ignoring("last"), "{\"x\": 0, \"last\": null}, {\"x\": 1}"))
         .extracting(TraceState::vars).containsExactly(Map.of("x", Value.of(0)), Map.of("x", Value.of(1)));
   }

@@ -88,7 +88,7 @@ class ItfHugeInputTest {
           "elements of a set, {'#set':[| 1~, tokensPerState",
           "elements as large as allowed, [| ['a'~'a'~'a'~'a'~'a'~'a'~'a']~, tokensPerState",
       })
-  void an_endless_json_value_is_rejected_by_a_size_limit(String what, String start, String expected) {
+  void the_trace_reader_stops_at_a_size_limit_if_a_json_value_never_ends(String what, String start, String expected) {
     String[] parts = start.replace('\'', '"').replace('~', ',').split("\\|");
     String head = parts.length == 1 ? STATE : STATE + parts[0];
     String body = parts[parts.length - 1];
@@ -106,7 +106,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void an_endless_list_of_enabled_steps_is_rejected() {
+  void the_trace_reader_rejects_a_state_whose_list_of_enabled_steps_never_ends() {
     assertThatThrownBy(() -> readAll(Repeated.endless(STATE + "1,\"#meta\":{\"enabled\":[", "\"x\",")))
         .isInstanceOf(TraceFormatException.class)
         .hasMessageContaining("one state holds more than 1000000 JSON tokens")
@@ -122,7 +122,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void an_endless_trace_header_is_rejected() {
+  void the_trace_reader_rejects_a_header_that_never_ends() {
     for (String head : new String[] {"{\"vars\":[", "{\"#meta\":{\"a\":", "{\"#meta\":\"x"}) {
       String body = head.endsWith("x") ? "x" : head.endsWith(":") ? "[" : "\"x\",";
       assertThatThrownBy(() -> readAll(Repeated.endless(head, body)))
@@ -131,7 +131,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void an_endless_action_parameter_is_rejected() {
+  void the_trace_reader_rejects_an_action_parameter_whose_json_never_ends() {
     String head = STATE + "1,\"#meta\":{\"params\":{\"p\":[";
     assertThatThrownBy(() -> readAll(Repeated.endless(head, "1,")))
         .isInstanceOf(TraceFormatException.class)
@@ -139,7 +139,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void a_skipped_header_field_may_have_any_length() throws IOException {
+  void the_trace_reader_does_not_limit_the_length_of_a_header_field_that_it_skips() throws IOException {
     String head = "{\"#meta\":{\"a\":1},\"other\":[";
     String tail = "0],\"vars\":[\"v\"],\"states\":[{\"v\":1}]}";
     readAll(new Repeated(head, "[\"skipped\", 1.5],", 1_000_000, tail));

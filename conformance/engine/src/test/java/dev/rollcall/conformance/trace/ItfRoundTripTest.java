@@ -69,7 +69,7 @@ class ItfRoundTripTest {
   }
 
   @Property(tries = 300)
-  void a_value_keeps_its_type_in_a_round_trip(@ForAll("values") Value value) {
+  void a_value_keeps_its_type_when_written_to_a_trace_and_read_back(@ForAll("values") Value value) {
     Value read = read(ItfWriter.toString(single(value), ItfWriter.Layout.COMPACT))
         .states().get(0).vars().get("v");
     assertThat(read).isEqualTo(value).hasToString(value.toString());
@@ -101,7 +101,7 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void the_readable_layout_has_one_line_for_each_variable() {
+  void the_readable_json_layout_writes_each_variable_of_a_state_on_its_own_line() {
     assertThat(ItfWriter.toString(sample(), ItfWriter.Layout.READABLE))
         .isEqualTo(
             """
@@ -145,7 +145,7 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void an_empty_set_of_enabled_steps_differs_from_an_unrecorded_one() {
+  void a_trace_distinguishes_a_state_with_no_enabled_steps_from_one_whose_enabled_steps_were_not_recorded() {
     TraceState silent = sample().states().get(0);
     TraceState stuck = silent.withEnabled(List.of());
     Trace trace = new Trace(sample().header(), List.of(stuck));
@@ -154,7 +154,7 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void the_compact_layout_is_one_line() {
+  void the_compact_json_layout_writes_a_whole_trace_on_one_line() {
     assertThat(ItfWriter.toString(sample(), ItfWriter.Layout.COMPACT)).hasLineCount(1);
   }
 

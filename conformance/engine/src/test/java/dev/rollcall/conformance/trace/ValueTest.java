@@ -65,7 +65,7 @@ class ValueTest {
   }
 
   @Property(tries = 300)
-  void order_agrees_with_equality_and_hashes(
+  void the_ordering_of_values_is_consistent_with_equals_and_hash_code(
       @ForAll("values") Value a, @ForAll("values") Value b) {
     assertThat(a.compareTo(b) == 0).isEqualTo(a.equals(b));
     assertThat(Integer.signum(a.compareTo(b))).isEqualTo(-Integer.signum(b.compareTo(a)));

@@ -26,7 +26,7 @@ class VariableMapTest {
   }
 
   @Test
-  void duplicate_variable_names_and_missing_values_are_rejected() {
+  void a_variable_map_rejects_duplicate_names_and_too_few_values() {
     assertThatThrownBy(() -> new VariableMap.Names(List.of("a", "a")))
         .hasMessageContaining("two variables are named a");
     assertThatThrownBy(() -> new VariableMap(NAMES, new Value[1])).hasMessageContaining("[a, b]");

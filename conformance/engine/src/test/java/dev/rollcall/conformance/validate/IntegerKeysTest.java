@@ -59,7 +59,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void json_keys_are_read_as_integers_in_states_parameters_choices_and_given_events() throws IOException {
+  void numeric_json_keys_are_read_as_integers_in_logged_states_parameters_choices_and_assignments() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Init", "", "'f': {'0': 7}"), event("Bump", "", "'f': {'-1': 8}"))).isEmpty();
       assertThat(verdict(log, event("Given", "", "'f': {'1': 3}"), event("Bump", "", "'f': {'0': 0, '1': 4}")))
@@ -73,7 +73,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void integer_key_conversion_does_not_hide_other_differences() throws IOException {
+  void reading_json_keys_as_integers_does_not_hide_real_differences_between_log_and_spec() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Bump", "'i': 1", "'f': {'1': '1'}"))).contains("f[1] 1 \"1\"");
       assertThat(verdict(log, event("Bump", "'i': 1", "'f': {'01': 9, '1': 1}"))).contains("REJECTED");
@@ -87,7 +87,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void numeric_keys_stay_strings_if_the_spec_uses_string_keys() throws IOException {
+  void numeric_json_keys_in_a_log_stay_strings_if_the_function_in_the_spec_has_string_keys() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Names", "", "'x': {'1': 2}"), event("Given", "", "'x': {'1': 3}"),
           event("Bump", "", "'x': {'#map': [['1', 3]]}"))).isEmpty();
@@ -97,7 +97,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void a_wrong_initial_state_is_compared_with_the_nearest_one() throws IOException {
+  void a_rejected_initial_state_in_a_log_is_compared_with_the_most_similar_initial_state_of_the_spec() throws IOException {
     with(log -> {
       for (int start : new int[] {0, 7}) {
         assertThat(verdict(log, event("Init", "", "'f': {'0': " + start + "}, 'x': 1"))).contains("x <<>> 1")

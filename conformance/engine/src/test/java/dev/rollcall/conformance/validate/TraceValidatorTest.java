@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Validates logs of a safe with a secret number. Neither the chosen number nor the opening of doors is logged. */
+/**
+ * Tests log validation on the spec of a safe with a secret number. The logs omit the chosen number and the steps that
+ * open doors, so the validator must infer them.
+ */
 class TraceValidatorTest {
   private static final String SAFE = """
       ---- MODULE Safe ----
@@ -54,7 +57,10 @@ class TraceValidatorTest {
       ====
       """;
 
-  /** Tasks for a shared validator with OpenDoor unlogged. It is shared because loading the spec is slow. */
+  /**
+   * The task queue of a validator that the tests share, because loading the spec is slow. This validator allows logs to
+   * omit the OpenDoor action.
+   */
   private static final BlockingQueue<Consumer<TraceValidator>> LOGS = new LinkedBlockingQueue<>();
   private static Thread loaded;
 
@@ -79,7 +85,7 @@ class TraceValidatorTest {
     loaded.start();
   }
 
-  /** Later tests in this JVM check that no thread of TLC is left. */
+  /** Stops the shared validator, because later tests in this JVM check that no TLC thread is left. */
   @AfterAll
   static void unload() throws InterruptedException {
     loaded.interrupt();
@@ -130,7 +136,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void unlogged_steps_are_inserted_where_an_event_requires_them() throws IOException {
+  void the_validator_infers_steps_missing_from_the_log_where_an_event_requires_them() throws IOException {
     Validation found =
         logged("Choose").entered("ann", 1, coins("ann", 1)).entered("ann", 1, coins("ann", 2)).validate();
     assertThat(found.rejection()).isEmpty();
@@ -139,7 +145,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void the_validator_backtracks_to_a_choice_that_a_later_event_reveals() throws IOException {
+  void the_validator_backtracks_if_a_later_event_contradicts_the_nondeterministic_choice_it_assumed() throws IOException {
     logged("Choose").logged("Guard");
     for (int i = 0; i < 4; i++) {
       logged("Guard");
@@ -149,14 +155,14 @@ class TraceValidatorTest {
   }
 
   @Test
-  void events_with_the_same_index_count_as_one_in_the_backtracking_window() throws IOException {
+  void log_events_with_the_same_index_count_as_one_towards_the_backtracking_limit() throws IOException {
     logged("Choose").logged("Guard");
     log.addAll(Collections.nCopies(700, new TraceState(3, "Guard", Map.of(), Map.of())));
     assertThat(entered("bob", 7, coins("bob", 1)).validate().rejection()).isEmpty();
   }
 
   @Test
-  void a_given_event_sets_variables_for_the_next_event() throws IOException {
+  void a_pseudo_event_in_the_log_can_assign_variables_directly_before_the_next_event() throws IOException {
     Map<String, Value> rich = Map.of("coins", Value.recOf(Map.of("ann", Value.of(5), "bob", Value.of(1))));
     Map<String, Value> ann = Map.of("p", Value.of("ann"));
     logged("Guard").logged(TraceValidator.GIVEN, Map.of(), rich).logged("Retire", ann, coins("ann", 0));
@@ -178,7 +184,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_false_guard_is_reported_if_next_adds_a_conjunct_to_every_action() throws IOException {
+  void a_false_guard_is_reported_even_if_the_next_state_relation_adds_a_conjunct_to_every_action() throws IOException {
     String counted = SAFE.replace("guarded, coins\n", "guarded, coins, steps\n")
         .replace("Init == ", "Init == steps = 0 /\\ ").replace("Next == ", "Step == ")
         .replace("Spec ==", "Next == Step /\\ steps' = steps + 1\nSpec ==")
@@ -190,7 +196,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_differing_effect_is_reported_with_the_logged_and_the_expected_value() throws IOException {
+  void a_variable_that_differs_from_the_spec_after_a_step_is_reported_with_its_logged_and_expected_value() throws IOException {
     Rejection found = logged("Choose").entered("ann", 4, coins("ann", 1)).entered("ann", 4, coins("ann", 3)).validate()
         .rejection().orElseThrow();
     assertThat(found.event().index()).isEqualTo(3);
@@ -199,7 +205,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void an_unknown_action_parameter_or_value_is_named_in_the_rejection() throws IOException {
+  void a_rejected_log_event_with_an_unknown_action_or_parameter_or_value_is_reported_with_that_name() throws IOException {
     assertThat(logged("Rob").validate().rejection().orElseThrow().text())
         .contains("The spec has no action Rob. It has Choose, Enter,");
     log.clear();
@@ -211,7 +217,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_misspelled_variable_or_unlogged_action_is_an_error() {
+  void log_validation_fails_on_an_unknown_variable_or_an_unknown_name_among_the_actions_a_log_may_omit() {
     assertThatThrownBy(() -> logged("Choose", Map.of(), Map.of("coin", Value.of(1))).validate())
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("event 1 shows coin, but the variables");
     assertThatThrownBy(() -> validateSafe(SAFE, "OpenDoors")).isInstanceOf(IllegalArgumentException.class)
@@ -219,7 +225,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void the_log_selects_among_several_initial_states() throws IOException {
+  void log_validation_picks_the_initial_state_that_matches_the_log_if_the_spec_has_several() throws IOException {
     String spec = SAFE.replace("Init == number = 0", "Init == number \\in 3..5");
     assertThat(entered("ann", 5, coins("ann", 1)).validateSafe(spec, "OpenDoor").rejection()).isEmpty();
     log.clear();
@@ -243,7 +249,10 @@ class TraceValidatorTest {
         .isInstanceOf(SpecErrorException.class).hasMessageContaining("line 5");
   }
 
-  /** Validates steps such as "Go" or "Is 2" against a one-variable spec. The second word is parameter {@code k}. */
+  /**
+   * Validates a log against a one-variable spec. Each event is an action name, optionally followed by the value of its
+   * parameter {@code k}, as in "Is 2".
+   */
   private Validation validate(String definitions, String config, String... steps) throws IOException {
     Files.writeString(temp.resolve("One.tla"),
         "---- MODULE One ----\nEXTENDS Naturals, Sequences, TLC\nCONSTANT P\nVARIABLE x\n" + definitions
@@ -264,7 +273,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void every_disjunct_of_an_action_is_tried() throws IOException {
+  void log_validation_tries_every_disjunct_of_an_action() throws IOException {
     assertThat(validate("""
         Init == x = 0
         Go == \\/ x = 0 /\\ x' = 1
@@ -274,7 +283,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void successive_events_can_each_narrow_an_earlier_choice() throws IOException {
+  void several_log_events_in_a_row_can_each_restrict_an_earlier_nondeterministic_choice() throws IOException {
     assertThat(validate("""
         Init == x = 0
         Choose == x = 0 /\\ x' \\in 1..9
@@ -285,7 +294,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void validation_distinguishes_symmetric_states() throws IOException {
+  void log_validation_keeps_states_distinct_that_symmetry_reduction_would_merge() throws IOException {
     assertThat(validate("""
         Init == x = {}
         Add == \\E p \\in P : x' = x \\cup {p}
@@ -295,7 +304,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_rejection_is_explained_even_if_a_guard_is_undefined_or_recursive() throws IOException {
+  void a_rejected_log_event_is_explained_even_if_a_guard_is_undefined_or_recursive() throws IOException {
     assertThat(validate("""
         Init == x = <<>>
         Take(k) == x # <<>> /\\ Head(x) = k /\\ x' = Tail(x)
@@ -310,7 +319,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_blocking_process_is_reported_unless_an_unlogged_step_can_remove_it() throws IOException {
+  void an_event_blocked_by_another_process_is_rejected_unless_an_inferred_step_can_unblock_it() throws IOException {
     String queue = """
         Init == x = [p \\in P |-> 0]
         Take(k, n) == /\\ \\A p \\in P : x[p] # n
@@ -327,7 +336,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_logged_function_may_be_partial_but_a_sequence_must_be_complete() {
+  void a_log_may_omit_entries_of_a_function_but_not_elements_of_a_sequence() {
     Value whole = Value
         .funOf(Map.of(Value.of(1), Value.of(5), Value.of(2), Value.recOf(Map.of("a", Value.of(1), "b", Value.of(2)))));
     assertThat(PartialValue.isPart(Value.funOf(Map.of(Value.of(2), Value.recOf(Map.of("b", Value.of(2))))), whole))
@@ -340,14 +349,14 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_given_event_with_a_partial_function_keeps_the_other_entries() throws IOException {
+  void a_pseudo_event_that_assigns_some_entries_of_a_function_keeps_the_other_entries() throws IOException {
     logged("Choose").entered("bob", 1, coins("bob", 1)).logged(TraceValidator.GIVEN, Map.of(), coins("ann", 0));
     logged(TraceValidator.GIVEN, Map.of(), coins("eve", 0));
     assertThat(entered("bob", 1, coins("bob", 2)).validate().rejection()).isEmpty();
   }
 
   @Test
-  void the_result_counts_the_given_events_for_each_variable() throws IOException {
+  void the_validation_result_counts_how_often_the_log_assigns_each_variable_directly() throws IOException {
     logged(TraceValidator.GIVEN, Map.of(), coins("ann", 3)).logged(TraceValidator.GIVEN, Map.of(), coins("bob", 3));
     assertThat(logged("Guard").validate().given()).isEqualTo(Map.of("coins", 2L));
   }

@@ -88,7 +88,7 @@ class CacheKeysTest {
   }
 
   @Test
-  void the_cache_key_depends_on_its_own_manifest_entry_but_not_on_pins_or_other_entries() {
+  void the_cache_key_of_a_job_depends_on_its_manifest_entry_but_not_on_expected_counts_or_other_entries() {
     String before = ofTlc();
     door.replacing("models.json", "\"count\": 3", "\"count\": 4");
     assertThat(ofTlc()).isEqualTo(before);

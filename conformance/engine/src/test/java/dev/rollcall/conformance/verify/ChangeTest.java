@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A spec edit has three outcomes: wrong spec, diverging code, or changed behaviour. Only the last can be accepted. */
+/**
+ * Tests the three outcomes of a spec edit: the spec is wrong, the code diverges from it, or both agree on a new
+ * behaviour. Only the last can be accepted as the new baseline.
+ */
 class ChangeTest extends DoorVerification {
   private static final Implementation STRICT = new Implementation(Door.factory(Door.Flaw.TOO_STRICT),
       List.of(mutant("Acquire.free", Door.Flaw.TOO_STRICT, Door.Flaw.NO_FREE)));
@@ -74,7 +77,7 @@ class ChangeTest extends DoorVerification {
     return all;
   }
 
-  /** Adds the extra guard of {@link #STRICT} to the spec. */
+  /** Adds to the spec the guard that so far only the {@link #STRICT} implementation enforces. */
   private void addGuard() {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
         "  /\\ uses[c] < MaxUses\n  /\\ \\A other \\in Clients \\ {c} : uses[c] + uses[other] # 3");
@@ -94,7 +97,7 @@ class ChangeTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void an_unimplemented_guard_is_reported_with_its_variable_and_java_class(boolean failFast) throws Exception {
+  void a_spec_guard_that_the_code_lacks_is_reported_with_its_variable_and_the_java_class_to_edit(boolean failFast) throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
     Verdict.Answer answer = refused(CORRECT, failFast);
     assertThat(answer.kind()).isEqualTo("implementation");
@@ -113,7 +116,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_changed_behaviour_is_accepted_without_repeating_the_checks() throws Exception {
+  void accepting_a_behaviour_change_as_the_new_baseline_reuses_the_cached_check_results() throws Exception {
     addGuard();
     Verdict.Answer answer = verification(STRICT, ModelSet.QUICK, true).run().answer();
     assertThat(answer.kind()).isEqualTo("changed");
@@ -141,7 +144,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_violation_that_no_model_checks_is_found_with_the_configuration_of_a_mutant() throws Exception {
+  void a_violation_of_a_property_that_only_the_configuration_of_a_mutant_checks_is_still_found() throws Exception {
     door.with("Unchecked.cfg", Files.readString(door.file("Small.cfg")).replace("  MutualExclusion\n", ""))
         .replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
     Files.writeString(door.file("models.json"),
@@ -151,7 +154,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_larger_model_with_stale_pins_is_checked_against_tlc_until_they_are_renewed() throws Exception {
+  void a_large_model_is_compared_directly_with_tlc_until_its_stale_recorded_results_are_updated() throws Exception {
     addGuard();
     verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
@@ -166,7 +169,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void an_edit_that_affects_only_a_larger_model_does_not_fail_on_outdated_pins() throws Exception {
+  void outdated_expected_counts_are_no_error_if_a_spec_edit_affects_only_a_model_outside_the_quick_run() throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems()).isEmpty();
@@ -182,7 +185,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_change_is_not_accepted_while_a_mutant_survives() throws Exception {
+  void a_spec_change_cannot_be_accepted_as_the_new_baseline_while_a_mutant_survives() throws Exception {
     addGuard();
     Implementation blind =
         new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
@@ -192,7 +195,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void after_an_edit_a_quick_run_tries_the_mutants_of_the_standard_set() throws Exception {
+  void after_a_spec_edit_a_quick_verification_also_tests_the_spec_mutants_of_a_standard_verification() throws Exception {
     door.replacing("models.json", "\"mutants\": [", """
         "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
           "violates": "UsesAreLimited"},""")
@@ -215,14 +218,14 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_guard_of_an_edited_action_needs_a_mutant() throws Exception {
+  void verification_fails_if_a_guard_of_an_edited_action_has_no_spec_mutant() throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     unmatched = List.of("Release.other", "Acquire.new");
     assertThat(refused(CORRECT, false).text()).contains("need the guard Acquire.new").doesNotContain("Release.other");
   }
 
   @Test
-  void after_an_edit_each_guard_needs_a_witness_that_kills_its_mutant() throws Exception {
+  void after_a_spec_edit_verification_fails_if_no_witness_trace_kills_the_mutant_of_a_guard() throws Exception {
     Implementation code = new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT));
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     witnessed = List.of("door");
@@ -240,7 +243,8 @@ class ChangeTest extends DoorVerification {
         """);
     assertThat(verification(code, ModelSet.QUICK, true).accept().answer().text()).contains("Exhausted.itf.json");
 
-    // The regenerated trace is checked instead of the committed one, although no action was edited.
+    // This edit changes only a witness, not an action. The mutants must still be tested on the regenerated trace
+    // instead of the checked-in one.
     door.replacing("Door.tla", "uses[c] = MaxUses", "uses[c] = 1");
     assertThat(refused(code, true).text())
         .startsWith("The specification is wrong: no witness trace kills the mutant Acquire.limit");
@@ -252,7 +256,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_wrong_pinned_digest_does_not_let_a_diverging_implementation_pass() throws Exception {
+  void a_wrong_state_graph_digest_in_the_manifest_does_not_let_a_diverging_implementation_pass() throws Exception {
     String oldHash = door.small().specHash();
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1")
         .replacing("models.json", oldHash, door.small().specHash(door.directory()));

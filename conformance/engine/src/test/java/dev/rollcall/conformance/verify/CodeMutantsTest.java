@@ -25,7 +25,7 @@ class CodeMutantsTest {
   }
 
   @Test
-  void exploration_without_traces_kills_only_the_mutants_that_behave_differently()
+  void state_space_exploration_alone_kills_a_faulty_mutant_but_not_an_equivalent_one()
       throws IOException, InterruptedException {
     List<MutantRow> rows = run(DoorSpec.in(temp));
     assertThat(rows).extracting(MutantRow::killed).containsExactly(true, false);
@@ -34,7 +34,7 @@ class CodeMutantsTest {
   }
 
   @Test
-  void no_mutant_is_killed_in_a_model_from_which_the_unmutated_code_diverges()
+  void a_model_kills_no_mutant_if_even_the_unmutated_code_diverges_from_the_spec_in_that_model()
       throws IOException, InterruptedException {
     assertThat(run(DoorSpec.in(temp), Door.Flaw.TOO_STRICT)).noneMatch(MutantRow::killed)
         .allMatch(row -> row.by().contains("Small (fails without the mutation"));

@@ -21,14 +21,14 @@ class EffectFindingsTest {
   }
 
   @Test
-  void an_effect_that_no_model_covers_is_reported() {
+  void a_coverage_goal_for_store_writes_that_no_model_reaches_is_reported() {
     assertThat(new EffectFindings("door", List.of(BLIND), Map.of()).missing()).satisfiesExactly(
         problem -> assertThat(problem).contains("door never took Release preserving a non-initial uses"),
         problem -> assertThat(problem).contains("Release.wipes-uses (door) survived"));
   }
 
   @Test
-  void an_effect_is_covered_if_any_one_model_covers_it() {
+  void a_coverage_goal_for_store_writes_is_met_if_at_least_one_model_reaches_it() {
     for (List<JobFindings.Explored> models : List.of(List.of(BLIND, SHARP), List.of(SHARP, BLIND))) {
       EffectFindings findings = new EffectFindings("door", models, Map.of());
       assertThat(findings.missing()).isEmpty();
@@ -38,7 +38,7 @@ class EffectFindingsTest {
   }
 
   @Test
-  void an_effect_listed_as_impossible_is_reported_only_if_a_model_covers_it() {
+  void a_coverage_goal_declared_unreachable_is_reported_as_a_problem_only_if_a_model_reaches_it() {
     Map<String, String> impossible = Map.of(SITUATION, "nobody enters", MUTANT, "nobody enters");
     EffectFindings excused = new EffectFindings("door", List.of(BLIND), impossible);
     assertThat(excused.missing()).isEmpty();

@@ -21,7 +21,7 @@ class JobFindingsTest {
   }
 
   @Test
-  void an_action_must_fire_in_a_model_of_its_own_system() {
+  void an_action_is_not_covered_by_an_action_of_the_same_name_in_another_system_under_test() {
     JobFindings.Model one = model("door", Map.of("Acquire", 3L, "Release", 0L, "Steal", 0L));
     JobFindings.Model other = model("door", Map.of("Acquire", 0L, "Release", 4L, "Steal", 0L));
     JobFindings both = found(one, other, model("gate", Map.of("Steal", 1L)));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MutantBaselineTest {
   @Test
-  void a_spec_mutant_is_not_killed_if_the_unmutated_model_fails_too(@TempDir Path temp) throws Exception {
+  void a_spec_mutant_does_not_count_as_killed_if_the_unmutated_spec_fails_too(@TempDir Path temp) throws Exception {
     DoorSpec door = DoorSpec.in(temp).replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {}");
     VerifyOptions options = new VerifyOptions(door.directory(), Files.createDirectory(temp.resolve("traces")),
         temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, false);

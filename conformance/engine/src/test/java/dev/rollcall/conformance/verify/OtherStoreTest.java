@@ -31,7 +31,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void witnesses_and_covering_traces_are_replayed_on_a_second_store() throws IOException {
+  void witness_traces_and_traces_that_cover_every_transition_are_replayed_on_a_second_store() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.notRun()).isEmpty();
@@ -40,18 +40,19 @@ class OtherStoreTest extends DoorVerification {
             "witnesses of door", "walks Wander", "Elsewhere witnesses of door", "Elsewhere covering Small");
     Verdict.SuiteRow covering = verdict.suites().get(3);
     assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
-    // Refusals are checked once in each of the 21 states, so the count equals that of exploration.
+    // Replay tries the disabled steps once in each of the 21 states, so it counts as many refused steps as exhaustive
+    // exploration does.
     assertThat(covering.refused()).isEqualTo(60);
     assertThat(covering.note()).contains("once per state");
   }
 
   @Test
-  void a_second_store_replays_every_transition_even_if_the_model_uses_symmetry() throws IOException {
+  void every_transition_is_replayed_on_a_second_store_even_if_the_model_uses_symmetry_reduction() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
         .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
-    // With symmetry, TLC finds fewer states than the pinned count.
+    // With symmetry, TLC finds fewer states than the manifest expects.
     assertThat(verdict.problems()).isNotEmpty().allSatisfy(problem -> assertThat(problem).startsWith("model Small: ")
         .containsAnyOf("the manifest says", "transitions by action"));
     Verdict.SuiteRow covering = verdict.suites().get(3);
@@ -61,7 +62,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void a_model_with_a_tlc_view_cannot_provide_covering_traces_and_fails_the_run() throws IOException {
+  void verification_fails_if_traces_covering_every_transition_are_needed_from_a_model_with_a_tlc_view() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
         .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
     assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).problems())
@@ -77,7 +78,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void enabling_a_second_store_without_a_covering_model_fails_the_run() throws IOException {
+  void verification_fails_if_a_second_store_is_enabled_but_no_model_exports_traces_for_it() throws IOException {
     door.replacing("models.json", "\"covering\": true", "\"covering\": false");
     assertOnlyProblem(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ",
         "no model is marked as covering");

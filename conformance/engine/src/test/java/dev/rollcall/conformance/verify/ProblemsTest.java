@@ -7,7 +7,7 @@ import dev.rollcall.conformance.verify.Problem.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fail-fast run ends when it knows the cause, and not before. */
+/** Tests that a fail-fast run stops as soon as the root cause of a failure is known, and no earlier. */
 class ProblemsTest {
   private final Problems problems = new Problems(true, text -> {});
 
@@ -23,7 +23,7 @@ class ProblemsTest {
   }
 
   @Test
-  void a_divergence_stops_a_fail_fast_run_only_after_the_pending_proof() {
+  void when_the_code_diverges_from_the_spec_a_fail_fast_run_waits_for_the_pending_proof_before_stopping() {
     problems.awaitProof(true);
     assertThat(stopsAfter(Kind.DIVERGED, "step")).isFalse();
     problems.awaitProof(false);
@@ -38,7 +38,7 @@ class ProblemsTest {
   }
 
   @Test
-  void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_waive_a_proof() {
+  void a_violation_stops_a_fail_fast_run_at_once_and_hides_the_suggestion_to_leave_a_property_unproved() {
     problems.awaitProof(true);
     stopsAfter(Kind.DIVERGED, "step");
     stopsAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);

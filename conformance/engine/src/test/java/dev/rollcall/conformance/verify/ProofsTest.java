@@ -155,7 +155,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_false_property_left_to_tlc_fails_the_proof_with_a_trace() throws IOException {
+  void a_proof_fails_with_a_trace_if_tlc_refutes_a_property_that_the_prover_left_to_model_checking() throws IOException {
     write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
     JobFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
@@ -167,7 +167,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_proof_is_not_cached_if_its_cross_check_timed_out() {
+  void a_proof_is_not_cached_if_cross_checking_it_with_tlc_timed_out() {
     Function<String, Boolean> isCached = result -> new JobFindings.Proof(
         new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of())
         .mayBeCached();
@@ -176,14 +176,14 @@ class ProofsTest {
   }
 
   @Test
-  void the_cache_key_of_a_proof_lists_its_covered_models_in_sorted_order() {
+  void the_cache_key_of_a_proof_lists_the_models_to_which_the_proof_applies_in_sorted_order() {
     Set<String> covers = Set.of("f", "b", "Z", "ab", "a", "zz", "k");
     assertThat(new Manifest.Proof("Safety", "Room", "Room.cfg", ModelSet.QUICK, null, covers).toString())
         .contains("[Z, a, ab, b, f, k, zz]");
   }
 
   @Test
-  void the_properties_left_to_tlc_must_match_the_list_in_the_manifest() throws IOException {
+  void the_properties_that_a_proof_leaves_to_model_checking_must_match_the_list_in_the_manifest() throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("models.json", manifest.formatted("\"Few\""));
@@ -196,7 +196,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_non_inductive_cardinality_property_fails_only_if_the_manifest_requires_its_proof() throws IOException {
+  void a_non_inductive_cardinality_invariant_is_an_error_only_if_the_manifest_requires_it_to_be_proved() throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("Room.tla", ROOM.replace("Few == Size", "Few == Cardinality"));
@@ -215,7 +215,7 @@ class ProofsTest {
   }
 
   @Test
-  void tlc_skips_the_proved_properties_in_a_model_that_the_proof_covers() throws IOException {
+  void tlc_skips_the_proved_properties_in_a_model_to_which_the_proof_applies() throws IOException {
     String manifest =
         """
             {"models": [{"name": "Small", "system": "room", "module": "Room", "cfg": "Room.cfg", "set": "quick", "workers": 1,
@@ -228,7 +228,7 @@ class ProofsTest {
       assertThat(model.problems()).isEmpty();
       assertThat(model.row().properties()).containsExactly("Few");
     });
-    // In a model that is not an instance of the proof, TLC skips nothing.
+    // If the proof does not apply to the model, TLC checks all properties, including the proved ones.
     write("Room.tla", ROOM.replace("====", "Rush(c) == holder' = c /\\ inside' = inside \\cup {c}\n===="));
     write("Rush.cfg", CONFIGURATION + "CONSTANT Enter <- Rush\n");
     write("models.json", manifest.replaceFirst("Room.cfg", "Rush.cfg"));
@@ -268,7 +268,7 @@ class ProofsTest {
   }
 
   @Test
-  void the_proofs_of_spec_mutants_are_cached() throws IOException {
+  void the_results_of_running_the_proofs_on_spec_mutants_are_cached() throws IOException {
     write("models.json", """
         {"proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick"}],
          "mutants": [{"name": "Enter.free", "drops": "holder = None", "module": "Room", "cfg": "Room.cfg",
@@ -279,7 +279,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_failing_mutant_proof_is_reported_if_the_manifest_expects_it_to_hold() {
+  void a_proof_that_fails_on_a_spec_mutant_is_reported_if_the_manifest_expects_the_proof_to_still_hold() {
     VerifyOptions options = options(temp, false);
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
     Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(

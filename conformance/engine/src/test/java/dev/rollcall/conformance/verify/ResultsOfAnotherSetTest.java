@@ -14,7 +14,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests cache reuse between sets. The standard set runs all checks of the quick set, plus walks on live objects. */
+/**
+ * Tests cache reuse between quick and standard verification runs. A standard run has all checks of a quick run, and
+ * also runs long step sequences on an implementation that is never restored from a snapshot.
+ */
 class ResultsOfAnotherSetTest {
   private static final String JOB = "Small with faults and mutants";
 
@@ -29,14 +32,14 @@ class ResultsOfAnotherSetTest {
   }
 
   @Test
-  void the_quick_set_reuses_cached_results_of_the_standard_set() throws Exception {
+  void a_quick_verification_reuses_the_cached_results_of_a_standard_verification() throws Exception {
     DoorSpec door = DoorSpec.in(temp);
     assertThat(cachedJobs(door, ModelSet.STANDARD)).isEmpty();
     assertThat(cachedJobs(door, ModelSet.QUICK)).contains(JOB);
   }
 
   @Test
-  void the_standard_set_does_not_reuse_the_weaker_exploration_of_the_quick_set() throws Exception {
+  void a_standard_verification_does_not_reuse_the_less_thorough_cached_exploration_of_a_quick_one() throws Exception {
     DoorSpec door = DoorSpec.in(temp);
     assertThat(cachedJobs(door, ModelSet.QUICK)).isEmpty();
     assertThat(cachedJobs(door, ModelSet.STANDARD)).contains("Small").doesNotContain(JOB);

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The implementation's copy of a step property forbids a step that the specification allows. */
+/** Tests the case in which the Java version of a TLA+ action property forbids a step that the spec allows. */
 class StepPropertyCopiesTest extends DoorVerification {
   private static final Implementation STALE =
       new Implementation(Door.factory(Door.Flaw.STALE_PROPERTY), List.of(NO_FREE));
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void an_outdated_java_copy_of_a_property_is_reported_with_or_without_a_pinned_digest(boolean isPinned)
+  void an_outdated_java_version_of_a_spec_property_is_reported_with_or_without_a_recorded_graph_digest(boolean isPinned)
       throws IOException {
     if (isPinned) {
       Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
@@ -35,7 +35,7 @@ class StepPropertyCopiesTest extends DoorVerification {
   }
 
   @Test
-  void an_outdated_java_copy_of_a_property_fails_only_models_that_check_the_property() {
+  void an_outdated_java_version_of_a_spec_property_fails_only_the_models_that_check_that_property() {
     assertThat(besideTlc().exploration().divergence().orElseThrow().text("")).contains("UsesNeverFall");
     door.replacing(door.small().cfg(), "UsesNeverFall", "");
     assertThat(besideTlc().passed()).isTrue();

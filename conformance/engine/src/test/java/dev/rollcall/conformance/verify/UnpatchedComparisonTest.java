@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The full set compares the quick models with a TLC that has none of the engine's patches. */
+/** Tests that a full verification compares patched with unpatched TLC on the models of a quick verification. */
 class UnpatchedComparisonTest extends DoorVerification {
   /** A true formula that the unpatched TLC wrongly evaluates to false. */
   private static final String CORRECTED = "IsFiniteSet([{} -> Nat])";
@@ -29,7 +29,7 @@ class UnpatchedComparisonTest extends DoorVerification {
   }
 
   @Test
-  void the_full_set_reports_that_patched_and_unpatched_tlc_agree() throws IOException, InterruptedException {
+  void a_full_verification_reports_that_patched_and_unpatched_tlc_agree() throws IOException, InterruptedException {
     keepOneSpecMutant();
     List<StageResult> stages = new ArrayList<>();
     assertThat(new Verification(full(), SYSTEMS, (stage, jobs) -> Progress.NONE, problem -> {}).reporting(stages::add)

@@ -45,7 +45,8 @@ class VerificationTest extends DoorVerification {
     assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name)
         .containsExactly("witnesses of door", "walks Wander");
     assertThat(verdict.explorations()).containsExactly(
-        // Of 104 unknown commit outcomes, 48 are resolved at once and 56 after a step of the other client.
+        // Exploration injects 104 unknown commit outcomes: 48 are resolved immediately, and 56 only after the other
+        // client has taken a step.
         new Verdict.ExplorationRow("Small", true, 24, 0, 60, 104, 72, 21, 1, 0));
     assertThat(verdict.suites()).allMatch(Verdict.SuiteRow::passed).allMatch(suite -> suite.refused() > 0);
     assertThat(verdict.specTaken()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
@@ -59,20 +60,20 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_without_implementation_mutants() throws IOException {
+  void verification_fails_if_the_implementation_declares_no_mutants() throws IOException {
     keepOneSpecMutant();
     assertOnlyProblem(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
   }
 
   @Test
-  void verification_fails_if_the_state_count_differs_from_the_pinned_count() throws IOException {
+  void verification_fails_if_the_state_count_differs_from_the_count_recorded_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"distinct\": 21", "\"distinct\": 22");
     assertOnlyProblem(verify(), "model Small: distinct states: found 21, the manifest says 22");
   }
 
   @Test
-  void an_unpinned_model_fails_verification_with_the_command_that_pins_it() throws IOException {
+  void a_model_without_expected_counts_fails_verification_and_the_error_says_how_to_record_them() throws IOException {
     keepOneSpecMutant();
     String pins =
         "\"distinct\": 21, \"transitions\": 24, \"actions\": {\"Acquire\": 12, \"Release\": 12}, \"depth\": 9,";
@@ -96,7 +97,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_a_witness_has_an_unexpected_depth() throws IOException {
+  void verification_fails_if_the_length_of_a_witness_trace_differs_from_the_length_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"depth\": 4", "\"depth\": 7");
     assertOnlyProblem(verify(), "witness EachWasInside: reached in 4 states, the manifest says 7");
@@ -121,7 +122,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_a_declared_refusal_reason_never_occurs() throws IOException {
+  void verification_fails_if_the_implementation_never_refuses_a_step_for_one_of_its_declared_reasons() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
     assertOnlyProblem(verify(promising),
@@ -161,7 +162,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void an_implementation_without_a_guard_fails_although_it_can_follow_every_trace() throws IOException {
+  void an_implementation_that_lacks_a_guard_fails_verification_although_it_can_replay_every_spec_trace() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.NO_HOLDER), List.of(NO_FREE)));
     assertThat(verdict.verified()).isFalse();
@@ -196,7 +197,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void missing_witness_files_are_reported_even_if_no_trace_is_committed() throws IOException {
+  void missing_witness_trace_files_are_reported_even_if_the_trace_directory_is_empty() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
     Files.delete(temp.resolve("traces/SomeoneComesOut.itf.json"));
@@ -209,7 +210,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_a_trace_file_belongs_to_no_witness() throws IOException {
+  void verification_fails_if_a_checked_in_trace_file_matches_no_witness_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     Files.copy(temp.resolve("traces/EachWasInside.itf.json"), temp.resolve("traces/Gone.itf.json"));
     assertOnlyProblem(verify(), "Gone.itf.json belongs to no witness of the manifest");

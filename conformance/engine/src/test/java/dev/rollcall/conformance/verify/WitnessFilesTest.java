@@ -39,7 +39,7 @@ class WitnessFilesTest {
   }
 
   @Test
-  void a_witness_file_is_named_after_its_witness_and_contains_its_description() throws Exception {
+  void a_witness_trace_file_is_named_after_its_scenario_and_contains_the_description_of_the_scenario() throws Exception {
     Path file = files().write(WITNESS, TRACE);
     assertThat(file).isEqualTo(temp.resolve("traces/Happens.itf.json"));
     assertThat(file).content().contains("\"story\": \"It happens.\"");
@@ -74,12 +74,12 @@ class WitnessFilesTest {
   }
 
   @Test
-  void an_unreachable_witness_is_not_compared_with_its_file() throws Exception {
+  void a_witness_trace_file_is_not_checked_if_tlc_cannot_reach_its_scenario() throws Exception {
     assertThat(files().difference(found(null), "rollcall export --witnesses")).isEmpty();
   }
 
   @Test
-  void only_trace_files_without_a_witness_are_reported_as_stray() throws Exception {
+  void a_trace_file_is_reported_as_stray_only_if_it_belongs_to_no_declared_witness() throws Exception {
     assertThat(files().strays(List.of(WITNESS))).isEmpty();
     files().write(WITNESS, TRACE);
     Path stray = Files.writeString(temp.resolve("traces/Gone.itf.json"), "{}");

@@ -26,7 +26,7 @@ import org.HdrHistogram.Histogram;
 final class ActorHosts implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(10);
 
-  /** The limit for every wait, long enough that only a lost actor reaches it. */
+  /** The timeout of every wait. It is long enough to expire only if an actor never starts on any member. */
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final StoreTraffic traffic = new StoreTraffic();

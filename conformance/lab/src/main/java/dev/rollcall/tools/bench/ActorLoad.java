@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * restart, rebalancing, and the crash of one member.
  */
 public final class ActorLoad {
-  /** With fewer actors, unrelated allocations dominate the heap measurement. */
+  /** The minimum actor count for measuring heap per actor. Below it, unrelated allocations dominate. */
   public static final int MIN_ACTORS_FOR_HEAP = 10_000;
 
   private final Options options;

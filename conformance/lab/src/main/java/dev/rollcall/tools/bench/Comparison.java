@@ -30,11 +30,11 @@ public final class Comparison {
   public record Contender(String name, LongSupplier work) {}
 
   /**
-   * The measurements of one contender. Each list has one entry per measured round.
+   * The measurements of one of the compared workloads. Each list has one entry per measured round.
    *
    * @param cpuSeconds CPU time of the whole process, which excludes other load on the machine
-   * @param ratios elapsed time relative to the first contender
-   * @param cpuRatios CPU time relative to the first contender
+   * @param ratios elapsed time relative to the first workload
+   * @param cpuRatios CPU time relative to the first workload
    * @param peakBytes peak live heap after a garbage collection in any round, or 0 if there was no collection
    */
   public record Row(

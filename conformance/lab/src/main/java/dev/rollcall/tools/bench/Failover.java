@@ -82,7 +82,7 @@ public final class Failover {
     }
   }
 
-  /** Controls one member in either real or virtual time. The fence is present while the member is primary. */
+  /** Starts, kills and inspects one member, in real or virtual time. Only the primary supplies a fence. */
   private record Member(Runnable start, Runnable kill, BooleanSupplier isHealthy, Supplier<Optional<Fence>> fence) {}
 
   /**

@@ -25,13 +25,16 @@ import java.util.stream.IntStream;
  * restart. Single-use.
  */
 public final class Growth {
-  /** The factor by which a cost may outgrow the number of actors, to allow for measurement noise. */
+  /** The factor by which a cost may exceed linear growth in the number of actors, to allow for measurement noise. */
   public static final double TOLERANCE = 1.5;
 
   /** The number of members that contend for each lock, unless the cluster is smaller. */
   public static final int CONTENDERS = 4;
 
-  /** How long the broken node stays in the cluster, in leases. This exceeds the delay before rebalancing. */
+  /**
+   * How long the node on which all activations fail stays in the cluster, in lease durations. This is longer than the
+   * delay before rebalancing begins.
+   */
   private static final int BROKEN_NODE_LEASES = 4;
 
   private final Options options;
@@ -40,7 +43,10 @@ public final class Growth {
   private final Random random;
   private final LongAdder acquired = new LongAdder();
 
-  /** The benchmark's parameters. The seed selects the broken node, each lock's contenders and the restart order. */
+  /**
+   * The benchmark's parameters. The seed selects the node on which activations fail, the members that contend for each
+   * lock, and the restart order.
+   */
   public record Options(MembershipConfig config, int members, int locks, long seed) {}
 
   /**
@@ -52,7 +58,10 @@ public final class Growth {
   public record Row(
       String name, double seconds, StoreTraffic.Counts counts, long failedStarts, long moves, long acquisitions) {}
 
-  /** A scenario's costs in a larger run divided by those in a smaller run; {@code work} is the ratio of actors. */
+  /**
+   * A scenario's costs in a run with more actors, divided by its costs in a run with fewer. {@code work} is the ratio
+   * of the two actor counts.
+   */
   public record Ratio(
       String name, double work, double seconds, double transactions, double keysRead, double keysWritten) {
     public boolean isFine() {
@@ -91,7 +100,7 @@ public final class Growth {
   public Result run() {
     try (hosts) {
       List<NodeId> nodes = IntStream.rangeClosed(1, options.members).mapToObj(i -> NodeId.of("n" + i)).toList();
-      // The broken node restarts first, as it would for a repair.
+      // The node on which activations fail comes first in the rolling restart, as if an operator were repairing it.
       List<NodeId> order = shuffled(nodes);
       for (NodeId node : nodes) {
         if (node.equals(order.get(0))) {
@@ -115,7 +124,10 @@ public final class Growth {
         measured.downtime().getTotalCount(), acquired.sumThenReset());
   }
 
-  /** Performs as many lock acquisitions in total as there are actors, with one thread per contender. */
+  /**
+   * Runs the lock contention scenario, with one thread per contender. The total number of lock acquisitions equals the
+   * actor count.
+   */
   private void contend() {
     List<ClusterLock> contenders = new ArrayList<>();
     for (int i = 0; i < options.locks; i++) {

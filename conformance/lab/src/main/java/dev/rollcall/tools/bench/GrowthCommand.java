@@ -90,7 +90,8 @@ public final class GrowthCommand extends MeasuringCommand {
     BiFunction<Integer, Consumer<String>, Growth.Result> work =
         (size, phase) -> scratch.runAndClear(empty -> new Growth(empty, options, size, phase).run());
     try (Progress progress = Workspace.progress("growth", sizes.size() + 1)) {
-      // Without a warm-up, the smallest size would include JIT compilation, and the ratios would be too low.
+      // Without a warm-up, JIT compilation would slow the smallest run, and costs would seem to grow more slowly than
+      // they do.
       runJob(progress, "warm-up", phase -> work.apply(sizes.get(0), phase));
       return runSizes(progress, sizes, "actors", work);
     }

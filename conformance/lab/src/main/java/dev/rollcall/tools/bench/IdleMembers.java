@@ -29,7 +29,10 @@ public final class IdleMembers {
 
   private IdleMembers() {}
 
-  /** Warms a cluster up for {@code time}, then measures it for as long. All other settings derive from the lease. */
+  /**
+   * Warms a cluster up for {@code time}, then measures its CPU use for the same duration. The cluster's other settings
+   * are derived from the lease duration.
+   */
   public static Result measure(int members, Duration lease, Duration time) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(lease).build();
     MemberSettings settings = MemberSettings.of(config);

@@ -21,7 +21,7 @@ public final class IdleObservers {
 
   private IdleObservers() {}
 
-  /** The total traffic of all observers ({@code calm}) during the given virtual seconds. */
+  /** The total store traffic, {@code calm}, that the observers of an idle cluster caused in the given virtual time. */
   public record Result(int observers, double seconds, Counts calm) {
     /** Returns the transactions per observer and second. */
     public double transactions() {

@@ -50,7 +50,8 @@ public final class Load {
   /**
    * The throughput and latency of one kind of step, such as heartbeats.
    *
-   * @param steps number of attempts, each including all transactions that were due together
+   * @param steps number of attempted steps; transactions that a member runs at the same scheduled time count as one
+   *     step
    * @param failed number of steps that failed because the store was not reached in time
    */
   public record Row(
@@ -139,7 +140,7 @@ public final class Load {
     Meter views = new Meter();
     Row viewReads = views.row("view read", threads.once(member -> member.readView(views)));
     progress.accept("warm-up");
-    // A member that has just joined monitors more nodes for a while.
+    // Warm up first: for a while after joining, a member monitors more nodes than in the steady state.
     Duration interval = options.interval();
     Meter ignored = new Meter();
     for (long left = options.config().failureTimeout().multipliedBy(2).dividedBy(interval); left > 0; left--) {

@@ -80,7 +80,10 @@ final class LoadMember implements MemberMetrics {
     }
   }
 
-  /** Attributes all unrecorded traffic to the heartbeat, which is always the first transaction of a driver run. */
+  /**
+   * When a heartbeat completes, attributes all store traffic since the last measurement to it. This is exact because
+   * the heartbeat is always the first transaction when the member's driver runs.
+   */
   @Override
   public void step(String action, String result, Duration took) {
     if (action.equals("SendHeartbeat")) {

@@ -93,7 +93,7 @@ public final class RecoverCommand extends MeasuringCommand {
 
   private final List<SimulationResult> failed = new ArrayList<>();
 
-  /** A history that recovered too slowly or violated safety. {@code tookMillis} is null if it never recovered. */
+  /** A simulated run that recovered too slowly or violated safety. {@code tookMillis} is null if it never recovered. */
   record Failure(
       long seed, int nodes, boolean probing, int votes, Double tookMillis, String lacked, List<String> violations,
       String repeat) {}

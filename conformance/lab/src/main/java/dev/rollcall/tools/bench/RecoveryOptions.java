@@ -12,17 +12,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The parameters of the recovery benchmark. The histories are divided evenly among all combinations of cluster size,
- * probing and votes.
+ * The parameters of the recovery benchmark. Its histories (simulated runs with random faults) are divided evenly among
+ * all combinations of cluster size, probing on or off, and vote count.
  *
- * @param votes numbers of votes needed to mark a node as failed; at least that many processes survive
- * @param seed the seed of the first history, incremented for each further one
+ * @param votes the values to test for the number of votes needed to mark a node as failed; at least that many processes
+ *     survive a run
+ * @param seed the seed of the first run, incremented for each further run
  */
 public record RecoveryOptions(
     Duration lease, Duration failureTimeout, List<Integer> nodes, List<Boolean> probing, List<Integer> votes,
     int histories, long seed) {
   private static final Duration FAULT_PERIOD = Duration.ofMinutes(1);
-  /** Rates of faults that slow recovery. Lost watches and unequal leases are omitted: they would raise the bound. */
+  /**
+   * The injection rate of each fault that slows recovery. Lost watch notifications and unequal lease durations are not
+   * injected, because they would require a higher bound on the recovery time.
+   */
   private static final Map<ScheduledAction, Double> RATES = Map.ofEntries(
       Map.entry(ScheduledAction.NODE_CRASH, 6.0), Map.entry(ScheduledAction.NODE_PAUSE, 1.0),
       Map.entry(ScheduledAction.NODE_SUSPEND, 1.0), Map.entry(ScheduledAction.CUT_STORE, 4.0),

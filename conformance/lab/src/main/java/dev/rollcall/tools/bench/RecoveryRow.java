@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recovery times for one cluster configuration and range of sizes. The times are null if no cluster recovered.
+ * Recovery times of the simulated runs with one cluster configuration and range of sizes. The times are null if no
+ * cluster recovered.
  *
- * @param limitMillis the largest recovery time limit among the histories
- * @param above number of histories that exceeded their limit, including those that never recovered
- * @param never number of histories that had not recovered when the simulation ended
- * @param unsafe number of histories that violated a safety property
+ * @param limitMillis the largest recovery time limit among the runs
+ * @param above number of runs that exceeded their limit, including those that never recovered
+ * @param never number of runs that had not recovered when the simulation ended
+ * @param unsafe number of runs that violated a safety property
  */
 public record RecoveryRow(
     int leastNodes, int mostNodes, boolean probing, int votes, int histories, Double p50Millis, Double p99Millis,
@@ -42,7 +43,10 @@ public record RecoveryRow(
     }
   }
 
-  /** Groups results by cluster size, probing and votes. If there are many sizes, adjacent ones share a row. */
+  /**
+   * Groups results into table rows by cluster size, probing setting and required failure votes. If there are many
+   * cluster sizes, adjacent sizes share a row.
+   */
   public static List<RecoveryRow> of(List<Result> results) {
     List<Integer> sizes = results.stream().map(Result::nodes).distinct().sorted().toList();
     List<Integer> allVotes = results.stream().map(Result::votes).distinct().sorted().toList();

@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
  * virtual times.
  */
 public final class Scale {
-  /** The smallest cluster in which a member, which monitors four successors, does not monitor all other members. */
+  /** The smallest cluster size at which a member does not monitor all others, given that it monitors four nodes. */
   public static final int MIN_COMPARED_SIZE = 6;
   public static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   public static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -61,7 +61,7 @@ public final class Scale {
   public record Result(
       int members, double startCpuSeconds, Counts calm, double calmSeconds, Crash crash, Counts joining,
       long bytesPerMember, long bytesShared) {
-    /** Returns a count of the idle period per member and second. */
+    /** Returns the selected traffic counter of the idle period as a rate per member per second. */
     public double perMember(ToLongFunction<Counts> count) {
       return count.applyAsLong(calm) / calmSeconds / members;
     }
@@ -151,7 +151,7 @@ public final class Scale {
     Counts joining = traffic.during(this::joinTogether);
     progress.accept("memory");
     long all = heapUsed();
-    // Make the drivers collectable. They must crash first, because the store's watches refer to them.
+    // Let the members' drivers be garbage-collected. Crash them first, because the store's watches refer to them.
     fleet.members().stream().filter(FleetMember::isRunning).forEach(FleetMember::crash);
     fleet = null;
     long ofStore = heapUsed();
@@ -169,7 +169,7 @@ public final class Scale {
     }
     passUntil("all are members", () -> fleet.members().stream().allMatch(
         m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == size));
-    // A member that has just joined monitors extra nodes for a while, so wait for the steady state.
+    // Wait for the steady state: for a while after joining, a member monitors more nodes than usual.
     pass(CONFIG.failureTimeout().multipliedBy(2));
   }
 

@@ -120,7 +120,10 @@ public final class StoreTraffic {
       return entries;
     }
 
-    /** Counts prefetched reads by repeating them against the client's cache, unless the store ignores prefetches. */
+    /**
+     * Counts prefetched keys by reading them again, which hits the client's cache. Counts nothing if the store ignores
+     * prefetches.
+     */
     @Override
     protected void prefetch(ReadView view, Consumer<ReadSet> wanted) {
       AtomicBoolean issued = new AtomicBoolean();

@@ -144,7 +144,7 @@ final class Changes {
     stopped.forEach((node, actors) -> sentences.add(node + " no longer runs " + names(actors)));
   }
 
-  /** Records a change if it happened. Nodes with the same change share one sentence. */
+  /** Records a change of one node if the condition is true. Nodes with the same change are named in one sentence. */
   private void addIf(boolean happened, Scene.Lane member, String singular, String plural) {
     if (happened) {
       nodeChanges.computeIfAbsent(plural, any -> new NodeChange(singular, new ArrayList<>()))

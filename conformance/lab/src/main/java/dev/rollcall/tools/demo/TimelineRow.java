@@ -15,7 +15,10 @@ final class TimelineRow {
       "  v7  its view number", "##  remaining lease",
       "  zzz paused     cut  no store", "2|3 reaches 2 members, misses 3");
 
-  /** The width of a member's column without its lease bar: two marks, the view number, a tag and spaces. */
+  /**
+   * The width of a member's timeline column, excluding the bar that shows its remaining lease: two status symbols, the
+   * view number, a three-character label and spaces.
+   */
   private static final int BASE_WIDTH = 11;
   private static final int TAG_WIDTH = 3;
 

@@ -46,7 +46,10 @@ public final class TimelineView {
     }
   }
 
-  /** Creates a view for a terminal of {@code width} columns. All members must have been added to the fleet. */
+  /**
+   * Creates a timeline for a terminal of {@code width} columns. The simulated cluster must already have all its
+   * members.
+   */
   public TimelineView(Fleet fleet, Store store, Theme theme, PrintStream out, Speed speed, int width) {
     this.fleet = fleet;
     this.reader = new StatusReader(store, Fleet.CLUSTER);

@@ -16,11 +16,15 @@ public sealed interface Event {
    * The process at which an event occurred.
    *
    * @param number distinguishes the processes of one node
-   * @param isExact whether nothing can happen between the member's decision and the callback, as in virtual time
-   * @param isSerial whether actor callbacks are ordered with lease callbacks
+   * @param isExact whether nothing can happen between the member's decision to invoke a callback and the callback
+   *     itself, as in virtual time
+   * @param isSerial whether actor callbacks and lease callbacks are delivered in a single common order
    */
   record Source(NodeId node, int number, boolean isExact, boolean isSerial) {
-    /** Returns whether this node is the placement's host. Together with the epoch, that identifies the process. */
+    /**
+     * Returns whether the placement names this node as its host. Comparing nodes suffices, because the node and the
+     * epoch together identify the process.
+     */
     boolean hosts(PlacementRecord placement) {
       return placement.host().filter(host -> host.node().equals(node) && !host.isReleased()).isPresent();
     }
@@ -34,15 +38,16 @@ public sealed interface Event {
   /** A method of {@link dev.rollcall.Actors} or {@link dev.rollcall.Election}. */
   enum Method {
     ACTIVATE, DEACTIVATE, PLACE, MOVE, LOCATE, CAMPAIGN, RESIGN, LEADER,
-    /** {@code whileLeading} or {@code openWhileLeading}, which have no future. */
+    /** A call of {@code whileLeading} or {@code openWhileLeading}. Unlike the other methods, these return no future. */
     SERVE
   }
 
   /**
    * The application is about to call an API method.
    *
-   * @param number identifies the call and, for {@link Method#SERVE}, its worker
-   * @param runs the epoch of the member's fence, or 0 if it had none
+   * @param number identifies the call and, for {@link Method#SERVE}, the job or service that it registers
+   * @param runs the epoch in which the member owns the actor or election according to its fence, or 0 if it has no
+   *     fence
    */
   record Called(Source source, int number, Method method, Name name, PlacementRecord stored, long runs)
       implements Event {
@@ -85,9 +90,9 @@ public sealed interface Event {
   }
 
   /**
-   * A start or stop callback begins or ends.
+   * The event that a start or stop callback begins or ends.
    *
-   * @param worker 0 for an actor; for an election, the number of the listener, service or job
+   * @param worker 0 for an actor; for an election, identifies the listener, service or job that receives the callback
    */
   record Callback(Source source, Name name, int worker, Stage stage, long epoch, PlacementRecord stored)
       implements Event {
@@ -97,7 +102,12 @@ public sealed interface Event {
     }
   }
 
-  /** @param runs the epoch of the member's fence if it was the same before and after the store read, or else 0 */
+  /**
+   * A sample of the stored placement and of the member's own view of it.
+   *
+   * @param runs the epoch in which the member owns the actor or election according to its fence; 0 if it has no fence,
+   *     or if the fence changed while the store was read
+   */
   record Seen(Source source, Name name, PlacementRecord stored, long runs) implements Event {
     @Override
     public String toString() {
@@ -106,7 +116,10 @@ public sealed interface Event {
     }
   }
 
-  /** The member may release this epoch early, because its drain may have timed out or was waived by a callback. */
+  /**
+   * The member may now release the placement of this epoch without waiting for the application to stop. Either the
+   * drain may have timed out, or a callback is itself waiting for the release.
+   */
   record Drained(Source source, Name name, long epoch) implements Event {
     @Override
     public String toString() {
@@ -127,12 +140,12 @@ public sealed interface Event {
   enum Fact {
     /** The member is configured to host no actors. */
     HOSTS_NO_ACTORS,
-    /** The member runs its actors through a factory rather than a listener. */
+    /** The application runs its actors as workers created by an actor factory, not through listener callbacks. */
     HAS_FACTORY,
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,
-    /** The lease has ended before its expiry time, or may have expired between two samples. */
+    /** The lease has ended before its expiry time, or may have expired unobserved between two checks of the clock. */
     LEASE_BROKEN,
     /** The {@code leaseLost} callback was invoked. */
     LEASE_LOST,
@@ -142,7 +155,10 @@ public sealed interface Event {
     WAITS,
     HAS_WAITED,
     ASKED_TO_LEAVE,
-    /** A leave has exceeded the drain timeout, so the member drops the claims that it could not release. */
+    /**
+     * A graceful leave has exceeded the drain timeout, so the member locally gives up the actors and elections that it
+     * could not release in the store.
+     */
     LEAVE_OVERDUE,
     /** A join has completed, and no leave was requested in the meantime. */
     JOINED,

@@ -33,7 +33,10 @@ public final class History {
     this.log = log;
   }
 
-  /** Sets the handler for safety violations. It is called when one is found, and again after each later event. */
+  /**
+   * Sets the handler for safety violations. The handler is called when a violation is found, and again after each later
+   * event.
+   */
   public synchronized void onViolation(BiConsumer<Property, String> report) {
     onViolation = report;
   }
@@ -62,7 +65,10 @@ public final class History {
     checker.violations().forEach(onViolation);
   }
 
-  /** Reads a placement, then records any lease expiry or drain timeout that allows a former host to still work. */
+  /**
+   * Reads a placement from the store. Then records all lease expiries and drain timeouts so far, because they excuse a
+   * former host that is still running the actor.
+   */
   PlacementRecord read(Name name) {
     PlacementRecord placement = store.apply(name);
     synchronized (this) {
@@ -84,12 +90,12 @@ public final class History {
     all.forEach(sampler -> known.forEach(sampler::sample));
   }
 
-  /** See {@link HistoryChecker#violations}. */
+  /** Returns the safety violations so far; see {@link HistoryChecker#violations}. */
   public synchronized Map<Property, String> violations() {
     return checker.violations();
   }
 
-  /** See {@link HistoryChecker#violationsAtRest}. */
+  /** Returns the safety and liveness violations of a quiescent cluster; see {@link HistoryChecker#violationsAtRest}. */
   public Map<Property, String> violationsAtRest() {
     sample();
     synchronized (this) {

@@ -34,7 +34,9 @@ public final class HistoryChecker {
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
   private final Map<Worker, Work> latestStarts = new HashMap<>();
-  /** The factory workers that were open when their lease expired and have not begun to close. */
+  /**
+   * The factory-created actor workers that were running when their member's lease expired, and have not begun to close.
+   */
   private final Set<Worker> expired = new LinkedHashSet<>();
   private final Set<Worker> failed = new LinkedHashSet<>();
   private final Set<Event.StartGivenUp> givenUp = new HashSet<>();
@@ -60,7 +62,7 @@ public final class HistoryChecker {
     boolean hostsActors = true;
     boolean hasFactory;
     boolean hasLease;
-    /** While the process has a lease, the latest position in the history at which it may have had none. */
+    /** The index of the latest event at which the process may have had no lease. Meaningful only while it has one. */
     int leaselessAt;
     boolean isLossReported;
     boolean isLossReportDue;
@@ -184,7 +186,10 @@ public final class HistoryChecker {
             + ", but it is " + Event.describe(placement));
   }
 
-  /** Returns whether work may outlast its placement, because its lease, drain or start has timed out. */
+  /**
+   * Returns whether the application may still be working after the placement has ended, because the lease has expired,
+   * or the drain or the start callback has timed out.
+   */
   boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
     return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch))
         || isGivenUp(source, name, epoch);

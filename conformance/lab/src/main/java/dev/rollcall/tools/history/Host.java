@@ -19,7 +19,10 @@ public record Host(
     Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
     Duration drainTimeout) {
 
-  /** Retains each election. Members hold unused ones weakly, so garbage collection could otherwise change a run. */
+  /**
+   * Keeps a strong reference to each election. Members reference unused elections weakly, so garbage collection could
+   * otherwise make a run nondeterministic.
+   */
   public Host {
     Function<String, Election> lookUp = elections;
     Map<String, Election> retained = new ConcurrentHashMap<>();
@@ -34,7 +37,7 @@ public record Host(
     return elections.apply(name.id().value());
   }
 
-  /** Returns the epoch of the member's fence for the actor or election, or 0 if it has none. */
+  /** Returns the member's fencing token (the epoch) for the actor or election, or 0 if it has none. */
   long runs(Name name) {
     return (name.isElection() ? election(name).fence() : actors.fence(name.id())).map(Fence::token).orElse(0L);
   }

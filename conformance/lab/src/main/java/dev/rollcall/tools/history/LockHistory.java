@@ -73,7 +73,10 @@ public final class LockHistory {
     return List.copyOf(open);
   }
 
-  /** Checks liveness after all holders have closed. A request may keep waiting while its member has not joined. */
+  /**
+   * Checks liveness after all locks have been released. A lock request may still be waiting if its member has not
+   * joined the cluster.
+   */
   private void atRest(HistoryChecker checker, Findings findings) {
     for (Request request : open) {
       HistoryChecker.Member member = checker.member(request.application.source());
@@ -107,7 +110,10 @@ public final class LockHistory {
       this.name = name;
     }
 
-    /** A grant may be delivered after the lock was lost, and so after a later grant at another member. */
+    /**
+     * Records and checks a grant of the lock. The notification may arrive after the lock was lost again, and therefore
+     * after another member has received a later grant.
+     */
     private void granted(Held granted, long termBefore) {
       log.accept(this + " is granted term " + granted.term());
       for (Request other : open) {

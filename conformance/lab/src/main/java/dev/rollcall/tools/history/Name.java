@@ -17,7 +17,10 @@ public record Name(boolean isElection, ActorId id) {
     return new Name(true, ActorId.of(name));
   }
 
-  /** Reads the stored placement. If its host is no longer Active, it counts as released (TLA+: {@code "due"}). */
+  /**
+   * Reads the stored placement. A placement whose host is no longer Active is returned as released (TLA+:
+   * {@code "due"}).
+   */
   public PlacementRecord read(ReadView store, Keys cluster) {
     PlacementRecord placement = new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
     return placement.host().filter(new Registry(store, cluster)::isActive).isPresent() ? placement

@@ -4,18 +4,33 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A guarantee that a member gives its application. Those that the specification has are named as there. */
+/**
+ * A guarantee that a member gives its application. A guarantee that is also in the TLA+ specification has the same name
+ * there.
+ */
 public enum Property {
-  /** An actor stays placed until its stop callback returns, unless its lease, drain or start times out. */
+  /**
+   * An actor stays assigned to its host until its stop callback returns, unless the host's lease expires, or the drain
+   * or the start callback times out.
+   */
   WORKS_ONLY_WHILE_PLACED,
-  /** A member for which {@code runs}, {@code isLeader} or {@code fence} reports ownership is the stored host. */
+  /**
+   * If {@code runs}, {@code isLeader} or {@code fence} reports that a member owns an actor or election, the store names
+   * that member as the host.
+   */
   RUNS_ONLY_WHILE_PLACED,
   STARTS_ONLY_UNDER_LEASE,
   /** Each successful start callback is followed by exactly one stop callback for the same epoch. */
   CALLBACKS_ALTERNATE,
-  /** Each start has a higher epoch, except that a factory may reopen a worker after the lease has expired. */
+  /**
+   * Each start of an actor has a higher epoch than the previous start, except that an actor factory may restart its
+   * worker in the same epoch after a lease expiry.
+   */
   EPOCHS_RISE,
-  /** A factory's workers close when the lease expires. Events have no timestamps, so this is checked at the end. */
+  /**
+   * The workers created by an actor factory are closed when the member's lease expires. Events have no timestamps, so
+   * this is checked only at the end of the run.
+   */
   STOPS_WITH_LEASE,
   FUTURES_TELL_THE_TRUTH,
   NOTHING_STARTS_AFTER_CLOSE,
@@ -25,15 +40,24 @@ public enum Property {
   FUTURES_COMPLETE,
   /** Each lease expiry is reported by {@code leaseLost}, which alternates with {@code leaseRegained}. */
   EVERY_EXPIRY_IS_REPORTED,
-  /** A lock has at most one holder with {@code isHeld}, and at each member at most one that is not closed. */
+  /**
+   * At most one handle of a lock reports {@code isHeld} in the whole cluster, and each member has at most one unclosed
+   * handle of that lock.
+   */
   SINGLE_HOLDER,
-  /** Each callback begins with a clear interrupt flag, whatever earlier callbacks have left. */
+  /** Each callback begins with the thread's interrupt flag cleared, even if an earlier callback left it set. */
   CALLBACKS_BEGIN_UNINTERRUPTED,
   /** A worker that reports a failure is eventually closed. */
   FAILED_WORKERS_CLOSE,
-  /** A worker's close reason agrees with its completion, its member's lease and the stored placement. */
+  /**
+   * The reason given for closing an actor's worker is consistent with whether the worker failed, with the member's
+   * lease, and with the stored placement.
+   */
   CLOSE_REASON_IS_TRUE,
-  /** A worker that closes for a hand-over may take a lock, and a draining member refuses locks immediately. */
+  /**
+   * An actor's worker may still acquire a lock while it is being closed for a hand-over to another member. A member
+   * that is draining refuses lock requests immediately.
+   */
   LOCKS_FOLLOW_LIFECYCLE;
 
   @Override

@@ -23,7 +23,7 @@ final class RequestChecker {
   private final Map<Integer, Request> byNumber = new LinkedHashMap<>();
   /** The requests that may change a placement, in the order of the calls. */
   private final Map<Name, List<Request>> byName = new LinkedHashMap<>();
-  /** For each actor, the position in the history of its latest failed start or worker. */
+  /** For each actor, the index of the latest event in which its start callback or its worker failed. */
   private final Map<Name, Integer> failedAt = new HashMap<>();
 
   private static final class Request {
@@ -32,7 +32,10 @@ final class RequestChecker {
     /** The call's result, or null until its future completes. */
     Answered answer;
     int answeredAt = NEVER;
-    /** Whether a start that was given up ran at the caller after the call. Further starts there fail meanwhile. */
+    /**
+     * Whether a timed-out start callback of the actor was still running on the calling member after this call. While
+     * such a callback runs, further starts of the actor on that member fail.
+     */
     boolean meetsHungStart;
 
     Request(Called call, int calledAt) {
@@ -85,7 +88,7 @@ final class RequestChecker {
     }
   }
 
-  /** Checks a result against the store, which may be newer than the result but never older. */
+  /** Checks an API call's result against the stored placement, which may be newer than the result but never older. */
   private boolean matchesStore(Request request) {
     Called call = request.call;
     Answered answer = request.answer;
@@ -113,7 +116,8 @@ final class RequestChecker {
     for (Request request : byNumber.values()) {
       Source source = request.call.source();
       Name name = request.call.name();
-      // A campaign may stay pending while another member leads or this one has not joined.
+      // A campaign may stay pending while another member is the leader, or while the candidate has not joined the
+      // cluster.
       boolean mayWait = request.is(Method.SERVE)
           || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
       findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
@@ -158,7 +162,10 @@ final class RequestChecker {
         Property.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
   }
 
-  /** Returns whether the earlier request cannot take effect after the last. A member keeps its own in order. */
+  /**
+   * Returns whether the earlier request is certain not to take effect after the last request. Requests made on the same
+   * member take effect in call order.
+   */
   private static boolean precedes(Request earlier, Request last) {
     return earlier.isOf(last.call.source()) ? earlier.is(Outcome.GRANTED) || earlier.is(Method.ACTIVATE)
         : earlier.is(Outcome.GRANTED) && earlier.answeredAt < last.calledAt;

@@ -7,7 +7,8 @@ interface Chooser {
 
   /**
    * A point at which a run can continue in several ways. Option 0 is the default: run the oldest task, with no fault or
-   * call. It is followed by the application calls, the delays (shortest first), and then faults and other tasks.
+   * application call. The other options are numbered in this order: application calls, delays (shortest first), and
+   * then faults and other tasks.
    *
    * @param calls the number of options that are application calls
    * @param delays the number of options that advance time

@@ -52,7 +52,10 @@ final class Interleaving {
   private static final Duration STEP = Duration.ofSeconds(2);
   private static final Duration QUIESCENCE_TIMEOUT = Duration.ofMinutes(3);
   private static final int MAX_TRIES = 2;
-  /** Index of the initial state with a free lock. In the next, n1 holds it and n2 waits; the last is the reverse. */
+  /**
+   * The index of the initial state in which the lock is free. At the next index, n1 holds the lock and n2 waits; at the
+   * index after that, n2 holds it and n1 waits.
+   */
   private static final int FREE_LOCK = 6;
   private static final String LOOP = "member's thread";
   private static final String TIMER = "timer";
@@ -179,7 +182,10 @@ final class Interleaving {
     scheduler.offerDelay("n1 pauses until it is failed", CONFIG.failureTimeout().plus(lease), isOwn);
   }
 
-  /** Runs until two consecutive checks, further apart than any backoff, find no pending work. Returns violations. */
+  /**
+   * Runs the cluster until two consecutive liveness checks pass, spaced further apart than any retry backoff. Returns
+   * the violations if safety is violated or time runs out first.
+   */
   private Map<Property, String> quiesce() {
     boolean wasQuiescent = history.violationsAtRest().isEmpty();
     for (long left = QUIESCENCE_TIMEOUT.dividedBy(STEP); left > 0 && history.violations().isEmpty(); left--) {

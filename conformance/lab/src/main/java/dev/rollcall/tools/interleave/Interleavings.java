@@ -68,9 +68,11 @@ public final class Interleavings {
   }
 
   /**
-   * Runs every interleaving within these bounds.
+   * Runs every interleaving with at most the given numbers of application calls and of deviations from the default
+   * schedule.
    *
-   * @param stalls how many of the deviations may outlast the lease or the drain timeout; such runs take the longest
+   * @param stalls how many deviations may be delays longer than the lease or the drain timeout; such runs are the
+   *     slowest
    */
   public void exhaust(int calls, int deviations, int stalls) {
     exhaust(List.of(), calls, deviations, stalls);
@@ -93,12 +95,18 @@ public final class Interleavings {
     }
   }
 
-  /** Runs one random interleaving, which may have more calls and deviations than an exhaustive search can cover. */
+  /**
+   * Runs one random interleaving. It may have more application calls, and more deviations from the default schedule,
+   * than an exhaustive search can cover.
+   */
   public void sample(long seed) {
     run(new RandomChooser(new SplittableRandom(seed)));
   }
 
-  /** Chooses from a random subset of calls and delays, because {@code close} and long pauses would hide most races. */
+  /**
+   * Chooses randomly, but limits each run to a random subset of the calls and delays. If {@code close} and long pauses
+   * were always available, they would hide most races.
+   */
   private static final class RandomChooser implements Chooser {
     private final SplittableRandom random;
     private final int rarity;
@@ -154,7 +162,10 @@ public final class Interleavings {
     return new Replay(choices, interleaving.lines(), violations);
   }
 
-  /** Minimizes a failing run by removing choices. Later choices may have to shift to reach the same choice points. */
+  /**
+   * Minimizes a failing run by removing non-default choices. A removal can change the number of choice points, so the
+   * later choices are also tried at shifted positions.
+   */
   private Choices shrink(Choices failing, Property property) {
     Choices smallest = failing;
     for (int at = smallest.options().size() - 1; at > 0; at--) {
@@ -170,7 +181,10 @@ public final class Interleavings {
     return smallest;
   }
 
-  /** Returns candidates that omit the choice at the given index and increasingly many of the defaults around it. */
+  /**
+   * Returns shrinking candidates: choice lists without the choice at the given index, and with progressively fewer of
+   * the adjacent default choices.
+   */
   private static Stream<Choices> without(List<Integer> options, int at) {
     int from = at;
     while (from > 1 && options.get(from - 1) == 0) {

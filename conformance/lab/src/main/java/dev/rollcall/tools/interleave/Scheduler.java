@@ -18,7 +18,10 @@ import java.util.function.Supplier;
  * tasks always finish in reverse order of starting. Not thread-safe.
  */
 final class Scheduler {
-  /** Timers that fire within this time after a choice are still explored. The value covers the longest backoff. */
+  /**
+   * How far virtual time is explored after a choice: timers that fire within this time are still interleaved. It is
+   * long enough for the longest retry backoff.
+   */
   private static final Duration HORIZON = Duration.ofMillis(1100);
   /** The virtual duration of one loop iteration, so that time advances even if a loop never waits. */
   private static final long TICK_NANOS = 1_000;
@@ -95,7 +98,7 @@ final class Scheduler {
     calls.add(new Option(text, call));
   }
 
-  /** Adds a delay, during which the matching tasks are stalled, to the options of every choice point. */
+  /** Adds an option to every choice point: advance time by the given delay while the matching tasks are stalled. */
   void offerDelay(String text, Duration time, Predicate<Task> isStalled) {
     delays.add(new Option(text, () -> pass(time, isStalled)));
   }

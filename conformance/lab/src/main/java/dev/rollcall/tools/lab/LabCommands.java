@@ -16,7 +16,7 @@ import dev.rollcall.tools.simulate.SimulateCommand;
 import java.util.List;
 import java.util.Optional;
 
-/** The commands of the demo, the benchmarks, the simulator and the interleaver. */
+/** The subcommands for the demo, the benchmarks, the simulator and the exploration of thread interleavings. */
 public final class LabCommands implements CommandSet {
   @Override
   public List<Class<?>> commands() {

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects hashes of the ClusterMembership states that a fleet visits, sampled each time a member has run. A hash
- * ignores node names, and records only whether terms and view numbers are current, so that states are comparable across
- * runs. Not thread-safe.
+ * Collects hashes of the ClusterMembership states that a simulated cluster visits, sampled after each run of a member's
+ * event loop. So that states are comparable across simulations, a hash ignores node names, and includes only whether
+ * each term and view number is current, not its value. Not thread-safe.
  */
 final class AbstractStates {
   private final Fleet fleet;
@@ -62,7 +62,10 @@ final class AbstractStates {
     return mix(hash, Arrays.hashCode(flags));
   }
 
-  /** Extends a process's local hash with its view, the nodes that suspect it, and its silent or partitioned peers. */
+  /**
+   * Combines the hash of a process's own state with the hashes of its peers: those in its view, those that suspect it,
+   * those whose heartbeats it has seen time out, and those partitioned from it.
+   */
   private long hashWithPeers(FleetMember member, Registry registry, Map<NodeId, Long> byNode) {
     long hash = byNode.get(member.node());
     hash = mix(hash, sum(member.process().view().members(), byNode));

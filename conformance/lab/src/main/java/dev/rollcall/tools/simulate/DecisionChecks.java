@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a node makes membership decisions only with a quorum, and marks nodes as failed only with enough votes.
- * The checks use long-lasting partitions and the store's contents around each commit. Not thread-safe.
+ * Checks that a node makes membership decisions only while it can reach a quorum, and marks nodes as failed only with
+ * enough votes. Only partitions that have lasted long enough to be detected count. Each decision is judged by the
+ * store's contents just before and after its commit. Not thread-safe.
  */
 final class DecisionChecks {
   private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");
@@ -59,7 +60,7 @@ final class DecisionChecks {
     }
   }
 
-  /** A peer counts as reachable until a probe of it has failed, so a new process reaches all peers. */
+  /** A peer counts as reachable until a probe to it has failed, so all peers of a new process count as reachable. */
   private boolean reaches(FleetMember member, NodeId other) {
     return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other);
   }

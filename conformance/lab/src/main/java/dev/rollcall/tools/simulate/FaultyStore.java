@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
-  /** The longest delay of a late commit. */
+  /** The longest time for which a commit stays in flight after it has returned an unknown outcome. */
   private static final long MAX_COMMIT_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final Fleet fleet;
@@ -95,7 +95,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
         ? new FaultyTransaction(transaction, deadline) : transaction;
   }
 
-  /** Returns the link's current latency. A late commit has already been delayed, so it gets none. */
+  /** Returns the current latency to the store. It is zero while applying a commit that a fault has already delayed. */
   private Latency latency() {
     return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
         : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
@@ -106,7 +106,10 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return fleet.time().nowNanos();
   }
 
-  /** Also snapshots the store, because a commit is applied alone between the sleeps for its request and reply. */
+  /**
+   * Sleeps, and snapshots the store before and after. A commit is applied between two sleeps (the latencies of its
+   * request and its reply) while nothing else runs, so the snapshots isolate its effect.
+   */
   @Override
   public void sleep(long nanos) {
     Change own = new Change(atWakeUp, fleet.store().snapshot());
@@ -125,7 +128,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return watches;
   }
 
-  /** Returns the effect of the latest commit, or null unless that commit is known to have written. */
+  /** Returns the store's contents before and after the latest commit, or null if it is not known to have written. */
   Change committed() {
     return committed;
   }

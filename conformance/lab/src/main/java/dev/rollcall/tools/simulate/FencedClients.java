@@ -20,8 +20,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Makes fenced writes to one register per primary role, actor and election. Each process uses the fences from its
- * previous round, so some writes arrive after another process has taken over. Not thread-safe.
+ * Simulates clients that make fenced writes to registers: one for the primary role, and one for each actor and
+ * election. Each process writes with the fencing tokens that it obtained in its previous iteration, so some writes
+ * arrive after another process has taken over. Not thread-safe.
  */
 final class FencedClients {
   private static final String PRIMARY = "primary";

@@ -67,7 +67,7 @@ public final class Fleet {
     return new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   }
 
-  /** Creates a fleet whose members access the store directly. */
+  /** Creates a simulated cluster whose members access the store without a custom wrapper. */
   public Fleet(MemoryStore store, MembershipConfig config, MemberSettings settings, Listener listener, long seed) {
     this(store, UnaryOperator.identity(), config, settings, listener, seed);
   }
@@ -85,7 +85,7 @@ public final class Fleet {
     this(new VirtualTime(), store, wrapper.apply(store), config, settings, listener, seed);
   }
 
-  /** Creates a fleet that shares its virtual clock with the caller. */
+  /** Creates a simulated cluster that shares its virtual clock with the caller. */
   Fleet(
       VirtualTime time, MemoryStore store, Store wrappedStore, MembershipConfig config, MemberSettings settings,
       Listener listener, long seed) {
@@ -154,7 +154,10 @@ public final class Fleet {
     return elections;
   }
 
-  /** Gives each process started from now on an application and simulated threads. Requires the current build. */
+  /**
+   * Makes each process started from now on run a simulated application on simulated threads. Not supported for
+   * processes that run an earlier release.
+   */
   void runApplications(long seed) {
     applications = Optional.of(new FleetApplications(this, seed));
   }
@@ -280,7 +283,7 @@ public final class Fleet {
         .stream().filter(node -> !byNode.get(node).isRunning()).count();
   }
 
-  /** Registers an action to be called each time a member has run. */
+  /** Registers an action to be called after each run of any member's event loop. */
   public void afterEachRun(Runnable action) {
     afterEachRun.add(action);
   }
@@ -313,7 +316,7 @@ public final class Fleet {
     useBuilds((node, time) -> others);
   }
 
-  /** Sets the function that chooses each new process's build, given its node and its start time. */
+  /** Sets the function that chooses which Rollcall version a new process runs, given its node and start time. */
   void useBuilds(BiFunction<NodeId, Duration, MemberBuild> nodesBuilds) {
     builds = nodesBuilds;
   }

@@ -32,15 +32,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
 /**
- * Drives the applications of a fleet's processes: makes random API calls, injects faults into callbacks, and records
- * the history that the applications observe. Not thread-safe.
+ * Simulates the application code on each process of a simulated cluster: makes random API calls, injects faults into
+ * callbacks, and records the history that the applications observe. Not thread-safe.
  */
 final class FleetApplications {
-  /** The scheduled actions that require processes to run applications. */
+  /** The schedule actions that work only if each process runs a simulated application. */
   static final Set<ScheduledAction> ACTIONS = Collections.unmodifiableSet(
       EnumSet.range(ScheduledAction.CALL_API, ScheduledAction.HEAL_CALLBACKS));
 
-  /** Few names are used, so that calls collide. The elections are separate from those of {@link FleetElections}. */
+  /**
+   * There are only a few actors, elections and locks, so that random API calls contend for them. These elections are
+   * separate from those of {@link FleetElections}.
+   */
   private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
   private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
   private static final List<Method> ON_ACTORS = List.of(Method.ACTIVATE, Method.ACTIVATE, Method.DEACTIVATE,
@@ -52,7 +55,10 @@ final class FleetApplications {
   private static final long MAX_HOLD_NANOS = Duration.ofSeconds(30).toNanos();
   private static final int BATCH = 12;
   private static final long MAX_GAP_NANOS = Duration.ofSeconds(2).toNanos();
-  /** Rate-limits calls from callbacks. They cause more callbacks, which could keep virtual time from advancing. */
+  /**
+   * The minimum interval between API calls made from callbacks. Such calls trigger more callbacks, so without a limit
+   * virtual time might never advance.
+   */
   private static final long REENTRY_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Fleet fleet;
@@ -96,7 +102,10 @@ final class FleetApplications {
     };
   }
 
-  /** Records that a member was closed. Sometimes closes it again and calls it afterwards, as applications may. */
+  /**
+   * Records that a member was closed. Sometimes closes it a second time and then calls its API, as a real application
+   * might.
+   */
   void closed(SimulatedProcess process) {
     process.application().closed();
     if (random.nextInt(4) == 0) {
@@ -111,7 +120,7 @@ final class FleetApplications {
         (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
   }
 
-  /** Injects the entry's fault into the node's callbacks from now on. */
+  /** Injects the fault that the schedule entry describes into the node's callbacks from now on. */
   void inject(FleetMember member, Entry fault) {
     faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
     if (fault.action() == ScheduledAction.FAIL_WORKERS) {
@@ -153,7 +162,10 @@ final class FleetApplications {
     }
   }
 
-  /** The delays span four orders of magnitude, so that they race with round trips as well as with leases. */
+  /**
+   * Runs the task after a random delay. The delays span four orders of magnitude, so that tasks race both with store
+   * round trips and with lease expiries.
+   */
   private void afterRandomDelay(SimulatedProcess process, Runnable task) {
     long delay = isHealed ? 0 : random.nextLong(MAX_HOLD_NANOS >> random.nextInt(14));
     fleet.time().at(fleet.time().nowNanos() + delay, () -> process.inBackground(task));
@@ -163,7 +175,10 @@ final class FleetApplications {
     return locks.open().size();
   }
 
-  /** Makes random API calls at a process. Half of them immediately follow the previous call, on the same name. */
+  /**
+   * Makes random API calls at a process. Half of the calls follow the previous one immediately, and target the same
+   * actor or election.
+   */
   void call(SimulatedProcess process, int count) {
     Name name = pick(random.nextBoolean() ? ACTORS : ELECTIONS);
     for (int left = count; left > 0 && !isHealed && !process.isEnded(); left--) {
@@ -194,7 +209,10 @@ final class FleetApplications {
     }
   }
 
-  /** Checks that the other getters agree with the member's fence, because the history records only fences. */
+  /**
+   * Checks that getters such as isLeader() and runs() agree with whether the member has a fencing token. The recorded
+   * history contains only the tokens, so it does not cover those getters.
+   */
   private void read(MemberBuild.Driver driver, Name name) {
     Actors actors = driver.actors();
     Election election = driver.election(name.id().value());
@@ -243,11 +261,11 @@ final class FleetApplications {
     if (slow != null) {
       fleet.countFault(ScheduledAction.SLOW_CALLBACKS);
       sleep(process, random.nextLong(slow.time().toNanos()));
-      // Poll health, as a monitor would, while the callback is still blocked.
+      // Query the member's health while the callback is still blocked, as a monitoring system might.
       process.driver().health();
     }
     if (shouldInject(own.get(ScheduledAction.FAIL_CALLBACKS))) {
-      // Poll health, as a monitor would, before the member has released the failed actor.
+      // Query the member's health before it has released the failed actor, as a monitoring system might.
       process.inBackground(process.driver()::health);
       throw new Application.Failure();
     }
@@ -261,9 +279,10 @@ final class FleetApplications {
     return worker;
   }
 
-  /** Implements the drain hook of a leaving process, which keeps calling its member for a while. */
+  /** Implements the application's drain hook for a graceful leave. The hook keeps making API calls for a while. */
   CompletableFuture<Void> drain(SimulatedProcess process) {
-    // The hook may be delivered after the drain has timed out, or after the application has asked to join again.
+    // The drain hook may run after the drain has timed out, or after the application has asked to rejoin. Expect a lock
+    // request to be refused only if the member is still leaving.
     if (process.driver().state() == NodeState.LEAVING && process.member().isAskedToLeave()) {
       checkRefusal(process, requestLock(process), true);
     }
@@ -278,7 +297,7 @@ final class FleetApplications {
     return locks.request(process.application(), process.driver().lock(pick(LOCKS)), false, LockHistory.Request::end);
   }
 
-  /** Checks whether the member refuses a new lock request before any virtual time has passed. */
+  /** Records a violation unless the member immediately refuses the lock request exactly when that is expected. */
   private void checkRefusal(SimulatedProcess process, LockHistory.Request request, boolean expectsRefusal) {
     fleet.time().at(fleet.time().nowNanos() + 1, () -> {
       if (!process.isEnded() && !process.member().isStopped() && request.isRefused() != expectsRefusal) {
@@ -288,7 +307,10 @@ final class FleetApplications {
     });
   }
 
-  /** A worker that may fail after it has started, and that waits for a lock when it closes for a hand-over. */
+  /**
+   * An actor's worker that may fail after it has started. When it is closed because its actor is being handed over, it
+   * first waits for a lock.
+   */
   private final class Worker implements ActorWorker {
     private final SimulatedProcess process;
     private final Name name;
@@ -311,7 +333,7 @@ final class FleetApplications {
       }
     }
 
-    /** Reports a failure even after the worker was closed, which the member must ignore. */
+    /** Fails the worker, even if it is already closed. The member must ignore the failure of a closed worker. */
     private void fail() {
       if (!isHealed) {
         if (workers.remove(this)) {
@@ -335,7 +357,7 @@ final class FleetApplications {
         LockHistory.Request request = requestLock(process);
         sleep(process, 1);
         if (request.isRefused() && fleet.time().nowNanos() == began + 1) {
-          // A leave that begins at this instant fails all waiters once, but must serve the next request.
+          // The member may have just begun to leave, which fails all pending lock requests. It must not refuse a retry.
           request = requestLock(process);
           checkRefusal(process, request, false);
         }

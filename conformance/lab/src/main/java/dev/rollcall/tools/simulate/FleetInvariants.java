@@ -23,8 +23,9 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
- * Checks the specification's safety properties each time a member of the fleet has run. Earlier views, terms and epochs
- * are remembered, so that conflicts between states at different times are found too. Not thread-safe.
+ * Checks the specification's safety properties on a simulated cluster, after each run of a member's event loop. Earlier
+ * views, terms and epochs are remembered, so that conflicts between states at different times are found too. Not
+ * thread-safe.
  */
 public final class FleetInvariants {
   /** A safety property. It has the same name as in the specification, if it appears there. */
@@ -75,7 +76,7 @@ public final class FleetInvariants {
   private Registry registry;
   private Placements placements;
 
-  /** Starts checking the given fleet. */
+  /** Starts checking the safety properties on the given simulated cluster. */
   public FleetInvariants(Fleet fleet) {
     this.fleet = fleet;
     fleet.afterEachRun(this::check);
@@ -96,7 +97,10 @@ public final class FleetInvariants {
     return broken.getOrDefault(property, 0L);
   }
 
-  /** Returns how often the property was evaluated: once per state, or per process, actor or primary in a state. */
+  /**
+   * Returns how often the property was evaluated. Depending on the property, that happens once per state, or once for
+   * each process, actor or primary in a state.
+   */
   public long evaluations(Property property) {
     return evaluations.getOrDefault(property, 0L);
   }
@@ -110,7 +114,7 @@ public final class FleetInvariants {
     checked++;
     boolean changed = contents != fleet.store().snapshot();
     if (changed) {
-      // Cache the decoded records until the store changes, because most runs of a member only read.
+      // Cache the decoded records until the store changes, because most runs of a member's event loop write nothing.
       contents = fleet.store().snapshot();
       registry = new Registry(contents, fleet.keys());
       placements = new Placements(contents, fleet.keys());
@@ -131,7 +135,7 @@ public final class FleetInvariants {
     try {
       check.run();
     } catch (DamagedValueException e) {
-      // Damaged data is not a violation of the property.
+      // Skip the check: an unreadable stored value does not mean that the property is violated.
     }
   }
 
@@ -184,7 +188,7 @@ public final class FleetInvariants {
 
   private void checkProcess(ObservedProcess process) {
     consistent(process.state().view(), process.name());
-    // A check whose premise is false does not count as an evaluation of its property.
+    // Check a property only where its premise holds, so that vacuous checks are not counted as evaluations.
     if (process.hasValidLease()) {
       unlessDamaged(() -> require(Property.FAILED_MEANS_LEASE_OVER,
           ProductionInvariants.failedMeansLeaseOver(process, registry)));

@@ -143,7 +143,7 @@ public final class FleetMember {
 
   public void resume() {
     paused = false;
-    // Keep a reference, because the process may be killed while it resumes.
+    // Copy the field, because the process may be killed while it resumes.
     SimulatedProcess resumed = process;
     resumed.resume();
     resumed.wake();

@@ -40,7 +40,7 @@ final class FleetTrace {
     fleet.afterEachRun(() -> sample(false));
   }
 
-  /** Records a state for a fault or request, even if no variable has changed. */
+  /** Adds a trace state for a scheduled fault or request, even if no variable has changed. */
   void record(Entry entry) {
     add(entry.action().toString(), entry.nodes());
     sample(true);
@@ -98,8 +98,8 @@ final class FleetTrace {
   }
 
   /**
-   * Returns a TLA+ function over processes, which are named after their nodes. As in the specification, a node's second
-   * concurrent process gets a letter as a suffix.
+   * Returns a TLA+ function from process names to values. A process is named after its node. As in the specification, a
+   * second process of the same node gets a letter suffix, such as n1b.
    */
   private Value byProcess(Function<FleetMember, Value> value) {
     Map<String, Value> values = new HashMap<>();

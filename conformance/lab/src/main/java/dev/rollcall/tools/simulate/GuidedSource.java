@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
  * in four is generated from scratch. Not thread-safe.
  */
 public final class GuidedSource {
-  /** The corpus size. The oldest schedules are evicted, because early runs find new states too easily. */
+  /**
+   * The maximum number of schedules kept for mutation. The oldest is evicted, whatever its score, because early runs
+   * score high merely because few states have been seen yet.
+   */
   private static final int MAX_CORPUS_SIZE = 24;
   private static final int MAX_MUTATIONS = 6;
   private static final int MAX_ENTRIES = 400;
@@ -85,7 +88,7 @@ public final class GuidedSource {
     return nodes.size() == 1 ? List.of(NodeId.of("n" + (1 + random.nextInt(5)))) : nodes;
   }
 
-  /** Adds the run's schedule to the corpus if it reached new states. */
+  /** Keeps the run's schedule for later mutation if it reached states that no earlier run did. */
   public void ran(SimulationResult result) {
     int before = states.size();
     states.addAll(result.states());

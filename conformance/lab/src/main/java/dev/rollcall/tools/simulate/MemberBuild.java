@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface MemberBuild {
 
-  /** Creates the driver of a new process. */
+  /** Creates the driver (the member's event loop) for a new simulated process. */
   Driver start(NodeContext context, MemberSettings settings, MemberEnvironment environment);
 
   /** The methods of {@link MemberDriver} that the simulator calls, independent of the build. */

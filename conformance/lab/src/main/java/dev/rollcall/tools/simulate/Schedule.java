@@ -125,7 +125,7 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
     return beyond;
   }
 
-  /** Returns the highest node number among the initial nodes and those that entries mention. */
+  /** Returns the highest node number (3 for n3) among the initial nodes and the nodes named in schedule entries. */
   int highestNode() {
     return entries.stream().flatMap(entry -> Stream.concat(entry.nodes().stream(),
         entry.argument() instanceof List<?> ? entry.peers().stream() : Stream.empty()))

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * immediately, later or never. Immutable and thread-safe.
  */
 public final class ScheduleGenerator {
-  /** The default relative frequency of each fault and request. Actions that only end faults have none. */
+  /** The default relative frequency of each fault and request. Actions that only end a fault are not listed. */
   public static final Map<ScheduledAction, Double> RATES = Stream.of(ScheduledAction.values())
       .filter(action -> action.rate() > 0)
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
@@ -39,7 +39,10 @@ public final class ScheduleGenerator {
   /** The actions that random schedules contain only if they are explicitly given a rate. */
   public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN);
 
-  /** The rates of application actions. They are drawn last, so that they do not change a seed's other faults. */
+  /**
+   * The relative frequencies of API calls and callback faults. These are generated last, so that enabling them does not
+   * change the other faults that a seed produces.
+   */
   private static final Map<ScheduledAction, Double> APPLICATION_RATES = Map.of(ScheduledAction.CALL_API, 5.0,
       ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0,
       ScheduledAction.HANG_STARTS, 1.0, ScheduledAction.FAIL_WORKERS, 1.0);
@@ -100,7 +103,7 @@ public final class ScheduleGenerator {
         .map(roundTrip -> new Latency(roundTrip, readVersion)).toList());
   }
 
-  /** Returns the entries of one random fault that begins at the given time. */
+  /** Returns the schedule entries for one random fault that begins at the given time. */
   List<Entry> randomFault(SplittableRandom random, Duration near) {
     Draw draw = new Draw(random.nextLong());
     draw.fault(near, rates.isEmpty() || (!applicationRates.isEmpty() && random.nextInt(4) == 0) ? applicationRates
@@ -130,7 +133,10 @@ public final class ScheduleGenerator {
       return latest;
     }
 
-    /** Draws a time for API calls. Half are just before one of the given faults, which then hits calls in flight. */
+    /**
+     * Picks a random time for API calls. In half of the cases it lies just before one of the given faults, so that the
+     * fault hits calls in flight.
+     */
     Duration near(List<Entry> others) {
       if (others.isEmpty() || random.nextBoolean()) {
         return time(lasts);
@@ -143,7 +149,7 @@ public final class ScheduleGenerator {
       return Duration.ofMillis(random.nextLong(Math.max(1, max.toMillis())));
     }
 
-    /** Draws a fault's end time. Most faults are shorter than a lease or longer than the failure timeout. */
+    /** Picks a random end time for a fault. Most faults last less than a lease or more than the failure timeout. */
     private Duration later(Duration at) {
       int[] seconds = {1, 10, 20, 60};
       return at.plus(upTo(Duration.ofSeconds(seconds[random.nextInt(seconds.length)])));
@@ -186,7 +192,10 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Adds a campaign. One in three is followed by a resignation, and half of those by another campaign. */
+    /**
+     * Schedules the nodes to campaign in a random election. With probability 1/3 they later resign, and then with
+     * probability 1/2 they campaign again.
+     */
     private void campaign(Duration at, List<NodeId> of) {
       ActorId election = ActorId.of("election" + (1 + random.nextInt(3)));
       add(at, ScheduledAction.CAMPAIGN, of, election);
@@ -250,7 +259,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Adds a final mass crash with a random number of survivors, so that few nodes may have to detect many. */
+    /** Ends the schedule by crashing a random number of nodes, so a few survivors may have to detect many failures. */
     private void lastCrash() {
       List<NodeId> of = new ArrayList<>(current);
       for (int survivors = random.nextInt(current.size()); survivors > 0; survivors--) {

@@ -17,7 +17,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Applies the entries of a schedule to a fleet. An entry that does not apply is ignored. Not thread-safe. */
+/**
+ * Applies the faults and requests of a schedule to a simulated cluster. One that is impossible in the current state,
+ * such as crashing a node that is already down, is ignored. Not thread-safe.
+ */
 public final class ScheduleSteps {
   private final Fleet fleet;
 
@@ -27,7 +30,7 @@ public final class ScheduleSteps {
     fleet.trackWatches();
   }
 
-  /** Applies the entry, and returns whether it affected any node. */
+  /** Applies the schedule entry, and returns whether it affected any node. */
   public boolean apply(Entry entry) {
     return switch (entry.action()) {
       case NODE_START -> each(entry, member -> !member.isRunning(), member -> start(member, entry.time()));
@@ -76,7 +79,10 @@ public final class ScheduleSteps {
     return fleet.applications().orElseThrow(() -> new IllegalStateException("this fleet has no applications"));
   }
 
-  /** Makes an actor request, through the process's application if it has one, so that the history records it. */
+  /**
+   * Makes an actor API call. If the process runs a simulated application, the call goes through that application, so
+   * that it appears in the recorded history.
+   */
   private static void call(FleetMember member, Method method, Entry entry, BiConsumer<Actors, ActorId> direct) {
     Application application = member.simulated().application();
     member.request(application == null ? () -> direct.accept(member.driver().actors(), entry.actor())
@@ -91,7 +97,7 @@ public final class ScheduleSteps {
     }
   }
 
-  /** Ends all faults. Crashed nodes stay down, and a node with two processes loses the older one. */
+  /** Ends all faults. Crashed nodes stay down. If two processes run under one node id, the older one is killed. */
   public void healAll() {
     for (FleetMember member : List.copyOf(fleet.members())) {
       if (member.isRunning() && fleet.member(member.node()) != member) {

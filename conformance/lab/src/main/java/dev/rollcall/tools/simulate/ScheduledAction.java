@@ -80,7 +80,10 @@ public enum ScheduledAction {
     return Optional.ofNullable(argument);
   }
 
-  /** Returns whether the entry only arms a fault, which is counted when it hits a store call or a callback. */
+  /**
+   * Returns whether the schedule entry only enables a fault. Such a fault is counted each time it affects a store call
+   * or a callback, not when the entry is applied.
+   */
   boolean isCountedOnInjection(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS || this == HANG_STARTS
         || (this == NODE_PAUSE && entry.argument() != null);
@@ -95,14 +98,14 @@ public enum ScheduledAction {
   enum Argument {
     /** The lease duration of the started processes; optional. */
     LEASE("a duration from PT0.1S to PT1H", true, json -> duration(json, Duration.ofMillis(100), Duration.ofHours(1))),
-    /** The store call before which the process pauses, counted from 1; optional. */
+    /** An optional number n, which makes the process pause just before its n-th store call from now. */
     CALL("a whole number from 1 to 1000", true, json -> (int) number(json, 1, 1000)),
     /** The maximum delay of a store call, or the delay of a read version. */
     LATENCY("a duration from PT0.001S to PT1M", false,
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The maximum duration of a slow callback, or the duration of a hung start. */
+    /** The maximum duration of a slow callback, or the time for which starting an actor hangs. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),

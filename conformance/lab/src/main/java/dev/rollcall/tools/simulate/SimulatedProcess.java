@@ -29,14 +29,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Runs one process's production driver in virtual time. The driver handles one request at a time and queues the rest.
- * Without an application, executors run tasks inline. With one, tasks and the timer are scheduled separately and
- * interleave like threads. Not thread-safe.
+ * Runs the production driver (the member's event loop) of one process in virtual time. The driver handles one request
+ * at a time and queues the rest. If the process has no simulated application, its executors run tasks inline.
+ * Otherwise, tasks and the timer are scheduled separately and interleave like threads. Not thread-safe.
  */
 final class SimulatedProcess {
   /** The maximum number of attempts for an application's request. */
   private static final int MAX_ATTEMPTS = 4;
-  /** Half of the applications set this start timeout. The others have the documented default of six leases. */
+  /**
+   * The actor start timeout in half of the simulated applications. The others use the documented default of six lease
+   * durations.
+   */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
   private static final int DEFAULT_START_LEASES = 6;
 
@@ -45,7 +48,7 @@ final class SimulatedProcess {
   private final FaultyStore store;
   private final MemberBuild.Driver driver;
   private final Queue<Runnable> requests = new ArrayDeque<>();
-  /** The process's application, or null if the fleet runs none. */
+  /** The simulated application on this process, or null if the simulation has no applications. */
   private final Application application;
   /** The tasks that became due while the process was paused or suspended. */
   private final List<Runnable> stalled = new ArrayList<>();
@@ -107,7 +110,8 @@ final class SimulatedProcess {
           tries -> tries < MAX_ATTEMPTS, fleet.probes(member), new LeastLoaded(), true,
           () -> applications().drain(this), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
-    // With latency, run requests in the background. Inline, they would block the driver, unlike in production.
+    // If store calls have latency, run requests in the background. Running them inline would block the member's event
+    // loop, which does not happen in production.
     Executor workers = task -> (member.latency.equals(Latency.NONE) ? (Executor) Runnable::run : threads).execute(task);
     return new MemberEnvironment(hasListener ? recorder : MembershipListener.SILENT, hasListener
         ? recorder : ActorListener.SILENT,
@@ -116,7 +120,7 @@ final class SimulatedProcess {
         random::nextDouble, this::wake);
   }
 
-  /** Returns the fleet's metrics if it has any, or else metrics that report each performed step to the fleet. */
+  /** Returns the metrics configured for the simulated cluster, or else ones that report each performed step to it. */
   private MemberMetrics metrics() {
     return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
       @Override
@@ -139,7 +143,7 @@ final class SimulatedProcess {
     return driver;
   }
 
-  /** Returns the process's application, or null if the fleet runs none. */
+  /** Returns the simulated application on this process, or null if the simulation has no applications. */
   Application application() {
     return application;
   }
@@ -247,7 +251,7 @@ final class SimulatedProcess {
     long wait = driver.run();
     sampleClocks();
     fleet.onRun();
-    // If the process was woken during this run, its next run is already scheduled.
+    // Schedule the next run of the event loop, unless a wake-up during this run has already done so.
     if (generation == runGeneration && wait != Long.MAX_VALUE) {
       runAt(member.clock().virtualTimeOf(member.clock().nanos() + wait));
     }
@@ -283,7 +287,7 @@ final class SimulatedProcess {
     }
   }
 
-  /** Closes the driver. To the application, a crash looks like {@code close} during a store outage. */
+  /** Closes the member. The application sees a simulated crash as if {@code close} was called in a store outage. */
   private void close() {
     driver.close();
     fleet.applications().ifPresent(all -> all.closed(this));

@@ -36,7 +36,7 @@ import java.util.TreeMap;
 public final class Simulation {
   private static final Duration JOURNAL_RETENTION = Duration.ofDays(1);
 
-  /** The number of invariant checks between two runs of the doctor on the store. */
+  /** The store's consistency check (the doctor) runs once per this many invariant checks. */
   private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
   private static final int MOVE_TRIPS = 40;
@@ -61,7 +61,10 @@ public final class Simulation {
   private int idle;
   private Duration healedAt;
   private Duration recoveredSince;
-  /** The end of the grace period for rebalancing. An interruption that ends by then keeps the recovery time. */
+  /**
+   * The deadline for an actor that is being rebalanced to run again. If it does, the cluster counts as having stayed
+   * recovered, and the measured recovery time is unchanged.
+   */
   private long graceNanos = -1;
   private Duration previouslyRecoveredSince;
   private boolean delayed;
@@ -166,7 +169,7 @@ public final class Simulation {
         time.now(), recordsTimeline ? timeline.lines : List.of(), states);
   }
 
-  /** Periodically runs the doctor, which must find no defect in the store under any fault. */
+  /** Periodically runs the store's consistency check (the doctor), which must find no defect under any fault. */
   private void runDoctor() {
     if (invariants.checked() % DOCTOR_INTERVAL == 0) {
       new Doctor(fleet.store(), Fleet.CLUSTER).examine().ifPresent(found -> found.defects().stream()
@@ -198,8 +201,9 @@ public final class Simulation {
   }
 
   /**
-   * Ensures that enough processes survive to cast the required votes. Prefers restarting crashed nodes, then rejoining
-   * those that have left. Nodes that are still leaving come last, because they may be waiting to hand over actors.
+   * Ensures that enough processes remain to cast the votes needed to mark a node as failed. First restarts crashed
+   * nodes, then makes nodes that have left rejoin. Nodes that are still leaving are chosen last, because they may be
+   * waiting to hand over actors.
    */
   private void startSurvivors() {
     long survivors = fleet.members().stream().filter(FleetMember::stays).count();
@@ -255,7 +259,7 @@ public final class Simulation {
     Duration longest = fleet.members().stream()
         .map(member -> member.settings().recoveryBound(member.config(), fleet.countDead(), schedule.slowestTrip()))
         .max(Duration::compareTo).orElseThrow();
-    // A watch that was lost before the faults ended may hide a change until the next refresh.
+    // If a store watch was lost before the faults ended, a member may miss a change until its next periodic read.
     boolean lost = fleet.injectedFaults().containsKey(ScheduledAction.LOSE_WATCHES);
     return longest.plus(schedule.probes() ? SimulatedProbes.TIMEOUT : Duration.ZERO)
         .plus(lost ? settings.refreshInterval() : Duration.ZERO);
@@ -323,7 +327,7 @@ public final class Simulation {
     }
 
     /**
-     * Reserves a line for an action, so that it is listed before the events that it causes.
+     * Reserves a timeline line for a fault or request, so that it is listed before the events that it causes.
      *
      * @return the line's index, for {@link #complete}
      */

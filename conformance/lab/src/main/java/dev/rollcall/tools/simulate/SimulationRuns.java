@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 
 /** Runs many simulations in parallel. Read the totals afterwards, or from the callback that receives each result. */
 public final class SimulationRuns {
-  /** An action that is scheduled this often must take effect at least once, or the simulator is faulty. */
+  /**
+   * An action that is scheduled at least this many times must take effect at least once, or the simulator has a bug.
+   */
   private static final int MIN_ENTRIES_TO_EXPECT_EFFECT = 50;
 
   private final MemberActions actions;

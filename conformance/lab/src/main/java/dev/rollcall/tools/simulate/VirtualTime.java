@@ -63,7 +63,7 @@ public final class VirtualTime {
     queue.add(new QueuedTask(Math.max(atNanos, nowNanos), sequence++, action, null));
   }
 
-  /** Allows tasks to sleep, starting with the next {@link #pass}. Each pass then costs a few more microseconds. */
+  /** Allows tasks to sleep from the next call of {@link #pass} on, which slows each such call by a few microseconds. */
   public void allowSleep() {
     isSleepEnabled = true;
   }
@@ -80,7 +80,7 @@ public final class VirtualTime {
     if (!maySleep) {
       throw new IllegalStateException("only a scheduled task may sleep, and only if allowSleep was called before pass");
     }
-    // If the next entry wakes a sleeping task (often this one), no additional thread is needed.
+    // If the next queue entry only wakes a sleeping task (often the caller), no new thread is needed to run the queue.
     if (!queue.isEmpty() && queue.peek().sleeper != null && queue.peek().atNanos <= endNanos) {
       runDueTasks();
     } else {
@@ -121,7 +121,7 @@ public final class VirtualTime {
     finished.release();
   }
 
-  /** Runs due tasks. Returns false if it woke a sleeping task, whose thread then takes over the queue. */
+  /** Runs due tasks. Stops and returns false on waking a sleeping task, whose thread then runs the remaining ones. */
   private boolean runDueTasks() {
     while (!queue.isEmpty() && queue.peek().atNanos <= endNanos) {
       QueuedTask next = queue.remove();

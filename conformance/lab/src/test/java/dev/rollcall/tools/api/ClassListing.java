@@ -96,7 +96,10 @@ final class ClassListing {
     addValue(listing, type.getName(), name, value);
   }
 
-  /** Lists a constant or default value. A record is listed by component, so that components can be added. */
+  /**
+   * Adds a constant or default value to the API listing. A record gets one line per component, so that adding a
+   * component is not a breaking change.
+   */
   static void addValue(Listing listing, String subject, String name, Object value) {
     if (value instanceof Optional<?> optional && optional.isPresent()) {
       addValue(listing, subject, name, optional.get());

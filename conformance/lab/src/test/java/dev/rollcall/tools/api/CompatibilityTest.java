@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class CompatibilityTest {
   private static final Path LISTINGS = Path.of("src", "test", "resources", "api");
   private static final Path DOCS = Path.of("..", "..", "docs");
-  /** The manual pages that define the engine's public API. */
+  /** The pages of the manual that define the public API of the conformance engine. */
   private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
       "guides/own-logs.md", "guides/other-languages.md", "guides/running-checks.md", "reference/engine.md");
   private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
@@ -73,7 +73,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void the_engine_javadoc_lists_exactly_the_released_and_documented_types()
+  void the_javadoc_of_the_conformance_engine_lists_exactly_the_types_that_are_released_or_in_the_manual()
       throws Exception {
     Listing promised = documented(publicClasses(jar(Conformance.class)));
     promised.lines().addAll(Files.readAllLines(LISTINGS.resolve("rollcall-conformance.txt")));

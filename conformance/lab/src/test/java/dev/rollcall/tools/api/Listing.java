@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A description of an API, with one line for each feature that it offers and each requirement on its users. */
+/**
+ * A description of an API, with one line for each feature that it offers and for each obligation of its users, such as
+ * an abstract method to implement.
+ */
 final class Listing {
   private static final String OFFERS = ": ";
   private static final String REQUIRES = " requires ";

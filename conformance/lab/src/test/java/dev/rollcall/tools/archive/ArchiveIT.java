@@ -85,7 +85,7 @@ class ArchiveIT {
       "check QuickSettings; ok   QuickSettings: 180 distinct states",
       "explore QuickSettings; ok   QuickSettings: 180 states",
       "prove HeartbeatLease; ok   HeartbeatLease: 10 of 10 properties proved"})
-  void check_explore_and_prove_work_through_a_symlink_in_another_directory(String arguments, String verdict)
+  void the_check_explore_and_prove_commands_work_when_launched_through_a_symlink_in_another_directory(String arguments, String verdict)
       throws IOException, InterruptedException {
     Path link = temp.resolve("rollcall");
     if (!Files.exists(link)) {
@@ -121,7 +121,7 @@ class ArchiveIT {
       "bin/rollcall; bin/.*|lib/picocli.*; rollcall cannot start",
       "bin/rollcall; bin/.*|lib/rollcall.*; a library is missing",
       "bin/rollcall; bin/.*|lib/(?!jackson-databind).*jar; a library is missing"})
-  void an_incomplete_archive_is_reported_in_one_line(String script, String copied, String message)
+  void the_launcher_reports_missing_files_of_the_release_archive_in_a_one_line_error(String script, String copied, String message)
       throws IOException, InterruptedException {
     Path part = Files.createTempDirectory(temp, "part");
     try (Stream<Path> files = Files.walk(home, 2)) {

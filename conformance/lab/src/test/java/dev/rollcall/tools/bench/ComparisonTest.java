@@ -17,7 +17,7 @@ class ComparisonTest {
   }
 
   @Test
-  void contenders_alternate_and_the_warm_up_round_is_not_measured() {
+  void the_compared_workloads_run_in_alternation_and_the_warm_up_round_is_not_measured() {
     List<String> progress = new ArrayList<>();
     List<Comparison.Row> rows =
         new Comparison(List.of(contender("a", 10), contender("b", 20)), progress::add).run(3);
@@ -33,7 +33,7 @@ class ComparisonTest {
   }
 
   @Test
-  void the_median_of_an_even_sample_is_the_mean_of_the_middle_values() {
+  void the_median_of_an_even_number_of_values_is_the_mean_of_the_two_middle_values() {
     Comparison.Row row =
         new Comparison.Row("x", 1, List.of(9.0, 1.0, 2.0, 4.0), List.of(1.0), List.of(5.0), List.of(6.0), 0);
     assertThat(row.medianSeconds()).isEqualTo(3.0);

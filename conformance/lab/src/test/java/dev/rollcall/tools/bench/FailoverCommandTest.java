@@ -16,7 +16,7 @@ class FailoverCommandTest {
   private Path temp;
 
   @Test
-  void virtual_failover_times_are_reported_with_their_bound_and_seed() throws IOException {
+  void in_virtual_time_the_failover_command_reports_the_times_with_their_upper_bound_and_the_seed() throws IOException {
     CommandRun done = CommandRun.into(temp, "failover --virtual --rounds 50 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("5 nodes on the embedded store, virtual time", "lease 1,000 ms", "seed 5",
@@ -29,7 +29,7 @@ class FailoverCommandTest {
   }
 
   @Test
-  void the_real_time_limit_is_the_failover_bound_plus_one_heartbeat_interval() {
+  void in_real_time_the_failover_command_allows_the_theoretical_bound_plus_one_heartbeat_interval() {
     CommandRun done = CommandRun.into(temp, "failover --rounds 1 --nodes 3");
     assertThat(done.exit()).as(done.err()).isIn(Rollcall.VERIFIED, Rollcall.VIOLATION);
     assertThat(done.out()).contains("3 nodes on the embedded store, real time", "bound 1,303 ms",

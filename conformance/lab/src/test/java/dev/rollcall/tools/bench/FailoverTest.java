@@ -38,13 +38,14 @@ class FailoverTest {
     assertThat(rounds).hasSize(count);
     assertThat(result.sorted()).hasSize(count).isSorted();
     assertThat(result.max()).isLessThanOrEqualTo(options.bound().plus(Failover.TICK));
-    // A successor must wait for the old lease, which was renewed at most one heartbeat interval before the crash.
+    // A new primary must wait for the old primary's lease to expire, and that lease was renewed at most one heartbeat
+    // interval before the crash.
     assertThat(result.sorted().get(0)).isGreaterThan(
         options.config().leaseDuration().minus(options.settings().heartbeatInterval()));
   }
 
   @Test
-  void failover_nearly_reaches_the_bound_if_the_timeout_expires_just_after_a_poll() {
+  void failover_time_nearly_reaches_its_upper_bound_if_the_failure_timeout_expires_just_after_a_poll() {
     Failover.Options options = options(Duration.ofMillis(1_510), 5, 3, 500, 1);
     Duration most = Failover.virtual(options).run(round -> {}).max();
     Duration slots = options.settings().electionSlot().multipliedBy(4);

@@ -16,7 +16,7 @@ class GrowthCommandTest {
   private Path temp;
 
   @Test
-  void every_scenario_runs_and_reports_a_cost_ratio_between_two_sizes() throws IOException {
+  void the_growth_command_runs_every_scenario_and_reports_its_cost_ratio_between_two_actor_counts() throws IOException {
     CommandRun done = CommandRun.into(temp, "growth --members 3 --actors 40,10 --locks 2 --lease 500 --seed 7");
 
     // The verdict depends on real time, so check only that the exit code agrees with the printed table.
@@ -32,7 +32,7 @@ class GrowthCommandTest {
   }
 
   @Test
-  void a_single_distinct_actor_count_is_rejected() {
+  void the_growth_command_requires_at_least_two_different_actor_counts() {
     assertThat(CommandRun.into(temp, "growth --actors 10,10").err()).contains("two different numbers");
   }
 }

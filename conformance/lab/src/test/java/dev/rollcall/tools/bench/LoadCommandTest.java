@@ -18,7 +18,7 @@ class LoadCommandTest {
   private Path temp;
 
   @Test
-  void load_prints_a_table_and_writes_the_counts_as_json() throws IOException {
+  void the_load_command_prints_a_table_and_writes_the_traffic_counts_as_json() throws IOException {
     CommandRun done = CommandRun.into(temp, "load --nodes 3 --seconds 4 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("the embedded store", "a heartbeat each 2500 ms, seed 5", "3 nodes", "view read",

@@ -39,7 +39,7 @@ class RecoverCommandTest {
   }
 
   @Test
-  void the_timeline_option_prints_the_events_of_a_history() {
+  void the_timeline_option_of_the_recover_command_prints_the_events_of_a_simulated_run() {
     CommandRun done = CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes on --votes 1 --timeline");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("History of seed 1, 3 nodes, probes on, votes 1",

@@ -52,14 +52,15 @@ class RecoveryTest {
   }
 
   /**
-   * Replays schedules that once exceeded the recovery bound. Dead nodes were detected one monitoring window at a time
-   * (300886, 6049), marked as failed before their monitor noticed, or hidden by leaving nodes (607129, 607428, 1165).
+   * Replays fault schedules that used to exceed the recovery time bound. There were three causes. Dead nodes were
+   * detected only one group of monitored nodes at a time (seeds 300886, 6049). They were marked as failed before the
+   * node monitoring them noticed. Or leaving nodes hid them from monitoring (seeds 607129, 607428, 1165).
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
       "50, 25106", "1014, 20328", "11115, 23397", "10985, 17870", "300886, 15331", "607129, 17296", "607428, 17018",
       "1165, 16713", "6049, 28563"})
-  void schedules_that_once_recovered_too_slowly_stay_within_the_bound(long seed, long tookMillis) throws IOException {
+  void fault_schedules_that_used_to_cause_slow_recovery_now_stay_within_the_recovery_time_bound(long seed, long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";
     String text = new String(RecoveryTest.class.getResourceAsStream(file).readAllBytes(), StandardCharsets.UTF_8);
     SimulationResult result =
@@ -69,7 +70,7 @@ class RecoveryTest {
   }
 
   @Test
-  void histories_are_divided_evenly_among_cluster_configurations() {
+  void the_recovery_benchmark_divides_its_runs_evenly_among_the_cluster_configurations() {
     RecoveryOptions options = options(DEFAULTS.failureTimeout(), List.of(3, 5), 16, 7);
     List<Schedule> schedules = options.schedules().toList();
     assertThat(schedules).extracting(Schedule::seed).first().isEqualTo(7L);
@@ -84,7 +85,7 @@ class RecoveryTest {
   }
 
   @Test
-  void adjacent_cluster_sizes_share_a_row_if_there_are_many_sizes() {
+  void the_recovery_table_groups_adjacent_cluster_sizes_into_one_row_if_there_are_many_sizes() {
     List<RecoveryRow.Result> results = new ArrayList<>();
     for (int nodes = 3; nodes <= 14; nodes++) {
       Optional<Duration> took = nodes == 14 ? Optional.empty() : Optional.of(Duration.ofSeconds(nodes));

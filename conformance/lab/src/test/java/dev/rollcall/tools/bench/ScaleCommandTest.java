@@ -18,7 +18,7 @@ class ScaleCommandTest {
   private Path temp;
 
   @Test
-  void scale_compares_cluster_sizes_and_writes_the_counts_as_json() throws IOException {
+  void the_scale_command_compares_cluster_sizes_and_writes_the_traffic_counts_as_json() throws IOException {
     CommandRun done = CommandRun.into(temp, "scale --members 4,10,60 --minutes 1 --seed 5 --idle-seconds 1");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("4 successors, no probes, 1 min, seed 5", "calm:", "crash:",
@@ -37,7 +37,7 @@ class ScaleCommandTest {
   }
 
   @Test
-  void the_minimum_compared_cluster_size_follows_from_the_default_successor_count() {
+  void the_smallest_compared_cluster_size_is_the_default_number_of_nodes_a_member_monitors_plus_two() {
     assertThat(Scale.MIN_COMPARED_SIZE).isEqualTo(Scale.CONFIG.successors() + 2);
   }
 
@@ -45,7 +45,7 @@ class ScaleCommandTest {
   @CsvSource(delimiter = '|', value = {
       "--members 5,10 | --members must have two sizes of 6 or more",
       "--members 10,10 | --members must have two sizes of 6 or more"})
-  void fewer_than_two_comparable_cluster_sizes_are_rejected(String options, String message) {
+  void the_scale_command_requires_at_least_two_cluster_sizes_that_are_large_enough_to_compare(String options, String message) {
     CommandRun done = CommandRun.into(temp, "scale " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");

@@ -45,7 +45,7 @@ class StoreTrafficTest {
     assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(2, 1, 0, 0, 3, 8 + 8 + 6, 1, 8));
   }
 
-  /** Returns a counted store with simulated latency. Each round trip adds 2 to {@link #halfTrips}. */
+  /** Returns a store with traffic counting and simulated latency. Each round trip adds 2 to {@link #halfTrips}. */
   private Store distant() {
     embedded.run(transaction -> transaction.set(KEY, Bytes.utf8("value")));
     Latency latency = new Latency(Duration.ofNanos(2), Duration.ZERO);
@@ -88,7 +88,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_prefetch_that_the_store_ignores_reads_nothing() {
+  void a_prefetch_that_the_store_ignores_is_not_counted_as_a_read() {
     try (Transaction transaction = store.begin()) {
       transaction.prefetch(StoreTrafficTest::wantThreeKeys);
     }
@@ -106,7 +106,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_speculative_transaction_is_counted_only_if_the_store_begins_it() {
+  void a_speculative_transaction_that_the_store_declines_to_begin_is_not_counted_as_traffic() {
     Store distant = distant();
     assertThat(distant.beginSpeculative(Duration.ofSeconds(1))).isEmpty();
     distant.begin().close();
@@ -137,7 +137,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void every_increment_of_the_shared_key_is_measured() {
+  void the_load_benchmark_counts_each_increment_of_its_contended_key_as_one_step_and_one_commit() {
     Load.Meter meter = new Load.Meter();
     Load.incrementShared(store, meter, Duration.ofSeconds(10));
     Load.incrementShared(store, meter, Duration.ofSeconds(10));

@@ -51,7 +51,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void removing_a_guard_reports_a_violation_and_a_command_that_reproduces_it() {
+  void the_demo_run_without_a_needed_guard_reports_a_violation_and_a_command_that_reproduces_it() {
     CommandRun run = demo("--without NodeJoin.first --seed 3");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).contains("FAIL NoSplitBrain",
@@ -61,7 +61,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void removing_a_guard_that_the_demo_does_not_need_suggests_the_mutants_command() {
+  void the_demo_suggests_the_mutants_command_if_removing_a_guard_causes_no_violation() {
     CommandRun run = demo("--without SyncViews.owns");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("To see a run that does: scripts/rollcall mutants SyncViews.owns\n");

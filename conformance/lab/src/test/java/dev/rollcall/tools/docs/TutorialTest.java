@@ -70,7 +70,10 @@ class TutorialTest {
     return line.equals("...") ? "(?:.*\n)+" : Pattern.quote(line).replaceAll(" ?[.]{3}", "\\\\E.*\\\\Q") + "\n";
   }
 
-  /** Runs a script, which must succeed: the tutorial follows each failing command by printing its exit code. */
+  /**
+   * Runs a shell script and asserts that it exits with 0. This holds even if a command is meant to fail, because the
+   * tutorial then ends with a command that prints the exit code.
+   */
   private String run(String commands, String input) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-c", commands).directory(clone.toFile()).redirectErrorStream(true);

@@ -124,7 +124,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_factory_may_reopen_a_worker_in_the_same_epoch_after_a_lease_expiry() {
+  void an_actor_factory_may_restart_a_worker_in_the_same_epoch_after_a_lease_expiry() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST);
@@ -135,7 +135,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void reopening_a_worker_in_the_same_epoch_without_a_lease_expiry_is_a_violation() {
+  void restarting_an_actor_worker_in_the_same_epoch_without_a_lease_expiry_is_a_violation() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
@@ -143,7 +143,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_listener_may_not_restart_an_actor_in_the_same_epoch_after_a_lease_expiry() {
+  void restarting_a_listener_based_actor_in_the_same_epoch_is_a_violation_even_after_a_lease_expiry() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
@@ -151,7 +151,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_worker_that_stays_open_after_a_lease_expiry_is_a_violation() {
+  void an_actor_worker_that_keeps_running_after_a_lease_expiry_is_a_violation() {
     happens(Fact.HAS_FACTORY);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
@@ -167,7 +167,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void workers_may_overlap_if_the_lease_of_the_old_host_has_expired() {
+  void an_actor_may_run_on_two_hosts_at_once_if_the_lease_of_the_old_host_has_expired() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     start(N2);
@@ -175,7 +175,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void workers_may_overlap_if_the_drain_of_the_old_host_has_timed_out() {
+  void an_actor_may_run_on_two_hosts_at_once_if_the_drain_of_the_old_host_has_timed_out() {
     start(N1);
     checker.accept(new Drained(N1, name, 1));
     start(N2);
@@ -183,7 +183,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void an_expiry_or_drain_timeout_before_a_worker_started_does_not_allow_an_overlap() {
+  void a_lease_expiry_or_drain_timeout_before_an_actor_started_does_not_excuse_outliving_its_placement() {
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     placeAt(N1);
     checker.accept(new Drained(N1, name, 1));
@@ -193,7 +193,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_fence_for_an_old_epoch_is_a_violation_even_after_a_lease_expiry() {
+  void a_member_that_still_offers_a_fence_for_an_old_epoch_is_a_violation_even_after_its_lease_expired() {
     placeAt(N1);
     happens(Fact.LEASE_EXPIRED);
     placeAt(N2);
@@ -224,7 +224,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_start_that_was_given_up_may_overlap_but_must_be_stopped_when_it_returns() {
+  void a_timed_out_start_callback_may_run_on_after_its_actor_moves_but_a_stop_callback_must_follow_it() {
     placeAt(N1);
     callbacks(N1, 1, Stage.STARTS);
     checker.accept(new Event.StartGivenUp(N1, name, 1));
@@ -238,7 +238,7 @@ class HistoryCheckerTest {
   @ParameterizedTest
   @CsvSource({"HANDOVER, LOST", "HANDOVER, FAILED", "LOST, HANDOVER", "LOST, FAILED", "FAILED, HANDOVER",
       "FAILED, LOST"})
-  void a_close_reason_that_differs_from_the_cause_is_a_violation(CloseReason cause, CloseReason reported) {
+  void closing_an_actor_worker_with_a_reason_other_than_the_actual_cause_is_a_violation(CloseReason cause, CloseReason reported) {
     start(N1);
     if (cause == CloseReason.LOST) {
       happens(Fact.LEASE_EXPIRED);
@@ -274,7 +274,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ACTIVATE", "PLACE", "MOVE", "LOCATE", "CAMPAIGN", "LEADER"})
-  void a_result_that_names_the_wrong_host_is_a_violation(Method method) {
+  void an_api_call_that_returns_the_wrong_host_for_an_actor_is_a_violation(Method method) {
     call(method, 0);
     placeAt(N2);
     answer(Outcome.GRANTED, 1);
@@ -283,7 +283,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DEACTIVATE", "RESIGN", "LOCATE", "LEADER"})
-  void a_result_that_reports_no_host_for_a_placed_actor_is_a_violation(Method method) {
+  void an_api_call_that_returns_no_host_for_an_actor_that_has_one_is_a_violation(Method method) {
     start(N1);
     call(method, 1);
     answer(Outcome.GRANTED, 0);
@@ -291,7 +291,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_leaving_leader_may_confirm_an_uncommitted_resignation_only_after_the_drain_timeout() {
+  void resign_may_succeed_without_a_store_commit_only_after_a_leaving_leader_exceeds_the_drain_timeout() {
     lead();
     happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
     call(Method.RESIGN, 0);
@@ -312,7 +312,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_campaign_that_returns_an_already_resigned_term_is_a_violation() {
+  void a_campaign_that_returns_a_term_from_which_the_member_has_already_resigned_is_a_violation() {
     lead();
     call(Method.RESIGN, 1);
     call(Method.CAMPAIGN, 0);
@@ -321,7 +321,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_refused_activation_that_places_the_actor_is_a_violation() {
+  void an_actor_that_gets_a_host_although_its_only_activation_request_was_refused_is_a_violation() {
     call(Method.ACTIVATE, 0);
     answer(Outcome.REFUSED, 0);
     start(N2);
@@ -329,7 +329,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_confirmed_activation_whose_actor_never_starts_is_a_violation() {
+  void a_successful_activate_call_whose_actor_never_starts_on_that_member_is_a_violation() {
     call(Method.ACTIVATE, 0);
     placeAt(N1);
     answer(Outcome.GRANTED, 1);
@@ -357,7 +357,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void an_activated_actor_that_moves_without_a_reason_is_a_violation() {
+  void an_explicitly_activated_actor_that_changes_host_without_a_request_or_a_fault_is_a_violation() {
     activate();
     stop();
     start(N2);
@@ -385,7 +385,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_leader_that_does_not_open_its_service_is_a_violation() {
+  void a_leader_that_never_starts_the_service_registered_for_its_election_is_a_violation() {
     lead();
     call(Method.SERVE, 1);
     violatesAtRest(LAST_REQUEST_WINS);

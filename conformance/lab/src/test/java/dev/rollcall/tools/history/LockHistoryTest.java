@@ -84,7 +84,7 @@ class LockHistoryTest {
 
   @ParameterizedTest
   @CsvSource({"false, true, true", "false, false, false", "true, false, true"})
-  void a_second_lock_holder_is_allowed_only_at_another_member_after_the_first_has_lost_the_lock(
+  void a_held_lock_may_be_granted_again_only_to_another_member_and_only_if_the_first_holder_has_lost_it(
       boolean isSameMember, boolean isFirstHeld, boolean isViolation) {
     first.receives(1, isFirstHeld);
     (isSameMember ? first : second).receives(2, true);
@@ -102,7 +102,7 @@ class LockHistoryTest {
   }
 
   @Test
-  void releasing_a_lock_before_its_holder_has_closed_is_a_violation() {
+  void releasing_a_lock_in_the_store_while_the_application_still_uses_it_is_a_violation() {
     CompletableFuture<ClusterLock.Held> held = first.acquire();
     first.receives(held);
     held.join().close();

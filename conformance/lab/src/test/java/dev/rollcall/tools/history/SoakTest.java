@@ -262,7 +262,7 @@ class SoakTest {
       }
     }
 
-    /** Closes the member from a callback, unless the test is ending and would no longer replace it. */
+    /** Closes the member from a callback, unless the test is ending and would not start a replacement member. */
     private void closeFromWithin() {
       isToClose.set(true);
       if (!isHealed) {

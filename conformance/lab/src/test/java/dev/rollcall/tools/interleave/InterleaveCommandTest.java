@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InterleaveCommandTest {
   @Test
-  void the_summary_counts_exhaustive_and_total_runs() {
+  void the_interleave_command_reports_the_total_number_of_runs_and_how_many_the_exhaustive_search_made() {
     CommandRun run = CommandRun.of("interleave", "--calls", "0", "--deviations", "0", "--seeds", "3");
 
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
@@ -24,7 +24,7 @@ class InterleaveCommandTest {
   }
 
   @Test
-  void a_malformed_replay_argument_is_rejected() {
+  void the_interleave_command_rejects_a_malformed_replay_argument() {
     CommandRun run = CommandRun.of("interleave", "--replay", "first");
 
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);

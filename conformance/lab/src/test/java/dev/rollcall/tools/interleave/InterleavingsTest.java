@@ -27,7 +27,7 @@ class InterleavingsTest {
   }
 
   @Test
-  void all_properties_hold_for_one_call_with_any_single_fault_or_reordering() {
+  void all_properties_hold_in_every_interleaving_of_one_api_call_with_one_fault_or_reordering() {
     interleavings.exhaust(1, 1, 0);
 
     assertNoViolations();
@@ -95,7 +95,7 @@ class InterleavingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1:", "2:1,1:1", "1:1,1:2", "0:-1", "0:1,", "99999999999:1"})
-  void a_malformed_list_of_choices_is_rejected(String text) {
+  void parsing_a_malformed_list_of_scheduling_choices_fails(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> Choices.parse(text)).withMessageContaining("as in 0:3,7:2");
   }
 }

@@ -11,7 +11,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The dependencies between the packages of the operator, verification and laboratory modules. */
+/**
+ * Checks the package dependencies of the tool modules: operator commands, verification, and benchmarks and simulation.
+ */
 @AnalyzeClasses(packages = "dev.rollcall.tools",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
 class ArchitectureTest {

@@ -39,7 +39,7 @@ final class JournaledProcesses {
     assertThat(journal).contains("\"MarkNodeFailed\"", "\"NodeLeaveComplete\"");
     CommandRun valid = validate(journal, directory);
     assertThat(valid.out()).as(valid.err()).startsWith("VERIFIED  ");
-    // Forge the first term: there may be no later election, depending on which node became primary.
+    // Alter the first term in the journal. Depending on which node became primary, it may be the only term.
     String forgery = journal.replaceFirst("(\"term\":)", "$19");
     assertThat(forgery).isNotEqualTo(journal);
     CommandRun forged = validate(forgery, directory);

@@ -86,7 +86,7 @@ class LauncherTest {
   }
 
   @Test
-  void reverting_a_source_reuses_the_cached_classes() throws IOException, InterruptedException {
+  void the_launcher_reuses_cached_classes_when_a_source_file_is_reverted() throws IOException, InterruptedException {
     assertThat(run(0)).isEqualTo("one");
     write("two");
     assertThat(run(0)).isEqualTo("two");
@@ -129,7 +129,7 @@ class LauncherTest {
   }
 
   @Test
-  void making_a_nested_class_private_recompiles_its_users() throws Exception {
+  void the_launcher_recompiles_the_classes_that_use_a_nested_class_when_it_becomes_private() throws Exception {
     Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
     String text = "package dev.rollcall; public class Word { static class Part { Part() {} } }";
     Files.writeString(word, text);

@@ -76,7 +76,7 @@ class NodeProcessesTest {
   }
 
   @Test
-  void a_killed_primary_fails_over_its_actor_moves_and_all_nodes_leave_on_sigterm() throws Exception {
+  void killing_the_primary_causes_a_failover_and_moves_its_actor_and_sigterm_makes_all_nodes_leave() throws Exception {
     NodeProcess first = start("n1", "--actors", "cart");
     first.awaitLine("event=activated node=n1 actor=cart epoch=1");
     NodeProcess second = start("n2");

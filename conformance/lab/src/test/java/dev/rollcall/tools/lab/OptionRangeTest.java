@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class OptionRangeTest {
   private static final int ACCEPTED = 42;
 
-  /** The other arguments that each command requires. */
+  /** The arguments that each command requires in addition to the option under test. */
   private static final Map<String, String> REQUIRED = Map.ofEntries(
       entry("check", "Full --distributed"), entry("demo", "--storm"), entry("worker", "host:1"),
       entry("export", "--witnesses"), entry("replay", "traces"), entry("preflight", "Spec.tla Model.cfg"),
@@ -100,7 +100,7 @@ class OptionRangeTest {
 
   @ParameterizedTest
   @MethodSource("numbers")
-  void an_extreme_or_malformed_number_is_accepted_or_rejected_in_one_line(Case option) {
+  void an_extreme_or_malformed_numeric_option_is_either_accepted_or_rejected_with_a_one_line_error(Case option) {
     for (String value : List.of("-1", "0", "1", "2147483647", "2147483648", "9223372036854775807",
         "-9223372036854775808", "1e400", "1e2147483647", "many", "NaN", "Infinity", "0x10", "")) {
       if (option.with(value).exit() == ACCEPTED) {

@@ -112,13 +112,13 @@ class RollcallTest {
   }
 
   @Test
-  void watch_mode_requires_the_verify_script() {
+  void the_watch_option_of_the_verify_command_is_rejected_unless_it_is_run_through_the_verify_script() {
     assertThat(execute("verify", "--watch")).isEqualTo(2);
     assertThat(err).contains("scripts/verify --watch");
   }
 
   @Test
-  void an_aborted_verification_invalidates_the_previous_verdict() throws IOException {
+  void an_aborted_verification_overwrites_the_verdict_file_of_the_previous_run_with_not_verified() throws IOException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "{\"verified\" : true}");
     assertThat(execute("verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
     assertThat(verdict).content().contains("\"verified\" : false", "the verification has not ended");
@@ -145,13 +145,13 @@ class RollcallTest {
   @ParameterizedTest
   @ValueSource(strings = {"explore Nowhere", "benchmark Nowhere", "explore --mutant Join.nothing",
       "benchmark LivenessQuick", "explore LivenessQuick"})
-  void exploring_an_unknown_model_or_mutant_or_a_liveness_model_is_an_input_error(String line) {
+  void the_explore_command_rejects_unknown_models_and_unknown_mutants_and_liveness_models_as_bad_input(String line) {
     assertThat(execute((line + " --spec ../../tla").split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: ").doesNotContain("\tat ");
   }
 
   @Test
-  void a_spec_for_an_unknown_implementation_is_an_input_error() {
+  void exploring_a_model_that_names_an_unknown_implementation_is_an_input_error() {
     assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
     assertThat(err).startsWith("error: no implementation is named \"door\"")
         .contains("[membership, migration, elections, timing, ownership, locks]");
@@ -216,13 +216,13 @@ class RollcallTest {
   }
 
   @Test
-  void a_state_count_that_differs_from_the_manifest_is_a_violation() {
+  void the_check_command_fails_if_the_state_count_differs_from_the_one_expected_in_the_manifest() {
     assertThat(check(door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20"))).isEqualTo(1);
     assertThat(out).contains("distinct states: found 21, the manifest says 20");
   }
 
   @Test
-  void a_printed_configuration_is_self_contained_and_names_its_module() {
+  void the_check_command_prints_a_self_contained_tlc_configuration_that_names_its_tla_module() {
     assertThat(run("check", "--print-cfg", "QuickCuts", "--spec", Path.of("..", "..", "tla"))).isZero();
     assertThat(out).startsWith("SPECIFICATION Spec").contains("\\* For the module MCClusterMembership.tla")
         .contains("  Faults = {\"cut\", \"partition\"}", "  NoSplitBrain").doesNotContain("EXTENDS");
@@ -276,13 +276,13 @@ class RollcallTest {
   }
 
   @Test
-  void a_device_is_rejected_as_not_a_regular_file() {
+  void replay_rejects_a_device_file_because_it_is_not_a_regular_file() {
     assertThat(run("replay", "/dev/null")).isEqualTo(2);
     assertInputError("/dev/null is not a regular file");
   }
 
   @Test
-  void a_trace_that_records_actions_in_a_variable_replays_with_the_action_from_option() throws IOException {
+  void replay_can_read_the_actions_of_a_trace_from_a_state_variable_that_an_option_names() throws IOException {
     String others = Files.readString(WITNESS)
         .replaceAll("\"#meta\": \\{\"index\": (\\d+), \"action\": (\"\\w+\"), \"params\": (\\{[^}]*})[^\n]*}",
             "\"clock\": $1, \"last\": {\"name\": $2, \"params\": $3}");
@@ -295,7 +295,7 @@ class RollcallTest {
   }
 
   @Test
-  void a_trace_beyond_a_limit_replays_with_the_option_that_the_error_names() throws IOException {
+  void a_trace_that_exceeds_a_size_limit_replays_once_the_limit_is_raised_as_the_error_suggests() throws IOException {
     Path file = Files.writeString(temp.resolve("long.itf.json"), Files.readString(WITNESS)
         .replaceFirst("\"#meta\": \\{", "$0\"remark\": \"" + "x".repeat(200_000) + "\", "));
     assertThat(run("replay", file)).isEqualTo(2);
@@ -369,7 +369,7 @@ class RollcallTest {
   }
 
   @Test
-  void a_surviving_mutant_is_a_violation() {
+  void the_mutants_command_exits_with_code_1_if_a_mutant_survives() {
     DoorSpec spec =
         door().replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesNeverFall\"");
     assertThat(run("mutants", "Acquire.free", "--in", "SPEC", "--spec", spec.directory())).isEqualTo(1);
@@ -385,7 +385,7 @@ class RollcallTest {
   }
 
   @Test
-  void export_reports_a_witness_whose_depth_differs_from_the_manifest() {
+  void export_fails_if_the_length_of_a_witness_trace_differs_from_the_one_expected_in_the_manifest() {
     DoorSpec spec = door().replacing("models.json", "\"depth\": 4", "\"depth\": 5");
     assertThat(run("export", "--witnesses", "--spec", spec.directory(), "--traces", temp.resolve("traces")))
         .isEqualTo(1);
@@ -395,13 +395,13 @@ class RollcallTest {
   }
 
   @Test
-  void traces_replay_through_transactions_on_the_memory_store() {
+  void replay_succeeds_when_the_store_option_selects_the_memory_store() {
     assertThat(run("replay", "--store", "memory", WITNESS)).isZero();
     assertThat(out).startsWith("ok   1 traces, ");
   }
 
   @Test
-  void export_writes_a_covering_suite_of_traces() {
+  void export_writes_a_suite_of_traces_that_covers_a_model() {
     assertThat(run("export", "--covering", "Small", "--spec", door().directory())).isZero();
     assertThat(temp.resolve("out/traces/covering-Small")).isNotEmptyDirectory();
   }

@@ -45,14 +45,14 @@ final class BuildBridge {
     this.special = special;
   }
 
-  /** Creates the translation for the opposite direction. */
+  /** Creates the bridge that converts objects in the opposite direction, from the target build to the source build. */
   BuildBridge back(ClassLoader source, Map<String, UnaryOperator<Object>> special) {
     back = new BuildBridge(source, special);
     back.back = this;
     return back;
   }
 
-  /** Returns whether each build loads its own copy of the named class. */
+  /** Returns whether each Rollcall version loads its own copy of the class, so that instances must be converted. */
   static boolean isTranslated(String name) {
     return name.startsWith(ROOT) && !name.startsWith(ROOT + "store.");
   }
@@ -61,7 +61,7 @@ final class BuildBridge {
 
   private record Result(Object original, Object translated) {}
 
-  /** The target record's constructor, and the source record's accessor for each of its components. */
+  /** How to copy a record between builds: the target's constructor, and the source's accessor for each argument. */
   private record Shape(Constructor<?> constructor, Type[] types, List<Optional<Method>> accessors) {}
 
   /** Converts the value to the target build's class of the same name. */

@@ -62,7 +62,7 @@ class DamageTest {
       this.change = change;
     }
 
-    /** Overwrites the value's leading number or state with -1. */
+    /** Overwrites the first field of the encoded value, a number or a node state, with -1. */
     private static Bytes outOfRange(Bytes value) {
       byte[] bytes = value.toByteArray();
       boolean isCounter = bytes.length == Long.BYTES;
@@ -138,7 +138,7 @@ class DamageTest {
     return fleet.members().stream().anyMatch(m -> m.isRunning() && m.driver().health().complainsOf(code));
   }
 
-  /** Asserts that the key is reported, once by each member that read it, and that store load stays bounded. */
+  /** Asserts that each member that read the damaged key reports it once, and that the store load stays bounded. */
   private void assertReportedWithBoundedLoad(Bytes key, int baseline) {
     assertThat(begunInAMinute()).as("transactions").isLessThan(4 * baseline);
     assertThat(fleet.members()).anyMatch(member -> reports(member, key));
@@ -247,7 +247,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofActors")
-  void the_undamaged_actors_of_a_crashed_member_are_migrated(
+  void the_actors_of_a_crashed_member_are_migrated_unless_their_own_stored_data_is_damaged(
       String name, int moving, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     int baseline = begunInAMinute();
     Bytes key = of.apply(fleet.keys(), process(3));
@@ -259,7 +259,7 @@ class DamageTest {
         .passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 2 * EACH + moving, MINUTE))
         .as("moved").isPresent();
     if (counter) {
-      // The counter is removed, because its process is gone and has no actors left.
+      // The damaged actor counter is deleted, because its host has crashed and has no actors left.
       assertThat(fleet.passUntil(() -> get(key) == null && !reports(Code.DAMAGED_KEY), MINUTE)).isPresent();
       assertThat(events).contains("n1 damaged " + Keys.describe(key));
     } else {
@@ -269,7 +269,7 @@ class DamageTest {
   }
 
   @Test
-  void a_stray_arrival_key_is_reported_and_does_not_block_other_activations() {
+  void a_stray_key_for_a_pending_actor_activation_is_reported_and_does_not_block_other_activations() {
     Bytes key = fleet.keys().actors().arrival(process(1), ActorId.of("n2-actor0"));
     put(key, Bytes.EMPTY);
     int baseline = begunInAMinute();
@@ -283,7 +283,7 @@ class DamageTest {
   }
 
   @Test
-  void more_than_a_batch_of_stray_arrival_keys_does_not_block_other_activations() {
+  void stray_keys_for_pending_activations_do_not_block_other_activations_even_if_they_fill_a_whole_batch() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -295,7 +295,7 @@ class DamageTest {
   }
 
   @Test
-  void more_than_a_batch_of_damaged_placements_does_not_block_other_migrations() {
+  void damaged_placement_records_do_not_block_other_migrations_even_if_they_fill_a_whole_batch() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -329,7 +329,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("readByAJoin")
-  void a_join_that_reads_a_damaged_key_fails_with_its_name_and_leaves_no_node_record(
+  void a_join_that_reads_a_damaged_key_fails_with_an_error_naming_the_key_and_leaves_no_node_record(
       String name, int ignored, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     Bytes key = of.apply(fleet.keys(), process(3));
     Bytes original = get(key);
@@ -351,7 +351,7 @@ class DamageTest {
 
   @ParameterizedTest
   @EnumSource(Corruption.class)
-  void a_member_with_a_damaged_actor_counter_eventually_leaves(Corruption harm) {
+  void a_member_can_still_leave_gracefully_if_its_stored_actor_count_is_damaged(Corruption harm) {
     harm(fleet.keys().actors().host(process(3)), harm);
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, SETTINGS.drainTimeout().plus(MINUTE))).isPresent();

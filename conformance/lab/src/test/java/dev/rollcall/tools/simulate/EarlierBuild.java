@@ -29,7 +29,7 @@ final class EarlierBuild implements MemberBuild {
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
         "PlacementStrategy", strategy -> create("LeastLoaded")));
     this.toToday = toEarlier.back(EarlierBuild.class.getClassLoader(), Map.of(
-        // The heartbeat history cannot be copied as a plain value, and no check needs it.
+        // Substitute an empty heartbeat history: it cannot be copied between builds, and no check needs it.
         "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE));
   }
 

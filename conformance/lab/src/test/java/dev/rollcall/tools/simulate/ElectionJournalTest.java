@@ -60,7 +60,10 @@ class ElectionJournalTest {
     });
   }
 
-  /** Campaigns in a single-use election. The leader either resigns or keeps the role until it fails. */
+  /**
+   * Makes the member campaign in an election that is never used again. The member then either resigns or stays leader
+   * until it fails.
+   */
   private void campaignOnce(FleetMember member, String job, boolean resigns) {
     campaign(member, job);
     fleet.time().pass(Duration.ofSeconds(1));

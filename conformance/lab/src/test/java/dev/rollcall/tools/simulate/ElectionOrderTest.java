@@ -20,14 +20,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that 100 members take turns to replace the primary, even if watches fire one election slot late. */
+/**
+ * Tests that 100 members try to replace the primary one at a time, each in its own time slot, even if store watches
+ * fire one slot late.
+ */
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final Duration SLOT = SETTINGS.electionSlot();
   private static final Duration LONG = Duration.ofMinutes(2);
-  /** The allowed election attempts: the winner's, plus those of members whose turn comes before they are notified. */
+  /**
+   * The maximum attempts to become primary in one failover: one by the winner, and one by each member whose time slot
+   * begins before it learns of the winner.
+   */
   private static final int MAX_ATTEMPTS = 3;
 
   private final List<String> elections = new ArrayList<>();
@@ -80,7 +86,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void a_leaving_primary_is_replaced_by_its_first_successor_with_few_competing_attempts(long seed) {
+  void a_leaving_primary_is_replaced_by_the_member_next_in_line_and_few_others_attempt_the_election(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     FleetMember first = successors(primary).get(0);
@@ -92,7 +98,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void a_crashed_primary_is_replaced_by_a_member_that_monitors_it_with_few_competing_attempts(long seed) {
+  void a_crashed_primary_is_replaced_by_a_member_that_monitored_it_and_few_others_attempt_the_election(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     List<NodeId> ring = List.copyOf(primary.process().view().members());
@@ -105,7 +111,7 @@ class ElectionOrderTest {
   }
 
   @Test
-  void the_order_of_succession_changes_with_each_term() {
+  void the_order_in_which_members_try_to_become_primary_changes_with_each_term() {
     start(6);
     List<NodeId> primaries = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -121,12 +127,12 @@ class ElectionOrderTest {
   }
 
   @Test
-  void each_paused_successor_delays_the_election_by_one_slot() {
+  void each_paused_member_ahead_in_the_line_of_succession_delays_the_primary_election_by_one_time_slot() {
     start(7);
     FleetMember primary = fleet.primary().orElseThrow();
     List<FleetMember> successors = successors(primary);
     int gone = 3;
-    // Paused successors keep their turns when the primary leaves, but cannot use them.
+    // Pause the members next in line for primary. The others still have to wait for those members' time slots.
     successors.subList(0, gone).forEach(FleetMember::pause);
     primary.driver().leave();
     assertThat(fleet.passUntil(this::isVacant, LONG)).isPresent();

@@ -54,7 +54,7 @@ class FailureVotesTest {
   }
 
   @Test
-  void a_failure_vote_is_not_repeated_while_further_votes_are_missing() {
+  void a_member_casts_its_failure_vote_only_once_even_if_the_dead_node_never_gets_enough_votes() {
     VirtualCluster cluster = VirtualCluster.of(3, false, MembershipConfig.DEFAULT.withVotes(2), 1);
     cluster.node(2).crash();
     cluster.node(3).crash();

@@ -63,7 +63,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void a_slow_read_version_delays_all_but_speculative_transactions() {
+  void slow_read_version_requests_delay_all_transactions_except_those_that_use_a_cached_read_version() {
     at(500, () -> member.storeFaults().readVersion = Duration.ofSeconds(1));
     at(1000, () -> write(() -> store.beginSpeculative(TIMEOUT).orElseThrow()));
     at(2000, () -> write(store::begin));
@@ -96,7 +96,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void a_late_commit_is_applied_before_the_next_transaction_begins() {
+  void a_commit_still_in_flight_after_an_unknown_outcome_is_applied_before_the_next_transaction_begins() {
     member.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
     at(201, () -> results.add("stored " + stored()));
     at(202, () -> store.beginSpeculative(TIMEOUT).orElseThrow().close());
@@ -105,7 +105,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void the_recorded_effect_of_a_commit_excludes_concurrent_commits() {
+  void the_store_snapshots_taken_around_a_commit_differ_only_by_the_writes_of_that_commit() {
     Bytes third = Bytes.utf8("third");
     at(240, () -> fleet.store().run(transaction -> transaction.set(third, KEY)));
     at(260, () -> fleet.store().run(transaction -> transaction.set(third, OTHER)));

@@ -141,9 +141,9 @@ class FleetActorsTest {
   }
 
   @Test
-  void a_member_whose_peers_are_all_dead_eventually_leaves_without_losing_its_actors() {
+  void a_member_whose_peers_are_all_dead_eventually_leaves_and_its_actors_restart_once_nodes_rejoin() {
     n(1).driver().actors().activate(CART);
-    // The crashed nodes stay Active in the store, since no other node may mark them as failed.
+    // The crashed nodes stay Active in the store, because the sole survivor may not mark them as failed.
     n(2).crash();
     n(3).crash();
     fleet.time().pass(CONFIG.failureTimeout());
@@ -169,7 +169,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void a_resumed_member_reports_its_pause_until_its_heartbeats_are_on_time_again() {
+  void a_member_that_was_paused_reports_a_health_issue_until_its_heartbeats_are_on_time_again() {
     n(3).pause();
     n(2).pause();
     fleet.time().pass(CONFIG.leaseDuration().minusSeconds(1));

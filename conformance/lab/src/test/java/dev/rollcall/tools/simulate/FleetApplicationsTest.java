@@ -52,7 +52,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void the_simulation_detects_an_unreported_lease_expiry() {
+  void the_simulation_detects_a_lease_expiry_that_is_not_reported_to_the_application() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
     MemberBuild silent = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
         new MemberEnvironment(MembershipListener.SILENT, all.actorListener(), all.metrics(), all.callbackExecutor(),
@@ -64,7 +64,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void the_simulation_detects_a_lock_granted_at_the_wrong_member() {
+  void the_simulation_detects_a_lock_that_is_granted_to_a_member_other_than_the_requester() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
     List<MemberBuild.Driver> drivers = new ArrayList<>();
     simulation.fleet().useBuilds((node, time) -> (context, settings, all) -> {
@@ -93,7 +93,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void the_simulation_detects_workers_that_stay_open_after_the_lease_expires() {
+  void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
     MemberBuild likeListener = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
         all.actorFactory().map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
             all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
@@ -121,7 +121,7 @@ class FleetApplicationsTest {
   }
 
   @Test
-  void adding_applications_to_a_random_schedule_does_not_change_its_other_faults() {
+  void adding_api_calls_and_callback_faults_to_a_random_schedule_does_not_change_its_other_faults() {
     Schedule with = new ScheduleGenerator(5, LASTS, ScheduleGenerator.WITH_APPLICATIONS).generate(1);
 
     assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)

@@ -75,7 +75,7 @@ class FleetTest {
   }
 
   @Test
-  void an_activation_with_an_unknown_outcome_survives_an_outage_during_its_retry() {
+  void an_actor_starts_although_its_activation_has_an_unknown_commit_outcome_and_the_retry_hits_an_outage() {
     Queue<Fault> faults = new ArrayDeque<>();
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
@@ -85,7 +85,7 @@ class FleetTest {
     member.start();
     faulty.time().pass(MINUTE);
     ActorId actor = ActorId.of("actor");
-    // The faults apply to the activation, the following poll for arriving actors, and the retry.
+    // One entry for each of the next transactions: the activation, the poll for newly placed actors, and the retry.
     faults.addAll(List.of(Fault.UNKNOWN_COMMITTED, Fault.NONE, Fault.UNAVAILABLE));
     assertThat(member.driver().actors().activate(actor)).isCompletedExceptionally()
         .failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
@@ -112,7 +112,7 @@ class FleetTest {
   }
 
   @Test
-  void a_partial_partition_causes_no_failover_and_no_eviction() {
+  void a_cut_link_between_the_primary_and_one_other_member_causes_no_failover_and_no_eviction() {
     List<FleetMember> members = started(3);
     fleet.time().pass(MINUTE);
     events.clear();

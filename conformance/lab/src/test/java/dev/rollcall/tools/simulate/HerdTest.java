@@ -54,7 +54,7 @@ class HerdTest {
   }
 
   @Test
-  void store_load_stays_spread_out_after_joins_view_changes_and_outages() {
+  void store_load_has_no_spikes_after_simultaneous_joins_or_a_view_change_or_an_outage() {
     start();
     noSecondSeesMoreThanTwiceTheMean("after all joined together");
     fleet.add().start();

@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Validates the journals of simulated runs under random faults, both unchanged and with one forged event. */
+/** Validates the journals of simulated runs under random faults, both as recorded and with one event altered. */
 class JournalValidatorTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final int VOTES = 2;
@@ -117,7 +117,10 @@ class JournalValidatorTest {
     assertThat(found.rejection()).get().asString().contains("the latest that joined is ");
   }
 
-  /** Returns forgeries of each action's first event. Only every third is kept, because rejections are slow. */
+  /**
+   * Returns copies of the journal, each with the first event of one action altered. Only every third copy is kept,
+   * because the validator is slow to reject a journal.
+   */
   private static List<Forgery> forgeries(List<JournalEvent> journal) {
     Set<String> actions = new TreeSet<>(Set.of("SendHeartbeat", "ElectPrimary", "NodeForget"));
     List<Forgery> forgeries = new ArrayList<>();
@@ -131,7 +134,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void forged_events_are_rejected_promptly_unless_they_are_harmless() {
+  void the_validator_rejects_a_tampered_journal_at_or_after_the_altered_event_unless_it_is_still_valid() {
     List<JournalEvent> journal = FIRST.stream().filter(JournalValidatorTest::isOfMembership).toList();
     List<String> late = new ArrayList<>();
     List<Forgery> forgeries = forgeries(journal);
@@ -154,8 +157,9 @@ class JournalValidatorTest {
   }
 
   /**
-   * Returns whether the forged journal could come from another valid run: events of two nodes are swapped, a vote is
-   * dropped or repeated, another process of a failed node recovers its record, or the last election is missing.
+   * Returns whether the altered journal could also come from a valid run. That is so if events of two nodes are
+   * swapped, a failure vote is dropped or repeated, a different process of a failed node recovers that node's record,
+   * or the last primary election is missing.
    */
   private static boolean isHarmless(Forgery forged, Map<Object, Object> end) {
     boolean isSame = Forgeries.end(forged.journal()).equals(end);

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Wraps a build to check its membership events: each view must follow the previous one, and the reported changes must
- * account for the difference between them. Not thread-safe.
+ * Wraps a Rollcall build to check the events that its membership listeners receive: each view must follow the previous
+ * one, and the reported changes must account for the difference between the two. Not thread-safe.
  */
 final class ListenerChecks implements MemberBuild {
   private final MemberBuild build;
@@ -75,7 +75,7 @@ final class ListenerChecks implements MemberBuild {
       skipped += begins || after.number() == before.number() + 1 ? 0 : 1;
       view = after;
       members.clear();
-      // No join events are delivered for the other members of the first view.
+      // A listener gets no join events for the nodes that are already members in its first view.
       members.addAll(begins ? after.members() : before.members());
     }
 

@@ -30,7 +30,7 @@ class MassFailureTest {
 
   @ParameterizedTest(name = "{0} nodes, votes {1}")
   @CsvSource({"150, 1", "150, 2"})
-  void two_survivors_of_a_large_cluster_recover_within_the_bound(int nodes, int votes) {
+  void a_large_cluster_with_only_two_survivors_recovers_within_the_recovery_time_bound(int nodes, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     VirtualCluster cluster = VirtualCluster.of(nodes, true, config, 1);
     List<FleetMember> members = cluster.members();

@@ -26,7 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Shows that the simulator's checks of hung, failing and closing workers pass on production and fail on mutants. */
+/**
+ * Tests the simulator's checks on actor workers that hang, fail or are being closed. The checks must pass on the real
+ * implementation and fail on mutants.
+ */
 class MisbehavingWorkersTest {
   private static final Entry HANG = at(1, HANG_STARTS, Duration.ofSeconds(80));
   private static final Entry FAIL = at(10, FAIL_WORKERS, 1.0);
@@ -36,7 +39,10 @@ class MisbehavingWorkersTest {
     return new Entry(Duration.ofSeconds(seconds), action, List.of(NodeId.of("n1"), NodeId.of("n2")), argument);
   }
 
-  /** Returns the properties violated in a few seeds, because the seed decides which members have a factory. */
+  /**
+   * Returns the properties violated in any of three runs. Several seeds are needed, because the seed decides which
+   * members have an actor factory.
+   */
   private static List<String> violated(MemberBuild build, Entry fault) {
     List<Entry> entries = new ArrayList<>(List.of(fault, at(20, HEAL_CALLBACKS, null)));
     IntStream.range(2, 8).forEach(i -> entries.add(at(i, PLACE_ACTOR, ActorId.of("shard" + i))));
@@ -73,7 +79,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void a_hung_start_may_overlap_with_the_next_host_only_after_the_start_timeout() {
+  void an_actor_whose_start_hangs_may_start_on_another_host_only_after_the_start_timeout() {
     MemberBuild impatient = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
         all.withActors(List.of(), all.startTimeout().map(timeout -> timeout.dividedBy(2))));
     assertThat(violated(MemberActions.STANDARD, HANG)).isEmpty();
@@ -81,19 +87,19 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void the_simulation_detects_a_failed_worker_that_stays_open() {
+  void the_simulation_detects_an_actor_worker_that_fails_but_is_never_closed() {
     assertThat(violated(MemberActions.STANDARD, FAIL)).isEmpty();
     assertThat(violated(withWorkers(worker -> worker::close), FAIL)).contains("FailedWorkersClose");
   }
 
   @Test
-  void the_simulation_detects_a_hand_over_that_is_reported_as_a_loss() {
+  void the_simulation_detects_a_worker_that_is_told_its_actor_was_lost_when_it_was_handed_over() {
     assertThat(violated(withWorkers(worker -> reason -> worker.close(CloseReason.LOST)), LEAVE))
         .containsOnly("CloseReasonIsTrue");
   }
 
   @Test
-  void the_simulation_detects_a_callback_that_begins_interrupted() {
+  void the_simulation_detects_a_callback_that_is_invoked_with_the_thread_interrupt_flag_already_set() {
     MemberBuild interrupting = withWorkers(worker -> reason -> {
       Thread.currentThread().interrupt();
       worker.close(reason);
@@ -102,7 +108,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void a_leaving_member_grants_locks_to_closing_workers_and_refuses_them_while_it_drains() {
+  void a_leaving_member_accepts_lock_requests_from_closing_workers_but_refuses_those_from_its_drain_hook() {
     List<CompletableFuture<Held>> requests = new ArrayList<>();
     MemberBuild recording = withLocks(lock -> {
       CompletableFuture<Held> request = lock.acquireAsync();
@@ -115,13 +121,13 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void the_simulation_detects_a_lock_that_is_refused_to_a_closing_worker() {
+  void the_simulation_detects_a_member_that_refuses_a_lock_request_from_an_actor_worker_being_closed() {
     assertThat(violated(withLocks(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
         .containsOnly("LocksFollowLifecycle");
   }
 
   @Test
-  void the_simulation_detects_a_lock_request_that_blocks_during_the_drain() {
+  void the_simulation_detects_a_lock_request_that_blocks_instead_of_failing_while_its_member_drains() {
     assertThat(violated(withLocks(lock -> new CompletableFuture<>()), LEAVE)).containsOnly("LocksFollowLifecycle");
   }
 }

@@ -15,7 +15,7 @@ final class MixedContention {
   private static final Duration HOLD = Duration.ofMillis(20);
 
   final VirtualCluster cluster;
-  /** All grants so far, oldest first. */
+  /** Every acquisition of the lock or leadership so far, oldest first. */
   final List<Grant> grants = new ArrayList<>();
   final List<String> violations = new ArrayList<>();
   private final boolean isLock;

@@ -103,7 +103,7 @@ final class NetworkedCluster implements AutoCloseable {
     time.pass(duration);
   }
 
-  /** Advances time until the condition holds, and returns the elapsed time to a tenth of a round trip. */
+  /** Advances time in steps of a tenth of a round trip until the condition holds, and returns the elapsed time. */
   Duration until(BooleanSupplier condition) {
     Duration began = time.now();
     Duration step = latency.roundTrip().isZero() ? Duration.ofMillis(5) : latency.roundTrip().dividedBy(10);

@@ -15,7 +15,7 @@ class PartitionedPrimaryTest {
 
   @ParameterizedTest(name = "the primary cannot reach {0} of the living")
   @CsvSource({"1", "2", "3", "4"})
-  void a_leaving_member_hands_over_its_actors_although_the_primary_is_partly_partitioned(int unreached) {
+  void a_leaving_member_hands_over_its_actors_although_the_primary_is_partitioned_from_some_members(int unreached) {
     VirtualCluster cluster = VirtualCluster.of(NODES, true);
     FleetMember primary = cluster.primary();
     List<FleetMember> others =

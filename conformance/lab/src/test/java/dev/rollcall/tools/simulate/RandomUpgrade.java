@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * restarted process runs the build that its node has installed at that time. Deterministic; not thread-safe.
  */
 final class RandomUpgrade {
-  /** A marker in {@link #steps}: a process won an election whose previous leader ran the other build. */
+  /** A marker in {@link #steps}: a process won an election whose previous leader ran a different Rollcall version. */
   static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
 
   private static final int NODES = 5;
@@ -51,7 +51,7 @@ final class RandomUpgrade {
     List<Entry> entries = new ArrayList<>(faults.entries());
     changes.forEach(change -> restartAll(entries, change));
     pauseSome(entries, faults.config().leaseDuration());
-    // Earlier releases lose their leases on slow links.
+    // Use no latency, because members that run earlier releases lose their leases on slow links to the store.
     this.schedule = faults.with(entries).withLinks(Schedule.NO_LATENCY);
   }
 
@@ -146,7 +146,7 @@ final class RandomUpgrade {
     return steps;
   }
 
-  /** Returns the latest run's checks of the current build's membership events. */
+  /** Returns the checker of the membership events that the current build's members delivered in the latest run. */
   ListenerChecks listeners() {
     return listeners;
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each operation stays within its budget of sequential round trips, and takes no more than the manual says. */
+/** Tests that no operation takes more sequential store round trips than its budget allows or the manual states. */
 class RoundTripsTest {
   private static final Path PAGE = Path.of("../../docs/reference/performance.md");
   /** The round trip is short, so that a measured operation rarely overlaps a heartbeat. */
@@ -82,7 +82,7 @@ class RoundTripsTest {
     assertWithinBudget("a heartbeat, with any number of members and elections",
         longest("SendHeartbeat performed"::equals), 3);
     assertThat(cluster.transactions - transactions).isBetween(16L * members, 17L * members);
-    // The tolerance allows for the actor's host checking whether to rebalance.
+    // The average is not exactly two round trips, because the actor's host also checks whether to rebalance.
     assertThat(cluster.roundTrips(cluster.waited.minus(waited)) / (cluster.transactions - transactions))
         .isBetween(1.95, 2.05);
   }
@@ -124,9 +124,9 @@ class RoundTripsTest {
     assertWithinBudget("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
   }
 
-  /** Uses the median, to exclude placements that overlap a heartbeat. */
+  /** Uses the median of five measurements, to exclude those that a concurrent heartbeat has slowed. */
   @Test
-  void a_placed_actor_opens_within_ten_round_trips() throws IOException {
+  void an_actor_starts_within_ten_round_trips_of_the_request_to_place_it() throws IOException {
     start(5);
     List<Duration> took = new ArrayList<>();
 
@@ -142,7 +142,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void ten_thousand_actors_are_placed_in_a_thousand_transactions() throws IOException {
+  void placing_ten_thousand_actors_takes_at_most_a_thousand_transactions() throws IOException {
     start(10);
     long before = cluster.transactions;
 
@@ -157,7 +157,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void a_damaged_placement_does_not_delay_the_other_half_of_its_batch() {
+  void one_damaged_placement_record_leaves_at_least_half_of_a_batch_of_activations_undelayed() {
     start(3);
     cluster.damage(ActorId.of("a100"));
     Member member = cluster.members.get(0);
@@ -169,7 +169,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void two_thousand_elections_fail_over_together() throws IOException {
+  void two_thousand_elections_of_a_crashed_leader_all_fail_over_within_fifty_round_trips_of_the_first() throws IOException {
     start(5);
     List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
     for (Member member : cluster.members) {
@@ -187,14 +187,17 @@ class RoundTripsTest {
         cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
   }
 
-  /** Returns the median round trips of five operations, to exclude those that overlap a heartbeat. */
+  /**
+   * Runs the operation five times and returns the median number of round trips, to exclude runs that a concurrent
+   * heartbeat has slowed.
+   */
   private double median(IntFunction<CompletableFuture<?>> operation) {
     return IntStream.range(0, 5).mapToDouble(i -> await(operation.apply(i))).sorted().toArray()[2];
   }
 
   @ParameterizedTest
   @ValueSource(ints = {6, 20})
-  void acquiring_a_free_lock_takes_two_round_trips_and_a_hand_over_seven(int members) throws IOException {
+  void acquiring_a_free_lock_takes_two_round_trips_and_passing_a_lock_to_the_next_waiter_takes_seven(int members) throws IOException {
     start(members);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     List<CompletableFuture<Long>> campaigns = new ArrayList<>();
@@ -217,7 +220,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void a_hand_over_to_a_member_that_waits_for_many_locks_takes_seven_round_trips() throws IOException {
+  void passing_a_lock_to_a_member_that_waits_for_many_locks_takes_at_most_seven_round_trips() throws IOException {
     start(2);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     for (Member member : cluster.members) {
@@ -232,7 +235,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void a_member_runs_no_transaction_for_the_locks_of_others() {
+  void a_member_runs_no_additional_transactions_when_other_members_acquire_and_release_a_lock() {
     start(3);
     cluster.members.forEach(member -> member.driver.election("reports").campaign());
     cluster.pass(LEASE);
@@ -253,7 +256,7 @@ class RoundTripsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_election_does_not_wait_for_the_release_of_many_locks(boolean hasJournal) {
+  void a_member_takes_over_an_election_promptly_even_while_it_is_releasing_many_locks(boolean hasJournal) {
     cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
     start(2);
     Election led = cluster.members.get(0).driver.election("reports");

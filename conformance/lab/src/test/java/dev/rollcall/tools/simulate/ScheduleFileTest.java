@@ -28,7 +28,7 @@ class ScheduleFileTest {
   }
 
   @Property(tries = 1000)
-  void a_corrupted_schedule_is_either_parsed_or_rejected_with_its_file_name(
+  void a_corrupted_schedule_file_either_parses_or_is_rejected_with_an_error_that_names_the_file(
       @ForAll @IntRange(max = 150) int at, @ForAll @IntRange(max = 3) int lost, @ForAll char inserted) {
     StringBuilder text = new StringBuilder(HEAD + "\"entries\":[{\"at\":\"PT1S\",\"action\":\"DriftClock\",\"nodes\":"
         + "[\"n1\"],\"drift\":0.1},{\"at\":\"PT2S\",\"action\":\"NodeCrash\"}]}");
@@ -41,7 +41,7 @@ class ScheduleFileTest {
   }
 
   @Test
-  void a_schedule_without_links_has_no_latency() {
+  void a_schedule_that_specifies_no_link_latencies_has_zero_latency() {
     assertThat(ScheduleFile.read("s.json", HEAD + "\"entries\":[]}").slowestTrip()).isZero();
   }
 
@@ -75,7 +75,7 @@ class ScheduleFileTest {
       "{'at':'PT1S','action':'SlowStore'} | s.json, entry 1: latency is missing; give a duration from PT0.001S to PT1M",
       "{'at':'PT1S','action':'DriftClock','drift':11} | s.json, entry 1: drift is 11; give a number from -0.9 to 10",
       "7 | s.json, entry 1: action is missing; give one of "})
-  void an_invalid_entry_is_rejected_with_its_location_and_a_remedy(String entry, String message) {
+  void the_error_for_an_invalid_schedule_entry_says_where_it_is_and_how_to_fix_it(String entry, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + "\"entries\":[" + entry.replace('\'', '"') + "]}"))
         .isInstanceOf(BadScheduleException.class).hasMessageStartingWith(message);
   }

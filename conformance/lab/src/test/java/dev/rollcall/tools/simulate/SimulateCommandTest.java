@@ -43,7 +43,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void the_schedule_of_a_seed_can_be_saved_and_gives_the_same_timeline() {
+  void running_the_saved_schedule_of_a_seed_gives_the_same_timeline_as_running_the_seed() {
     Path saved = temp.resolve("saved.json");
     CommandRun run = simulate("--seed 1 --lasts 1m --save " + saved);
     assertThat(run.out()).startsWith("Schedule: " + saved).contains("all faults end");

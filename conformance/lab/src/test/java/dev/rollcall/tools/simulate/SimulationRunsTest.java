@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Runs random schedules like {@code rollcall simulate}. Only one in ten has applications, because they are slow. */
+/**
+ * Runs random schedules as {@code rollcall simulate} does. Only one in ten includes simulated applications, which slow
+ * a run.
+ */
 class SimulationRunsTest {
   private static final int SEEDS = 250;
 

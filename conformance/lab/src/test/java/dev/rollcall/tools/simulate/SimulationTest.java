@@ -89,7 +89,7 @@ class SimulationTest {
   }
 
   @Test
-  void a_schedule_entry_that_does_not_apply_is_ignored_and_counted() {
+  void a_scheduled_fault_that_is_impossible_in_the_current_state_is_skipped_and_counted_as_such() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_RESUME, null), at(70, ScheduledAction.NODE_CRASH,
         null, N1), at(80, ScheduledAction.NODE_CRASH, null, N1)));
     assertThat(result.violations()).isEmpty();
@@ -99,7 +99,7 @@ class SimulationTest {
   }
 
   @Test
-  void the_timeline_lists_an_entry_before_the_events_that_it_causes() {
+  void the_timeline_lists_a_schedule_entry_before_the_events_that_it_causes() {
     List<String> timeline = run(schedule(at(60, ScheduledAction.NODE_LEAVE, null, N1))).timeline();
     assertThat(timeline.subList(timeline.indexOf("   60.00  * NodeLeave n1"), timeline.size()))
         .contains("   60.00  primaryLost n1 term 1, says n1", "   60.10  left n1, says n1");
@@ -107,7 +107,7 @@ class SimulationTest {
 
   /** A paused process has not yet received its leave request, but will leave as soon as it resumes. */
   @Test
-  void paused_processes_with_a_pending_leave_do_not_count_as_survivors() {
+  void the_simulator_does_not_count_on_a_paused_process_for_recovery_if_it_has_been_asked_to_leave() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_PAUSE, null),
         at(299, ScheduledAction.NODE_LEAVE, null)));
     assertThat(result.violations()).isEmpty();
@@ -121,7 +121,7 @@ class SimulationTest {
   }
 
   @Test
-  void random_schedules_have_equal_links_unequal_links_slow_read_versions_and_no_latency() {
+  void random_schedules_cover_zero_latency_and_uniform_latency_and_per_node_latency_and_slow_read_versions() {
     List<Schedule> schedules = LongStream.rangeClosed(1, 200).mapToObj(GENERATOR::generate).toList();
     assertThat(schedules).anyMatch(schedule -> schedule.slowestTrip().isZero())
         .anyMatch(schedule -> schedule.links().size() == 1 && !schedule.slowestTrip().isZero())

@@ -27,7 +27,7 @@ final class SlowFailureMarking extends ForwardingStore {
     this.time = time;
   }
 
-  /** Chooses the affected node by its heartbeat key. Null chooses none. */
+  /** Selects, by its heartbeat key, the node that is slow to be marked as failed. Null selects no node. */
   void delayFailureOf(Bytes ofNode) {
     heartbeat = ofNode;
     firstTriedNanos = NOT_TRIED;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowNetworkTest {
   private static final int TRIALS = 7;
 
-  /** The time from the crash of a member until another leads its election, and until another is primary. */
+  /** The times from a member's crash until it is replaced as an election's leader, and as the primary. */
   private record Failover(Duration election, Duration primary) {}
 
   private static Failover failover(long seed, Latency latency) {
@@ -54,7 +54,7 @@ class SlowNetworkTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 100, 200, 250})
-  void failover_takes_a_lease_and_ten_round_trips_at_the_median(int millis) {
+  void the_median_failover_takes_at_most_one_lease_duration_plus_ten_round_trips(int millis) {
     Duration roundTrip = Duration.ofMillis(millis);
     MembershipConfig config = MembershipConfig.builder().leaseDuration(LEASE).build();
 
@@ -68,10 +68,10 @@ class SlowNetworkTest {
         .allMatch(took -> took.compareTo(MemberSettings.of(config).failoverBound(config, roundTrip)) <= 0);
   }
 
-  /** The delays lie below and above the step timeout of 1,000 ms. */
+  /** The tested read version delays lie both below and above the transaction timeout of 1,000 ms. */
   @ParameterizedTest
   @ValueSource(ints = {700, 900, 60_000})
-  void failover_completes_however_slow_read_versions_are(int millis) {
+  void failover_completes_no_matter_how_long_it_takes_to_get_a_read_version(int millis) {
     for (int seed = 0; seed < 2; seed++) {
       Failover took = failover(seed, new Latency(Duration.ofMillis(5), Duration.ofMillis(millis)));
 
@@ -82,7 +82,7 @@ class SlowNetworkTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 20})
-  void on_a_slow_network_all_work_completes_and_a_heartbeat_waits_for_at_most_one_step(int members) {
+  void on_a_slow_network_all_work_completes_and_no_heartbeat_is_delayed_by_more_than_one_protocol_step(int members) {
     try (NetworkedCluster cluster = new NetworkedCluster(1)) {
       cluster.start(members);
       cluster.roundTrip(LEASE.dividedBy(12));
@@ -101,7 +101,7 @@ class SlowNetworkTest {
       all.get(0).crash();
       cluster.until(allRun);
 
-      // In the worst case a step conflicts on a stale read version and is retried.
+      // In the worst case, a heartbeat waits for a step that conflicts because of a stale read version and is retried.
       Duration longestGap = LEASE.dividedBy(4).plus(cluster.latency.roundTrip().multipliedBy(5));
       assertThat(cluster.living()).allSatisfy(member -> {
         assertThat(member.leasesLost).isZero();

@@ -43,7 +43,10 @@ class SlowStoreTest {
     assertThat(result.violations()).isEmpty();
   }
 
-  /** A poll that blocks until its timeout could delay the next heartbeat until the cached read version is too old. */
+  /**
+   * Heartbeats rely on a cached read version here. The risk is that a poll blocks until its timeout, and so delays the
+   * next heartbeat until that version is too old to use.
+   */
   @ParameterizedTest
   @CsvSource({"10, 30000", "10, 30600", "10, 31200", "10, 31800", "30, 30000"})
   void members_keep_their_leases_while_read_version_requests_hang(int leaseSeconds, long fromMillis) {
@@ -66,7 +69,7 @@ class SlowStoreTest {
     Latency slow = new Latency(CONFIG.leaseDuration().dividedBy(12), Duration.ZERO);
     Simulation simulation = simulation(slow, campaigns);
     Fleet fleet = simulation.fleet();
-    // The members first join and elect their leaders without latency.
+    // Add the latency only after the members have joined and elected their leaders.
     fleet.time().at(0, () -> fleet.members().forEach(member -> member.latency(Latency.NONE)));
     fleet.time().at(LASTS.dividedBy(4).toNanos(), () -> fleet.members().forEach(member -> member.latency(slow)));
 

@@ -25,15 +25,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A simulated cluster with required actors, in which some hosts cannot start actors and some actors start nowhere. An
- * actor counts as running only while its worker is open. Not thread-safe.
+ * A simulated cluster that must keep a fixed set of actors running, although some hosts cannot start actors and some
+ * actors fail to start on every host. An actor counts as running only from the creation of its worker until that worker
+ * is closed. Not thread-safe.
  */
 final class UnhealthyHosts implements AutoCloseable {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration LEASE = CONFIG.leaseDuration();
   private static final int SAMPLES_PER_LEASE = 10;
   private static final int OPENING_THREADS = 4;
-  /** The allowed difference between the numbers of workers on two sound hosts. */
+  /** The maximum difference in the number of running actors between any two healthy or flaky hosts. */
   private static final int MAX_SPREAD = 2;
 
   private final long seed;
@@ -47,14 +48,14 @@ final class UnhealthyHosts implements AutoCloseable {
   private final Map<ActorId, Integer> samplesDown = new HashMap<>();
   private int maxSamplesDown;
 
-  /** How a host's actor factory behaves. Healthy and flaky hosts are sound, and must get their share of actors. */
+  /** How a host behaves when it starts an actor. Both healthy and flaky hosts must get their share of the actors. */
   enum Kind {
     HEALTHY,
-    /** One start in four throws. */
+    /** One in four attempts to start an actor throws an exception. */
     FLAKY,
-    /** Every start throws. */
+    /** Every attempt to start an actor throws an exception. */
     BROKEN,
-    /** Every start blocks until the host is repaired. */
+    /** Every attempt to start an actor blocks until the host is repaired. */
     HUNG
   }
 
@@ -86,7 +87,7 @@ final class UnhealthyHosts implements AutoCloseable {
     fleet.time().at(fleet.time().nowNanos(), task);
   }
 
-  /** Makes all hosts healthy, and lets their hung starts return. */
+  /** Makes all hosts healthy, and unblocks the calls that hang while starting an actor. */
   void repair() {
     nodes.forEach(node -> node.kind = Kind.HEALTHY);
     hungStarts.forEach(start -> fleet.time().wake(start, fleet.time().nowNanos()));
@@ -106,12 +107,15 @@ final class UnhealthyHosts implements AutoCloseable {
     fleet.time().pass(LEASE.multipliedBy(leases));
   }
 
-  /** Returns the longest time for which a startable actor has had no worker, in leases. */
+  /** Returns the longest downtime of any actor that is able to start, in lease durations. */
   double longestDowntime() {
     return (double) maxSamplesDown / SAMPLES_PER_LEASE;
   }
 
-  /** Asserts that all startable actors come to run, evenly spread, and returns how many leases that took. */
+  /**
+   * Waits until all actors that are able to start are running and evenly spread, and fails the test on timeout. Returns
+   * the elapsed time in lease durations.
+   */
   int awaitBalance(int maxLeases) {
     int leases = 0;
     for (; leases < maxLeases && !(notRunning().isEmpty() && spread() <= MAX_SPREAD); leases++) {
@@ -136,7 +140,7 @@ final class UnhealthyHosts implements AutoCloseable {
     return loads.getMax() - loads.getMin();
   }
 
-  /** Crashes all members, and lets the threads of unfinished starts end. */
+  /** Crashes all members, and lets the threads that are still starting actors terminate. */
   @Override
   public void close() {
     fleet.members().forEach(FleetMember::crash);
@@ -160,7 +164,7 @@ final class UnhealthyHosts implements AutoCloseable {
       this.kind = kind;
     }
 
-    /** Models a bounded pool, so that starts queue up behind hung ones. */
+    /** Models a bounded thread pool, so that calls to start an actor queue up behind those that hang. */
     void submitStart(Runnable start) {
       queuedStarts.add(start);
       if (threads < OPENING_THREADS) {

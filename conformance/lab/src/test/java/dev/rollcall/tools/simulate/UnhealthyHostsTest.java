@@ -19,13 +19,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Simulates random mixes of healthy, flaky, broken and hung hosts, with up to three actors that start nowhere.
- * {@code -Drollcall.hosts.seeds=N} runs more seeds.
+ * Simulates random mixes of healthy, flaky, broken and hung hosts, with up to three actors that fail to start on every
+ * host. {@code -Drollcall.hosts.seeds=N} runs more seeds.
  */
 class UnhealthyHostsTest {
-  /** A flaky host may be ejected repeatedly by chance, for up to 32 leases each time. */
+  /**
+   * The time allowed for the load to even out. By chance, a flaky host may be excluded from actor placement repeatedly,
+   * for up to 32 lease durations each time.
+   */
   private static final int LEASES_TO_BALANCE = 100;
-  /** The longest ejection, plus the time for a trial and for rebalancing. */
+  /**
+   * The time allowed for a repaired host to get its share of actors: its longest exclusion from placement, plus the
+   * time to start one trial actor and to rebalance.
+   */
   private static final int LEASES_TO_READMIT = 32 + 16;
 
   static LongStream seeds() {
@@ -34,7 +40,7 @@ class UnhealthyHostsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void every_startable_actor_runs_and_the_load_evens_out_among_the_sound_hosts(long seed) {
+  void every_actor_that_can_start_runs_and_the_load_evens_out_among_the_healthy_and_flaky_hosts(long seed) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
     random.ints(2 + random.nextInt(3), 0, Kind.values().length).forEach(i -> kinds.add(Kind.values()[i]));
@@ -51,14 +57,15 @@ class UnhealthyHostsTest {
       cluster.awaitBalance(LEASES_TO_BALANCE);
       cluster.repair();
       cluster.awaitBalance(LEASES_TO_READMIT);
-      // An actor may wait for a sound host to join, back off, and exceed the start limit on each hung host.
+      // An actor's downtime may include waiting for a working host to join, a backoff, and one start timeout on each
+      // host that hangs.
       assertThat(cluster.longestDowntime()).as("leases without a worker; %s", cluster)
           .isLessThanOrEqualTo(kinds.size() + 4.0 + 7 * Collections.frequency(kinds, Kind.HUNG));
     }
   }
 
   @Test
-  void the_check_of_running_actors_fails_if_hung_starts_are_never_given_up() {
+  void the_assertion_that_all_actors_run_fails_if_a_hanging_actor_start_never_times_out() {
     try (UnhealthyHosts cluster =
         new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
@@ -68,7 +75,7 @@ class UnhealthyHostsTest {
   }
 
   @Test
-  void the_check_of_even_load_fails_if_members_do_not_rebalance() {
+  void the_assertion_that_load_is_balanced_fails_if_members_do_not_rebalance_actors() {
     try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnhealthyHostsTest::withoutRebalancing)) {
       cluster.start(Kind.HEALTHY);
       cluster.awaitBalance(1);

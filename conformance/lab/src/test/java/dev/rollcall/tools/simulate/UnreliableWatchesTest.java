@@ -44,7 +44,10 @@ class UnreliableWatchesTest {
     return begun;
   }
 
-  /** Makes all watches complete like the given one, including open ones, because an idle member sets no new ones. */
+  /**
+   * Makes all store watches complete as the given future does. That includes watches that are already set, because an
+   * idle member sets no new ones.
+   */
   private void allWatchesBecome(CompletableFuture<Void> watch) {
     useless = watch;
     watch.whenComplete((fired, failure) -> List.copyOf(open).forEach(pending -> {
@@ -56,7 +59,10 @@ class UnreliableWatchesTest {
     }));
   }
 
-  /** Asserts that load stays bounded: two tasks per member poll, on average every half poll interval. */
+  /**
+   * Asserts that the store load stays bounded when all watches behave like the given one. Each member then has two
+   * polling tasks, and each task polls twice per poll interval on average.
+   */
   private void assertBoundedLoadWith(CompletableFuture<Void> watch) {
     twoMembersJoin();
     int before = begunInAMinute();

@@ -44,7 +44,10 @@ class UpgradeTest {
     Optional<ClusterStatus> read();
   }
 
-  /** Asserts that an earlier release's tools can read the store, and that its doctor would not remove unknown keys. */
+  /**
+   * Asserts that an earlier release's tools can read the store, and that its doctor (repair) command would not remove
+   * keys that it does not recognize.
+   */
   private static void earlierToolsRead(EarlierBuild build, MemoryStore store) {
     List<Defect> defects = build.open(AnyDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER)
         .examine().orElseThrow().defects();
@@ -61,8 +64,8 @@ class UpgradeTest {
   /**
    * Runs random schedules with rolling upgrades and downgrades, and checks all properties.
    *
-   * @param more additional steps that each build must have performed
-   * @return how many views followed a gap in the change log
+   * @param more further protocol steps that both the old and the new build must have performed
+   * @return how often listeners skipped view numbers because the store's change log had a gap
    */
   private static int mix(EarlierBuild build, int seeds, Map<ScheduledAction, Double> rates, String... more) {
     Map<Boolean, Set<String>> steps =
@@ -88,10 +91,10 @@ class UpgradeTest {
     assertThat(mix(FIRST, 2 * SEEDS / 3, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
   }
 
-  /** Unlike the first release, these have elections and write the change log. */
+  /** Unlike the first release, the releases at these commits support elections and write the membership change log. */
   @ParameterizedTest
   @ValueSource(strings = {"5cb8cbb0", "9e963e32"})
-  void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
+  void rolling_upgrades_from_releases_after_the_first_one_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
     assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, RandomUpgrade.SUCCEEDS_OTHER_BUILD))
@@ -115,7 +118,7 @@ class UpgradeTest {
   @ParameterizedTest
   @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
       "9e963e32, false"})
-  void a_graceful_rolling_upgrade_and_rollback_keep_all_actors_and_fail_no_node(String commit, boolean probing) {
+  void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit, boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
     VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
@@ -142,7 +145,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void old_and_new_members_that_contend_for_a_lock_or_election_take_turns_without_overlap(
+  void members_of_old_and_new_releases_that_contend_for_a_lock_or_election_take_turns_without_overlap(
       String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
 
@@ -159,7 +162,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void a_lock_or_election_passes_between_old_and_new_members_without_waiting_for_a_poll(String commit, boolean isLock) {
+  void a_lock_or_leadership_passes_between_members_of_old_and_new_releases_without_waiting_for_a_poll(String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
     VirtualCluster cluster = mixed.cluster;
     mixed.request(cluster.node(1), () -> {});

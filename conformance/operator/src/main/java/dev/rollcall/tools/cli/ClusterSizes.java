@@ -15,7 +15,7 @@ public record ClusterSizes(int first, int last) {
         return sizes;
       }
     } catch (NumberFormatException e) {
-      // Reported by the exception below.
+      // Fall through to the exception below, which reports the invalid text.
     }
     throw new TypeConversionException("'" + text + "' is neither a number nor a range");
   }

@@ -4,7 +4,10 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
 
-/** The external dependencies of commands on live clusters, which tests replace. Immutable. */
+/**
+ * The external dependencies (store, clock, terminal, signals) of the commands that work on a live cluster. Tests
+ * replace these dependencies. Immutable.
+ */
 public record CommandEnvironment(StoreOpener stores, CommandClock clock, Operator operator, Signals signals) {
   public static final CommandEnvironment REAL =
       new CommandEnvironment(StoreOpener.FOUNDATION_DB, CommandClock.REAL, Operator.REAL, Signals.REAL);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import picocli.CommandLine;
 
-/** The list of commands in {@code --help}: grouped by user, each with the first line of its description. */
+/** The list of commands in {@code --help}, grouped by audience, each with the first line of its description. */
 final class CommandGroups {
   private record Group(String heading, List<String> commands) {}
 

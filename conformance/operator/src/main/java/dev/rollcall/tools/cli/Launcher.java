@@ -1,8 +1,9 @@
 package dev.rollcall.tools.cli;
 
 /**
- * The main class of the scripts. The JVM exits with 1 after an uncaught error, and 1 means a violation; here it is 2.
- * This class needs no library, so it loads even if one is missing.
+ * The main class that the launcher scripts start. It exits with code 2 after an uncaught error, because the JVM's
+ * default, 1, would mean that a check found a violation. This class uses no library, so it loads even if a jar is
+ * missing.
  */
 public final class Launcher {
   private Launcher() {}

@@ -19,7 +19,10 @@ public interface Operator {
     }
   };
 
-  /** Returns the console unless input or output is redirected. Since Java 22, a null check is not enough. */
+  /**
+   * Returns the console unless input or output is redirected. Since Java 22, System.console() can be non-null even with
+   * redirection.
+   */
   @SuppressWarnings("SystemConsoleNull") // Also calls isTerminal on JDKs that have it.
   static Optional<Console> terminal() {
     Optional<Console> console = Optional.ofNullable(System.console());
@@ -41,7 +44,10 @@ public interface Operator {
   /** Returns whether standard output is an interactive terminal, on which lines can be redrawn. */
   boolean isInteractive();
 
-  /** Returns whether standard error is also a terminal. Only the launcher script can detect its redirection. */
+  /**
+   * Returns whether both standard output and standard error are terminals. Java cannot detect that standard error is
+   * redirected, so the launcher script reports it in a system property.
+   */
   default boolean isStderrInteractive() {
     return isInteractive() && !Boolean.getBoolean("rollcall.errors.redirected");
   }

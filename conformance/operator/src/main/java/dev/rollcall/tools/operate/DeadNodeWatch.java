@@ -58,7 +58,8 @@ final class DeadNodeWatch {
   }
 
   /**
-   * Removes the node's record. If polling was suspended for too long, first watches the heartbeat again.
+   * Removes the node's record. After a long gap in polling, first monitors the node's heartbeat again to confirm that
+   * it is dead.
    *
    * @return true if the record is gone; false if the node is alive or has rejoined
    */

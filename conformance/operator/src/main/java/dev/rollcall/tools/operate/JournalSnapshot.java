@@ -68,7 +68,8 @@ public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<C
   private static List<Change> changes(Placements placements) {
     List<Change> changes = new ArrayList<>();
     if (placements.epochFloor() > 0) {
-      // Only forgetting an actor raises the epoch floor. The actor's name is irrelevant.
+      // The epoch floor (the upper bound on the epochs of deleted actors) rises only when an actor's record is deleted,
+      // so express it as the deletion of a dummy actor.
       changes.add(new Change.OfForgotten(ActorId.of("forgotten"), placements.epochFloor()));
     }
     Set<ActorId> arriving = new HashSet<>();

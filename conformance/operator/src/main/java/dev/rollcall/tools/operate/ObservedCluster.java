@@ -35,7 +35,7 @@ public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration
     return allSentHeartbeatExcept(null);
   }
 
-  /** Returns whether a heartbeat was seen from every live node other than the given one. */
+  /** Returns whether a heartbeat was seen from every Joining, Active or Leaving node except the given one. */
   public boolean allSentHeartbeatExcept(NodeId node) {
     return status.nodes().stream().filter(other -> other.state().isAlive() && !other.node().equals(node))
         .allMatch(other -> ages.hasBeaten(other.node()));

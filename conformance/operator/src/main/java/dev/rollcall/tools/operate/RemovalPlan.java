@@ -25,7 +25,7 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
     return new RemovalPlan(node, observed.status(), beating);
   }
 
-  /** Returns the electorate without the node. */
+  /** Returns the nodes and failure votes that will determine the quorum once the node has been removed. */
   public Electorate after() {
     return status.electorate().without(node.node());
   }
@@ -42,9 +42,9 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
   }
 
   /**
-   * Returns whether the operator must confirm: if the quorum becomes smaller, or if other nodes that count towards it
-   * also sent no heartbeat. In both cases, nodes that are only partitioned could be outvoted by fewer nodes than
-   * before.
+   * Returns whether the operator must confirm the removal. That is the case if it lowers the quorum size, or if other
+   * nodes that count towards the quorum also sent no heartbeat. Either way, fewer nodes than before could then outvote
+   * nodes that are alive but partitioned.
    */
   public boolean needsConfirmation() {
     return countsTowardsQuorum()

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Polls a cluster repeatedly to measure the age of its heartbeats. Not thread-safe. */
 public final class Sampler {
-  /** The pause between two polls, and so the resolution of the ages. */
+  /** The interval between two polls, which is also the resolution of the measured heartbeat ages. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final StatusReader reader;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
 public final class StatusReport {
-  /** The largest view whose members the summary line lists. */
+  /** The summary line names the members only if there are at most this many. */
   private static final int MAX_MEMBERS_IN_SUMMARY = 12;
 
   private StatusReport() {}

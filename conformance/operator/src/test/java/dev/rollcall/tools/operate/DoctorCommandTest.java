@@ -67,7 +67,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void an_undamaged_cluster_has_no_defects() {
+  void doctor_reports_no_defects_for_an_undamaged_cluster() {
     undamagedCluster();
     CommandRun run = doctor();
     assertThat(run.err()).isEmpty();
@@ -76,7 +76,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void each_defect_is_shown_with_its_key_and_advice() {
+  void doctor_shows_each_defect_with_the_affected_key_and_repair_advice() {
     twoDefects();
     CommandRun run = doctor();
     assertThat(run.out()).startsWith("""
@@ -92,7 +92,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_removable_entry_is_removed_only_after_confirmation() {
+  void doctor_removes_a_safely_removable_store_entry_only_after_the_operator_confirms() {
     undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "no";
@@ -114,7 +114,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_damaged_primary_record_is_never_removed() {
+  void doctor_never_removes_a_damaged_primary_record() {
     twoDefects();
     Bytes primary = CommandFixture.KEYS.primary();
     CommandRun run = doctor("--remove", "--yes");
@@ -128,7 +128,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void an_entry_that_changes_during_the_prompt_is_not_removed() {
+  void doctor_does_not_remove_a_store_entry_that_changes_while_it_waits_for_confirmation() {
     undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "yes";
@@ -140,7 +140,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void removal_without_a_terminal_requires_the_yes_option() {
+  void without_a_terminal_doctor_removes_entries_only_if_the_yes_option_is_given() {
     undamagedCluster();
     world.set(heartbeat("n9"), Bytes.EMPTY);
     CommandRun run = doctor("--remove");
@@ -200,7 +200,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_newer_storage_format_is_rejected_instead_of_examined() {
+  void doctor_refuses_to_examine_a_cluster_with_a_newer_storage_format() {
     world.join("n1");
     world.set(CommandFixture.KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
     CommandRun run = doctor("--remove", "--yes");
@@ -216,7 +216,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void the_help_explains_which_entries_are_never_removed() {
+  void the_help_of_doctor_explains_which_store_entries_it_never_removes() {
     CommandRun run = CommandRun.of("doctor", "--help");
     assertThat(run.exit()).isZero();
     assertThat(run.out().replaceAll("\\s+", " ")).contains("--remove", "never removes the record of a node",

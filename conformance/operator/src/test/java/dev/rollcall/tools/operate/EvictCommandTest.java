@@ -49,7 +49,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void evicting_a_dead_node_recommends_the_forget_command() {
+  void evict_recommends_the_forget_command_if_the_node_is_dead() {
     world.join("n1", "n2");
     world.die("n2");
     CommandRun run = evict("--wait", "20s", "n2");
@@ -93,7 +93,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void after_a_short_wait_evict_reports_that_the_request_may_be_unread() {
+  void when_a_short_wait_times_out_evict_reports_that_the_node_may_not_have_read_the_request_yet() {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "1s", "n2");
     assertThat(run.err()).isEqualTo("n2 is still Active after 1.0 s. It may not have read the request yet: see "

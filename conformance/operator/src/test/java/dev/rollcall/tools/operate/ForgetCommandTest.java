@@ -43,7 +43,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_dead_active_node_is_removed_after_the_failure_timeout() {
+  void forget_removes_a_dead_node_that_is_still_recorded_as_active_after_the_failure_timeout() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     CommandRun run = forget("n3");
@@ -66,7 +66,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_failed_node_is_removed_as_soon_as_the_others_have_sent_a_heartbeat() {
+  void forget_removes_a_node_marked_as_failed_as_soon_as_all_other_nodes_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     fails("n3");
     long begun = world.nanos();
@@ -79,7 +79,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void dead_joining_and_leaving_nodes_are_removed_without_confirmation() {
+  void forget_needs_no_confirmation_to_remove_a_node_that_died_while_joining_or_leaving() {
     world.join("n1", "n2");
     world.beginJoin("n3");
     world.perform(new NodeLeave(), "n2", null);
@@ -105,7 +105,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_resumes_during_the_prompt_is_not_removed() {
+  void forget_does_not_remove_a_node_whose_heartbeats_resume_during_the_confirmation_prompt() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";
@@ -141,7 +141,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void confirmation_is_required_if_the_quorum_shrinks() {
+  void forget_asks_for_confirmation_if_removing_the_node_lowers_the_quorum_size() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = " YES ";
@@ -153,7 +153,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void confirmation_is_required_if_other_voters_also_send_no_heartbeats() {
+  void forget_asks_for_confirmation_if_other_nodes_that_count_towards_the_quorum_send_no_heartbeats() {
     world.join("n1", "n2", "n3", "n4", "n5");
     world.die("n3", "n4", "n5");
     world.answer = "no";
@@ -186,7 +186,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void shrinking_the_quorum_without_a_terminal_requires_the_yes_option() {
+  void without_a_terminal_forget_lowers_the_quorum_size_only_if_the_yes_option_is_given() {
     world.join("n1", "n2");
     world.die("n2");
     MemorySnapshot[] before = {null};
@@ -201,7 +201,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_slow_confirmation_restarts_the_failure_timeout() {
+  void forget_waits_for_the_failure_timeout_again_if_the_operator_takes_long_to_confirm() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";

@@ -106,7 +106,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void an_empty_journal_prints_a_hint() {
+  void the_journal_command_reports_that_there_are_no_events_if_the_journal_is_empty() {
     CommandRun run = run();
     assertThat(run.exit()).isZero();
     assertThat(run.out()).isEmpty();

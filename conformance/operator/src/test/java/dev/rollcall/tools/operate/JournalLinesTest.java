@@ -57,7 +57,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void each_kind_of_change_is_written_with_its_json_fields() {
+  void each_kind_of_store_change_in_a_journal_event_is_written_with_the_expected_json_fields() {
     assertChange(new Change.OfRecord(A, Optional.empty()), "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Left\"}");
     assertChange(new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h"))),
         "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Active\",\"incarnation\":2,\"address\":\"h\",\"tags\":{}}");

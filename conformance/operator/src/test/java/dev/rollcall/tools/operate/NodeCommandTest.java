@@ -198,7 +198,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_superseded_node_exits_with_code_1() throws Exception {
+  void the_node_command_exits_with_code_1_when_another_process_takes_over_its_node_id() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
     network.cutOff();

@@ -76,7 +76,7 @@ class OperatorCommandsOnAnyStoreTest {
   }
 
   @Test
-  void status_shows_dead_nodes_and_forget_removes_them() throws IOException {
+  void the_status_command_shows_dead_nodes_and_the_forget_command_removes_them() throws IOException {
     assertThat(status().at("/nodes/1/heartbeat/stillSeconds").asDouble()).isPositive();
     for (String node : new String[] {"n1", "n2"}) {
       CommandRun run = CommandRun.of(stores, "forget", "--cluster", "orders", "--prefix", prefix, "--lease", "200ms",

@@ -56,7 +56,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_healthy_cluster_is_shown_as_soon_as_all_nodes_have_sent_a_heartbeat() {
+  void status_prints_its_report_on_a_healthy_cluster_as_soon_as_all_nodes_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     CommandRun run = status();
     assertThat(run.err()).isEmpty();
@@ -75,7 +75,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void failed_nodes_suspicions_and_a_lost_quorum_are_shown() {
+  void status_shows_failed_nodes_and_suspected_nodes_and_the_loss_of_the_quorum() {
     degradedCluster();
     CommandRun run = status();
     assertThat(run.out()).contains("""
@@ -103,7 +103,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_votes_option_determines_when_a_suspected_node_is_excluded_from_the_quorum() {
+  void the_votes_option_sets_how_many_failure_votes_exclude_a_node_from_the_quorum_that_status_shows() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.watches("n1", Duration.ofSeconds(17));
@@ -113,7 +113,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void status_counts_placed_actors_and_actors_due_to_move() {
+  void status_counts_the_placed_actors_and_those_that_need_a_new_host() {
     world.join("n1", "n2");
     assertThat(status().out()).doesNotContain("Actors");
     world.hosts("n1", "a", "b");
@@ -129,7 +129,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_few_elections_are_listed_by_name_and_many_only_counted() throws IOException {
+  void status_lists_elections_by_name_if_there_are_few_and_only_counts_them_if_there_are_many() throws IOException {
     world.join("n1", "n2", "n3");
     assertThat(status().out()).doesNotContain("Elections");
     world.hosts("n1", "a");
@@ -148,7 +148,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void elections_of_a_leaving_or_suspected_leader_are_shown_as_lost_until_taken_over() {
+  void status_shows_the_elections_of_a_leaving_or_suspected_node_as_leaderless_until_another_takes_over() {
     world.join("n1", "n2", "n3");
     world.leads("n1", "mails");
     world.leads("n2", "reports");
@@ -180,7 +180,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void status_reports_failing_hosts_and_a_lack_of_eligible_hosts() throws Exception {
+  void status_reports_hosts_that_fail_to_start_actors_and_reports_when_no_host_accepts_actors() throws Exception {
     world.join("n1", "n2");
     world.setAvailability("n2", Availability.State.FAILING);
     assertThat(status().out()).endsWith("\nActors   0 placed\n  failing to start actors: n2\n");
@@ -195,14 +195,14 @@ class StatusCommandTest {
   }
 
   @Test
-  void without_a_primary_the_latest_term_is_shown() {
+  void status_shows_the_latest_term_if_the_cluster_has_no_primary() {
     world.join("n1", "n2");
     world.perform(new NodeLeave(), "n1", null);
     assertThat(status().out()).contains("Primary  none since term 1\n", "n1    Leaving  ");
   }
 
   @Test
-  void a_single_poll_shows_no_heartbeat_ages() {
+  void status_shows_no_heartbeat_ages_if_it_polls_the_store_only_once() {
     world.join("n1");
     CommandRun run = status("--sample", "0s");
     assertThat(run.out()).contains("1 of the 1 living (doomed 0, Joining 0, Failed 0)\n",
@@ -247,7 +247,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_manual_lists_exactly_the_json_fields() throws IOException {
+  void the_manual_lists_exactly_the_fields_in_the_json_output_of_status() throws IOException {
     degradedCluster();
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);

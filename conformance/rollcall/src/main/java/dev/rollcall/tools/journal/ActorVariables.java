@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  * them for one actor or election at a time. Not thread-safe.
  */
 final class ActorVariables {
-  /** The specification's only actor, which stands for the actor or election of the current event. */
+  /**
+   * The name of the single actor in the specification. It stands for whichever actor or election the current journal
+   * event concerns.
+   */
   static final String ACTOR = "actor";
 
   static final Set<String> OF_ACTORS = names(ActorActions.STANDARD);
@@ -76,7 +79,7 @@ final class ActorVariables {
     return placement(actor).host().filter(host -> !isArriving(actor));
   }
 
-  /** @param isActive tests whether a host's node is Active in that host's incarnation */
+  /** @param isActive tests whether the host's node is Active and still has the incarnation that the placement names */
   Map<String, Value> variables(ActorId actor, Predicate<ActorHost> isActive) {
     PlacementRecord placement = placement(actor);
     boolean isDue = placement.host().filter(isActive.negate()).isPresent();
@@ -86,7 +89,7 @@ final class ActorVariables {
         "due", isDue ? Value.setOf(Value.of(ACTOR)) : Value.setOf());
   }
 
-  /** Returns the TLA+ function that maps the specification's only actor to the value. */
+  /** Returns a TLA+ function with one entry, from the specification's single actor to the given value. */
   static Value ofActor(Value value) {
     return Value.recOf(Map.of(ACTOR, value));
   }

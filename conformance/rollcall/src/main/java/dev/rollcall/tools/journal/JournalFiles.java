@@ -158,7 +158,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     }
   }
 
-  /** One file and its next event; the first line may be a snapshot. */
+  /** One journal file and its next unread event. The file's first line may be a snapshot of the store. */
   private static final class JournalFile {
     private final Path path;
     private final BufferedReader lines;
@@ -167,7 +167,9 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     private long number;
     private JournalEvent event;
     private Versionstamp at;
-    /** The versionstamp of the file's previous event, or of its start. */
+    /**
+     * The versionstamp of the previous event in this file or, before the first event, the one at which the file starts.
+     */
     private Versionstamp previous;
     private String location;
 

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 final class JournalSteps {
   private final StoreVariables store;
-  /** The latest incarnation of each of the two processes of a node. */
+  /** For each node, the latest incarnation of each of the two processes that model it in the specification. */
   private final Map<NodeId, long[]> incarnations = new HashMap<>();
   private long events;
 
@@ -41,7 +41,10 @@ final class JournalSteps {
     nodes.forEach(node -> incarnations.putIfAbsent(node, new long[] {0, 0}));
   }
 
-  /** Returns the specification's stored membership variables, and the actors' epoch floor. */
+  /**
+   * Returns the specification's membership variables that are kept in the store, and the epoch floor, which keeps the
+   * epochs of deleted actor records from being reused.
+   */
   Map<String, Value> variables() {
     Map<String, Value> variables = membership();
     variables.put("floor", store.actors().epochFloor());
@@ -56,8 +59,9 @@ final class JournalSteps {
   }
 
   /**
-   * Translates the next event. A membership event becomes one step. For each actor or election, an event yields a
-   * {@code Given} step that loads its state, followed by the action.
+   * Translates the next journal event into steps of the specification. A membership event becomes one step. Any other
+   * event becomes two steps for each actor or election that it changes: a {@code Given} step that loads the state of
+   * that actor or election, and then the action.
    *
    * @throws EventNumbers.ContradictionException if the event is inconsistent with the preceding events
    */
@@ -92,7 +96,8 @@ final class JournalSteps {
       Map<String, Value> given = new HashMap<>(actors.variables(actor, store::isActive));
       given.put("hosted", hosted(actors, actor));
       if (steps.isEmpty()) {
-        // Actors and elections have separate epoch floors, which share one variable of the specification.
+        // The store has separate epoch floors (lower bounds for new epochs) for actors and for elections. The
+        // specification has only one, so load the one that applies.
         given.put("floor", epochFloor);
       }
       steps.add(new TraceState((int) events, TraceValidator.GIVEN, Map.of(), given));
@@ -106,7 +111,10 @@ final class JournalSteps {
     return steps;
   }
 
-  /** Returns the actor or election, if any, of the event's step that has {@code after} more steps following it. */
+  /**
+   * Returns the actor or election, if any, that one of the event's steps concerns. The step is counted from the end:
+   * {@code after} is the number of steps that follow it.
+   */
   static Optional<ActorId> actor(JournalEvent event, int after) {
     List<Change> changes = event.changes();
     return changes.isEmpty() ? Optional.empty() : ActorVariables.actor(changes.get(changes.size() - 1 - after / 2));
@@ -128,7 +136,10 @@ final class JournalSteps {
         ? Value.of(of.placement().host().get().node().value()) : StoreVariables.NONE;
   }
 
-  /** Computes TLA+ {@code hosted}: the activating process runs the actor until it leaves or loses its record. */
+  /**
+   * Computes TLA+ {@code hosted}. The process that activated an actor is assumed to run it until that process leaves
+   * the cluster or no longer owns its node's membership record.
+   */
   private Value hosted(ActorVariables actors, ActorId actor) {
     Optional<Value> runner = actors.runner(actor).filter(store::isActive)
         .map(host -> process(host.node(), processOf(host.node(), host.incarnation())));
@@ -147,7 +158,10 @@ final class JournalSteps {
     return Value.seqOf(Value.of(node.value()), Value.of(process + 1L));
   }
 
-  /** Maps an incarnation to process 0 or 1 of its node. An unknown one maps to the process without the record. */
+  /**
+   * Maps an incarnation to one of the specification's two processes (0 or 1) for its node. An unknown incarnation maps
+   * to the process that does not own the node's membership record.
+   */
   private int processOf(NodeId node, long incarnation) {
     long[] known = incarnations.get(node);
     for (int process = 0; process < 2; process++) {

@@ -61,7 +61,10 @@ public final class JournalTrace {
     return new TraceState(0, step.action(), step.params(), store(steps));
   }
 
-  /** Returns the stored variables, without those of actors, which the specification tracks only one at a time. */
+  /**
+   * Returns the variables that are kept in the store. Actor variables are omitted, because the specification tracks
+   * only one actor at a time.
+   */
   private static Map<String, Value> store(JournalSteps steps) {
     Map<String, Value> store = new TreeMap<>(steps.variables());
     store.remove("floor");

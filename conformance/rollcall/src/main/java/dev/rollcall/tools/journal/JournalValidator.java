@@ -147,7 +147,10 @@ public final class JournalValidator {
     }
   }
 
-  /** Yields the steps of a journal's events, until an event is contradictory or mentions an unknown node. */
+  /**
+   * Yields the specification steps for a journal's events, until an event contradicts earlier ones or mentions an
+   * unknown node.
+   */
   private final class EventStepIterator implements Iterator<TraceState> {
     private final Pushback journal;
     private final JournalSteps steps = begin.get();

@@ -42,7 +42,7 @@ public final class StoreVariables {
   private final ActorVariables actors = new ActorVariables();
   private final ActorVariables elections = new ActorVariables();
 
-  /** The current values. Each is recomputed only when the data that it depends on changes. */
+  /** The current value of each TLA+ variable. A value is recomputed only when the data that it depends on changes. */
   private final Map<String, Value> variables = new TreeMap<>();
 
   /** @param start the store's contents before the first event */
@@ -172,7 +172,10 @@ public final class StoreVariables {
     return latestIncarnation;
   }
 
-  /** Returns whether the node may have had this incarnation. Not all from before the initial snapshot are known. */
+  /**
+   * Returns whether the node may have had this incarnation. An unknown incarnation that predates the initial snapshot
+   * may have belonged to any node.
+   */
   boolean mayHaveJoined(NodeId node, long incarnation) {
     return joined.containsKey(incarnation) ? node.equals(joined.get(incarnation)) : incarnation <= latestAtStart;
   }

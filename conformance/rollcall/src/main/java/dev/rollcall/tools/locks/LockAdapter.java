@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Maps {@code Locks.tla} to a {@link LockMachine}. The variables {@code pc}, {@code told} and {@code fences} are
- * derived from its effects; {@code claim} and {@code stopped} model its environment. A state is restored by replaying
- * its steps. Not thread-safe.
+ * Maps {@code Locks.tla} to a {@link LockMachine}. The TLA+ variables {@code pc}, {@code told} and {@code fences} are
+ * derived from the effects that the machine emits; {@code claim} and {@code stopped} model the machine's environment. A
+ * state is restored by replaying the steps that led to it. Not thread-safe.
  */
 final class LockAdapter implements ClosedSystem {
   private static final VariableMap.Names NAMES = new VariableMap.Names(
@@ -81,11 +81,14 @@ final class LockAdapter implements ClosedSystem {
       threads.forEach(thread -> pc.put(thread, IDLE));
     }
 
-    /** Returns whether the environment lets a step reach the machine. */
+    /**
+     * Returns whether the modelled environment may invoke this action on the lock state machine in the current state.
+     */
     boolean allows(String action) {
       return switch (action) {
         case "Request", "Try" -> !stopped;
-        // Try Grant without a held claim too, in the states where the machine's own guards must refuse it.
+        // Grant normally requires that the member holds the cluster-wide lock. Also try it wherever the state machine's
+        // own guards must refuse it, to test them.
         case "Grant" -> claim.equals("held") || machine.holder().isPresent() || machine.queue().isEmpty();
         case "Elected" -> claim.equals("free") && machine.isCandidate() && machine.holder().isEmpty();
         case "Lose" -> claim.equals("held");

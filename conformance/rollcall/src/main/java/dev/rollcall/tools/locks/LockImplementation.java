@@ -60,7 +60,7 @@ public final class LockImplementation {
         action.call(), action.effects(), effect -> effect == right ? Stream.of(wrong) : Stream.of(effect)));
   }
 
-  /** Creates a mutant that only exploration can kill, because locks have no committed traces to replay. */
+  /** Creates a mutant that only state exploration can kill, because the repository has no lock traces to replay. */
   private static Implementation.Mutant mutant(String mistake, Check check, LockAction wrong) {
     return new Implementation.Mutant(new Variant(wrong.name() + "." + mistake, new LockFactory(List.of(wrong)),
         Set.of(wrong.name()), Set.of(check)), false);

@@ -18,15 +18,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The cluster state that no specification variable shows, normalized to labelled numbers. Immutable. */
+/**
+ * The part of the cluster's state that no TLA+ variable represents. It is encoded as labelled numbers, so that
+ * equivalent states compare equal. Immutable.
+ */
 public final class HiddenState {
   private final List<String> labels;
   private final long[] codes;
   private final List<KeyValue> unknown;
 
   /**
-   * @param labels one label per code, shared by all states of a cluster
-   * @param codes the normalized values; must not be modified afterwards
+   * @param labels the name of each encoded value; the list is shared by all states of a cluster
+   * @param codes the state's values, encoded as numbers; must not be modified afterwards
    * @param unknown the store entries with unrecognized keys
    */
   public HiddenState(List<String> labels, long[] codes, List<KeyValue> unknown) {
@@ -45,7 +48,7 @@ public final class HiddenState {
   public int hashCode() {
     long hash = unknown.hashCode();
     for (long code : codes) {
-      // Codes are small or round numbers, so a smaller multiplier causes many hash collisions.
+      // The hashed values are small or round numbers, so a smaller multiplier would cause many collisions.
       hash = (hash ^ code) * 0x9E3779B97F4A7C15L;
       hash ^= hash >>> 32;
     }
@@ -98,7 +101,8 @@ public final class HiddenState {
     private final List<String> labels = new ArrayList<>();
     private final List<String> addresses;
 
-    // The recognized keys: encoded here, covered by the projection, or listed above as irrelevant.
+    // The store keys that this reader recognizes: it encodes them, a TLA+ variable represents them, or the class
+    // comment lists them as irrelevant.
     private final Set<Bytes> known = new HashSet<>();
     private final Predicate<Bytes> isReadElsewhere;
     private final List<KeyRange> suspicions;

@@ -17,7 +17,7 @@ final class InterceptedStore extends ForwardingStore {
     this.decorator = decorator;
   }
 
-  /** Returns a transaction that commits by calling {@code commit} on the given one. */
+  /** Wraps a transaction so that committing it calls the {@code commit} function instead. */
   static Transaction committingWith(Transaction transaction, Function<Transaction, CommitOutcome> commit) {
     return new ForwardingTransaction(transaction) {
       @Override

@@ -48,7 +48,8 @@ record ModelConstants(
 
   /**
    * Reads the nodes and processes from a trace's first state, and the other constants from its header. A process's node
-   * id is its own name, except that {@code Second} shares the id of {@code First}.
+   * id is its own name, except that the process named by the constant {@code Second} uses the node id of the one named
+   * by {@code First}.
    */
   static ModelConstants of(TraceHeader header, TraceState first) {
     TraceConstants constants = TraceConstants.of(

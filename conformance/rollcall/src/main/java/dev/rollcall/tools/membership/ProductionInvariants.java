@@ -41,7 +41,10 @@ public final class ProductionInvariants {
   static final String CHANGES = "ChangesLeadToView";
   static final String FENCE = "FenceFollowsPrimary";
 
-  /** Cloning a process violates these until both clones have tried a heartbeat. See {@code ClonedMachines.tla}. */
+  /**
+   * The invariants that cloning a running process (as with a VM snapshot) violates until both copies have attempted a
+   * heartbeat. See {@code ClonedMachines.tla}.
+   */
   private static final Set<String> WAIVED_FOR_CLONES =
       Set.of("NoSplitBrain", "PrimaryClaimIsCurrent", "FailedMeansLeaseOver");
 
@@ -164,7 +167,10 @@ public final class ProductionInvariants {
         : Optional.of(process.name + " has a live lease, but is suspected by " + registry.voters(process.node));
   }
 
-  /** The second conjunct of {@code LiveLeaseNotSuspected}: nobody considers a process with a valid lease silent. */
+  /**
+   * The second conjunct of {@code LiveLeaseNotSuspected}: while a process has a valid lease, no process considers its
+   * heartbeat timed out.
+   */
   private static Optional<String> liveLeaseNotSilent(
       ObservedProcess process, Registry registry, SimulatedCluster cluster) {
     Heartbeat current = process.hasValidLease() ? registry.heartbeat(process.node).orElse(null) : null;
@@ -179,7 +185,10 @@ public final class ProductionInvariants {
     return HOLDS;
   }
 
-  /** A process gains its membership, its first view and the right to act in one step, and loses them in one step. */
+  /**
+   * A process atomically gains its membership, its first view and the right to act as a member, and also loses all
+   * three atomically.
+   */
   private static Optional<String> joinAtomicity(ObservedProcess process, Registry registry) {
     ProcessState local = process.state;
     NodeState stored = registry.state(process.node);
@@ -193,7 +202,7 @@ public final class ProductionInvariants {
         : Optional.of(process.name + " sees " + local.view() + " while its node is " + stored.specName());
   }
 
-  /** A view with the current number contains exactly the current members. */
+  /** A process's view that has the current view number contains exactly the current members. */
   private static Optional<String> leaveDetection(ObservedProcess process, Registry registry) {
     MembershipView view = process.state.view();
     return view.number() == 0 || view.number() != registry.viewNumber() || view.equals(registry.view()) ? HOLDS
@@ -212,7 +221,7 @@ public final class ProductionInvariants {
     return HOLDS;
   }
 
-  /** All live nodes declare the same shared settings. */
+  /** All live nodes have stored the same values for the settings that must be equal across the cluster. */
   private static Optional<String> oneSetting(Registry registry) {
     List<SharedSettings> settings = registry.records().values().stream().filter(record -> record.state().isAlive())
         .flatMap(record -> record.settings().stream()).distinct().toList();
@@ -234,7 +243,10 @@ public final class ProductionInvariants {
     return Optional.of("the changes since " + view + " are " + changes + ", but the store has " + registry.view());
   }
 
-  /** A primary's fence has the term as its token, and passes exactly while the store names that process and term. */
+  /**
+   * A primary's fencing token is its term, and its fence check succeeds if and only if the store names that process as
+   * the primary of that term.
+   */
   private static Optional<String> fenceFollowsPrimary(
       ObservedProcess process, PrimaryRecord primary, SimulatedCluster cluster) {
     if (!process.state.believesPrimary()) {

@@ -72,7 +72,7 @@ public final class ProductionMutants {
     return mutants;
   }
 
-  /** Returns a copy of each action for each of its guards, with that guard removed, by mutant name. */
+  /** Returns one mutant for each guard of each action: the action without that guard. Keyed by mutant name. */
   public static <A extends Attempt, T extends GuardedAction<A>> Map<String, T> withoutEachGuard(List<T> actions) {
     Map<String, T> mutants = new LinkedHashMap<>();
     for (T action : actions) {
@@ -102,16 +102,19 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant that reads from a stale snapshot except after a conflict. The name starts with the affected
-   * action. The check selects one symptom: a wrong refusal, a disabled step that succeeds without writing, or a wrongly
-   * resolved commit outcome.
+   * Returns a mutant that reads from a stale snapshot, except when it retries after a conflict. The mutant's name must
+   * start with the affected action. The given check determines which symptom must kill it: an enabled step is refused,
+   * a disabled step succeeds without writing, or an unknown commit outcome is resolved wrongly.
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
     return new Implementation.Mutant(new Variant(name, production.withStoreWrapper(StaleReadStore::new),
         Set.of(name.replaceAll("\\..*", "")), Set.of(check)), false);
   }
 
-  /** Begins every transaction speculatively if it can, except the first one after a conflict. */
+  /**
+   * A store that begins each transaction on a possibly stale read version where it can, except for the first
+   * transaction after a conflict.
+   */
   private static final class StaleReadStore extends ForwardingStore {
     private boolean hasConflicted;
 
@@ -145,8 +148,8 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant of the single action that its name starts with. A mutant named after a guard lacks that guard, so
-   * it differs only in the steps that the guard refuses.
+   * Returns a mutant that changes one action. Its name has the form Action.suffix. If the suffix names a guard, the
+   * mutant lacks that guard, and so differs from the original only in the steps that the guard refuses.
    *
    * @param standard the unmutated actions
    */
@@ -160,7 +163,10 @@ public final class ProductionMutants {
     return new Implementation.Mutant(new Variant(name, factory, Set.of(action), checks, refusals), true);
   }
 
-  /** A faulty receipt check: it misses a commit as soon as another node has written a later receipt. */
+  /**
+   * A deliberately faulty check of whether a commit with an unknown outcome was applied: it answers no as soon as
+   * another node has written a later commit receipt.
+   */
   private static boolean isLatest(Attempt attempt, Receipt receipt) {
     return Settlement.APPLIED.test(attempt, receipt)
         && attempt.registry().records().keySet().stream().map(attempt.registry()::receipt).flatMap(Optional::stream)

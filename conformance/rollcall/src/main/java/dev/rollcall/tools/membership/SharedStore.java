@@ -47,8 +47,9 @@ public final class SharedStore {
   }
 
   /**
-   * Begins a transaction that, on the embedded store, misses the latest write, even one by the same process. It runs on
-   * a stale copy that receives that write just before the commit, so the store's own conflict detection applies.
+   * Begins a speculative transaction. On the embedded store, its reads miss the latest write, even one by the same
+   * process. The transaction runs on a stale copy of the store, and the missed write is applied to the copy just before
+   * the commit, so that normal conflict detection applies.
    */
   Optional<Transaction> beginSpeculative(Duration timeout) {
     if (embedded == null) {
@@ -75,7 +76,10 @@ public final class SharedStore {
     return outcome;
   }
 
-  /** Returns the embedded store's contents before the latest change that {@link #contents} observed. */
+  /**
+   * Returns the snapshot used for stale reads: the embedded store's contents before the latest change that
+   * {@link #contents} observed.
+   */
   MemorySnapshot stale() {
     return stale;
   }
@@ -150,7 +154,7 @@ public final class SharedStore {
     isCurrent = false;
   }
 
-  /** Restores earlier contents, together with the {@link #stale} snapshot of that time. */
+  /** Restores the store's earlier contents, and the {@link #stale} snapshot that stale reads used at that time. */
   public void restore(MemorySnapshot earlier, MemorySnapshot earlierStale) {
     if (embedded == null) {
       throw new UnsupportedOperationException("only the embedded store can restore snapshots; explore on it");

@@ -21,11 +21,14 @@ import java.util.TreeSet;
 
 /**
  * The state of a cluster's processes and of their environment: clocks, network links, store connections and crashes. A
- * process's clock advances only to expire its lease or to find another node silent. Processes are identified by their
- * index in name order, and a {@link ProcessDriver} runs their actions. Not thread-safe.
+ * process's clock advances only to expire its lease or to time out another node's heartbeat. Processes are identified
+ * by their index in name order, and a {@link ProcessDriver} runs their actions. Not thread-safe.
  */
 public final class SimulatedCluster {
-  /** With these settings, a heartbeat and a poll every half failure timeout keep the lease and monitoring going. */
+  /**
+   * With these settings, one heartbeat and one poll per half failure timeout suffice for a process to keep its lease
+   * and to monitor other nodes without a gap.
+   */
   private static final MembershipConfig CONFIG =
       new MembershipConfig(Duration.ofSeconds(10), Duration.ofSeconds(12), 0.01, Duration.ofSeconds(12), 1, 4);
 
@@ -71,7 +74,10 @@ public final class SimulatedCluster {
     this.snapshot = new Snapshot(shared.contents(), shared.stale(), processes, clocks, partitioned, cut);
   }
 
-  /** Returns a process's advertised address. A clone shares the address of its original, which names the node. */
+  /**
+   * Returns a process's advertised address. In models with cloned processes it is derived from the node id, so that a
+   * clone has the same address as its original.
+   */
   String address(int process) {
     return "address-of-" + (constants.clones() ? nodeOf(process).value() : names.get(process));
   }
@@ -165,7 +171,7 @@ public final class SimulatedCluster {
         ? Set.of() : stillSilent(watcher.history(), watcher.silent(leaseCheckTime(process)));
   }
 
-  /** Returns the nodes among these that have sent no heartbeat since they were found silent. */
+  /** Returns those of the given timed-out nodes that have sent no heartbeat since they timed out. */
   Set<NodeId> stillSilent(HeartbeatHistory history, Set<NodeId> silent) {
     Set<NodeId> still = new TreeSet<>(silent);
     still.removeIf(node -> registry().heartbeat(node).filter(now -> history.isSilent(node, now)).isEmpty());
@@ -192,7 +198,10 @@ public final class SimulatedCluster {
     snapshot = earlier;
   }
 
-  /** Returns whether to try a stale read. It doubles a step's cost, so larger models sample 1 state in 64. */
+  /**
+   * Returns whether the process should first try its step on a stale snapshot. That doubles the step's cost, so larger
+   * models do it in only 1 of 64 states.
+   */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;
     for (int i = 0; i < processes.size(); i++) {
@@ -258,7 +267,10 @@ public final class SimulatedCluster {
     return new ClockReading(nanos, Duration.ofNanos(nanos).toMillis());
   }
 
-  /** Returns the time at which the process checks its lease: the lease's start in a model with pauses, else now. */
+  /**
+   * Returns the time at which the process checks its lease. Normally that is now. If the model lets a process pause
+   * after the check, it is the start of the lease.
+   */
   ClockReading leaseCheckTime(int process) {
     Lease lease = process(process).lease();
     return constants.pauses() && lease.granted() ? lease.since() : reading(process);
@@ -282,8 +294,9 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns the index of the running process that owns a node's record, or -1. Among clones, the owner is the one that
-   * sent the latest heartbeat. A tie returns the number of processes, which encodes TLA+ {@code Either}.
+   * Returns the index of the running process that owns a node's membership record, or -1. Among clones of a process,
+   * the owner is the one that sent the latest heartbeat. If the clones are tied, returns the number of processes, a
+   * special value that stands for TLA+ {@code Either}.
    */
   public int ownerOf(NodeId node, NodeRecord record) {
     int owner = -1;

@@ -33,7 +33,10 @@ public abstract class SpecAdapter implements ClosedSystem {
   private final Map<String, DeclaredAction> actions = new HashMap<>();
   private final List<ActionInstance> instances = new ArrayList<>();
   private final List<ActionInstance> environment = new ArrayList<>();
-  /** Finds a step by the identity of its parameter map. Exploration looks up each step millions of times. */
+  /**
+   * Caches steps by the object identity of their parameter map, because exploration looks up each step millions of
+   * times.
+   */
   private final IdentityHashMap<Map<String, Value>, BoundStep> known = new IdentityHashMap<>();
 
   /**

@@ -19,13 +19,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks a step's writes to data that the specification does not model, such as receipts and the counters that trigger
- * watches. Comparing states cannot detect the loss of this data, but the runtime depends on it.
+ * Checks a step's writes to data that the specification does not model, such as commit receipts and the counters that
+ * trigger watches. The runtime depends on this data, but comparing states with the specification cannot detect its
+ * loss.
  */
 final class StoreRules {
   /** The rule that a step neither changes unrelated data nor deletes data that only the runtime cleans up. */
   static final String KEPT = "OtherDataIsKept";
-  /** The rule that each write comes with its accompanying writes, such as a receipt or a change log entry. */
+  /**
+   * The rule that a step also makes the bookkeeping writes that its changes require, such as a commit receipt or a
+   * change log entry.
+   */
   static final String COMPLETE = "WritesAreComplete";
 
   private static final Set<Kind> ACTOR_KINDS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
@@ -108,7 +112,10 @@ final class StoreRules {
     }
   }
 
-  /** Checks the logged kind of change. Views do not distinguish a leave from a failure, but applications do. */
+  /**
+   * Checks that a change log entry has the right kind. A leave and a failure lead to the same view, but applications
+   * see the difference.
+   */
   private void requireKindOfChange(Entry entry) {
     long view = entry.stored().viewNumber();
     if (view == registry.viewNumber()) {
@@ -127,7 +134,10 @@ final class StoreRules {
     return state == NodeState.FAILED ? MembershipChange.Kind.FAILED : MembershipChange.Kind.LEFT;
   }
 
-  /** Requires a receipt, except for SendHeartbeat (also run by FindSilent), whose heartbeat serves as one. */
+  /**
+   * Requires that the step wrote a receipt, which is needed to resolve an unknown commit outcome. SendHeartbeat, and
+   * FindSilent, which runs it, are exempt, because the stored heartbeat serves as the receipt.
+   */
   private void requireReceipt(Entry entry) {
     require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
         entry,

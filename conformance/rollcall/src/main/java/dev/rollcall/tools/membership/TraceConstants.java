@@ -33,7 +33,9 @@ public record TraceConstants(Map<String, Value> values) {
     throw bad(constant, "a positive number");
   }
 
-  /** Returns an upper bound of the model, or {@link Long#MAX_VALUE} if the trace does not define it. */
+  /**
+   * Returns the value of a constant that bounds the model, or {@link Long#MAX_VALUE} if the trace does not define it.
+   */
   public long bound(String constant) {
     return values.get(constant) instanceof Value.Int number ? number.value().longValue() : Long.MAX_VALUE;
   }

@@ -25,7 +25,9 @@ final class UnmodelledData {
 
   private UnmodelledData() {}
 
-  /** @param isInModel whether the model itself writes to the given key space of actors or elections */
+  /**
+   * @param isInModel whether any modelled action writes to the given key space, which holds either actors or elections
+   */
   static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
     MemoryStore store = MemoryStore.withoutLimits();
     store.run(transaction -> {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 record ActorConstants(
     List<ActorId> actors, int batchSize, Set<ActorId> releasable, Set<ActorId> forgettable, long maxEpoch) {
 
-  /** Reads the actors from the first state of a trace, and the rest from its constants. */
+  /** Reads the set of actors from a trace's first state, and the other constants from the trace's header. */
   static ActorConstants of(TraceHeader header, TraceState first) {
     TraceConstants constants = TraceConstants.of(header, Map.of());
     return new ActorConstants(TraceConstants.arguments(first, "host").stream().map(ActorId::of).toList(),
@@ -38,14 +38,17 @@ record ActorConstants(
     return constants.names(name).stream().map(ActorId::of).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns all assignments of 1 to {@code batchSize} actors to nodes: TLA+ {@code Batches}. */
+  /** Returns every way to assign between 1 and {@code batchSize} actors to nodes: TLA+ {@code Batches}. */
   Map<Value, Map<ActorId, NodeId>> batches(List<NodeId> nodes) {
     Map<Value, Map<ActorId, NodeId>> byValue = new TreeMap<>();
     functions(actors, nodes).forEach(moves -> byValue.put(value(moves), moves));
     return byValue;
   }
 
-  /** Returns all sets of 1 to {@code batchSize} forgettable actors: TLA+ {@code Some(Forgettable)}. */
+  /**
+   * Returns every set of between 1 and {@code batchSize} actors whose placement records may be deleted: TLA+
+   * {@code Some(Forgettable)}.
+   */
   Map<Value, Set<ActorId>> forgettableBatches() {
     Map<Value, Set<ActorId>> byValue = new TreeMap<>();
     functions(forgettable, List.of(true)).forEach(some -> byValue
@@ -53,7 +56,10 @@ record ActorConstants(
     return byValue;
   }
 
-  /** Returns all maps from 1 to {@code batchSize} of the given actors to the given values. */
+  /**
+   * Returns every map whose keys are between 1 and {@code batchSize} of the given actors, and whose values come from
+   * the given list.
+   */
   private <T> List<Map<ActorId, T>> functions(Collection<ActorId> from, List<T> to) {
     List<Map<ActorId, T>> functions = new ArrayList<>(List.of(Map.of()));
     for (ActorId actor : from) {

@@ -26,14 +26,21 @@ final class ActorInvariants {
 
   /** The invariant that each host's actor index and counter agree with the placement records. */
   static final String INDEX = "IndexFollowsPlacements";
-  /** The invariant that an actor is listed as arriving until its host runs it. Nothing else notifies the host. */
+  /**
+   * The invariant that the store lists a newly placed actor as awaiting activation until its host runs it. That list is
+   * the only way in which the host learns of the actor.
+   */
   static final String ARRIVALS = "ArrivalsFollowPlacements";
   /**
-   * The invariant that a host runs its actors while its lease is valid, and leads its elections until the lease first
-   * expires. The specification's invariants would also hold if nothing ever ran.
+   * The invariant that a host runs its actors whenever its lease is valid, and remains leader of the elections it has
+   * won until its lease first expires. It is needed because an implementation that never ran anything would satisfy the
+   * specification's invariants.
    */
   static final String RUNS = "RunsWhileLeaseIsValid";
-  /** The invariant that a fence's token is its epoch, and it passes exactly while that placement is current. */
+  /**
+   * The invariant that an actor's fencing token equals the epoch of its placement, and that the fence check succeeds
+   * exactly while that placement is current.
+   */
   static final String FENCE = "FenceFollowsPlacement";
 
   private final SimulatedCluster cluster;

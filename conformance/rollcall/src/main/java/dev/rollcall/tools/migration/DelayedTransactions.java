@@ -16,11 +16,12 @@ import dev.rollcall.tools.membership.ProcessDriver;
 import dev.rollcall.tools.membership.SimulatedCluster;
 
 /**
- * Runs an action as a delayed transaction, with an epoch that the process no longer holds or an incarnation that has
- * ended. The specification has no such step, so the transaction must not write.
+ * Simulates a transaction that reaches the store late, and so carries an epoch that its process no longer holds or an
+ * incarnation that has ended. The specification has no such step, so the transaction must not write.
  *
- * <p>A state does not record the arguments that a process had earlier. However, actions only compare them with stored
- * values for equality, so it suffices to try those values and one older value of each kind. Not thread-safe.
+ * <p>A state does not record a process's earlier epochs and incarnations. However, actions only compare these with the
+ * stored values for equality, so it suffices to try the stored values, one older epoch and one older incarnation. Not
+ * thread-safe.
  */
 final class DelayedTransactions {
   private final ProcessDriver driver;
@@ -38,11 +39,14 @@ final class DelayedTransactions {
     this.hosts = hosts;
   }
 
-  /** Returns whether the action writes with an epoch in which the process may once have held the actor. */
+  /**
+   * Returns whether the action writes to the store when given a stale epoch, that is, one in which the process may have
+   * owned the actor earlier.
+   */
   boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, ActionCall step) {
     long incarnation = cluster.process(process).incarnation();
     long latest = latest(actor, stored);
-    // While an actor awaits activation, no process has held its latest epoch.
+    // Skip the actor's latest epoch if it still awaits activation, because no process has run it in that epoch yet.
     long first = stored.arriving().contains(actor) ? latest - 1 : latest;
     for (long epoch = first; incarnation != 0 && epoch >= Math.max(1, latest - 1); epoch--) {
       if (epoch != hosts.epoch(process, actor) && writes(action, process, incarnation, epoch, step)) {
@@ -53,8 +57,9 @@ final class DelayedTransactions {
   }
 
   /**
-   * Returns whether the action writes under an incarnation that is no longer in the node's record. A crashed process
-   * that still has the record is not tried: its late commit is equivalent to a commit before the crash.
+   * Returns whether the action writes to the store when given an incarnation that is no longer in the node's record.
+   * The incarnation of a crashed process is not tried while it is still in the record, because a late commit by that
+   * process is equivalent to a commit before the crash.
    */
   boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored,
       ActionCall step) {
@@ -66,13 +71,19 @@ final class DelayedTransactions {
     return stale > ActorHost.RELEASED && writes(action, process, stale, latest(actor, stored), step);
   }
 
-  /** Returns the actor's latest epoch, or the epoch floor if it has no record: TLA+ {@code Latest}. */
+  /**
+   * Returns the actor's latest epoch or, if it has no placement record, the upper bound on the epochs of deleted
+   * records: TLA+ {@code Latest}.
+   */
   private static long latest(ActorId actor, StoredActors stored) {
     PlacementRecord placement = stored.placement(actor);
     return placement.epoch() == 0 ? stored.epochFloor() : placement.epoch();
   }
 
-  /** Runs the delayed transaction with a valid lease, as when it was requested, so only the store can refuse it. */
+  /**
+   * Runs the delayed transaction, and returns whether it wrote. The process is given a valid lease, as it had when it
+   * began the transaction, so that only checks against the stored data can refuse it.
+   */
   private boolean writes(ActorAction action, int process, long incarnation, long epoch, ActionCall step) {
     MemorySnapshot before = cluster.stored();
     ActorOutcome outcome = driver.act(action, process, (context, now) -> step.with(context,

@@ -58,7 +58,7 @@ public final class MigrationFactory extends MembershipFactory {
   @Override
   public Map<String, Set<String>> refusalReasons() {
     Map<String, Set<String>> reasons = super.refusalReasons();
-    // In the actor models all processes have the same settings. The membership models cover this refusal.
+    // The actor models never refuse a join because of different settings. The membership models cover that case.
     reasons.computeIfPresent("NodeJoin", (join, all) -> all.stream()
         .filter(reason -> !reason.equals(Refusal.OTHER_SETTINGS.name())).collect(Collectors.toUnmodifiableSet()));
     return reasons;

@@ -60,7 +60,10 @@ final class MigrationSystem extends MembershipSystem {
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
 
-  /** Whether a fault is being injected. Delayed transactions are then skipped, as they would consume it. */
+  /**
+   * Whether a store fault is being injected. If so, the extra transactions that try stale arguments are skipped,
+   * because the fault would hit them instead of the step under test.
+   */
   private boolean isUnderFault;
 
   /** Performs an action by which a process acquires an actor. */
@@ -138,7 +141,11 @@ final class MigrationSystem extends MembershipSystem {
     return Parameter.of("a", "actors", constants.actors(), ActorId::value);
   }
 
-  /** @param retry the retry after an unknown commit outcome */
+  /**
+   * Declares an action by which a process acquires an actor.
+   *
+   * @param retry the call to make if the first attempt has an unknown commit outcome
+   */
   private void declareAcquisition(ActorAction action, Acquisition first, Acquisition retry) {
     action(action.name(), processes(), actors(), (p, actor) -> true, (p, actor) -> {
       ActionCall step = (context, process, epoch) -> first.take(context, process, actor);
@@ -154,7 +161,11 @@ final class MigrationSystem extends MembershipSystem {
     });
   }
 
-  /** @param inModel the actors for which the next-state relation includes the action */
+  /**
+   * Declares an action by which a process releases an actor.
+   *
+   * @param inModel the actors to which the specification's next-state relation applies this action
+   */
   private void declareRelease(ActorAction action, Collection<ActorId> inModel, Txn txn, Release step) {
     action(action.name(), processes(), actors(), (p, actor) -> inModel.contains(actor),
         (p, actor) -> giveUp(action, p, Set.of(actor), txn,
@@ -168,7 +179,7 @@ final class MigrationSystem extends MembershipSystem {
     });
   }
 
-  /** Stops the actors and gives them up in the store. If that is refused, the local stop is discarded too. */
+  /** Stops the actors and releases them in the store. If the release is refused, they still count as running. */
   private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, ActionCall step) {
     ActorId first = actors.iterator().next();
     if (isDelayedWrite(action, process, first, txn != Txn.MOVE, step)) {
@@ -178,7 +189,8 @@ final class MigrationSystem extends MembershipSystem {
     actors.forEach(actor -> stopped.put(actor, hosts.stopped(process, actor, txn)));
     ActionCall retry = (context, state, epoch) -> {
       ActorOutcome retried = step.with(context, state, epoch);
-      // The first attempt was committed, and another process has placed the actor since.
+      // This refusal of the retry means that the first attempt committed, and another process has since placed the
+      // actor.
       if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
         stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.DENIED));
       }
@@ -192,7 +204,10 @@ final class MigrationSystem extends MembershipSystem {
     return result(action, process, outcome);
   }
 
-  /** Returns whether the action wrote with stale arguments. Callers report that as the step, so that it diverges. */
+  /**
+   * Returns whether the action wrote to the store with a stale epoch or incarnation. If so, callers report the step as
+   * performed, so that the write shows up as a divergence from the specification.
+   */
   private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, ActionCall step) {
     if (isUnderFault) {
       return false;
@@ -254,7 +269,10 @@ final class MigrationSystem extends MembershipSystem {
     return hosts;
   }
 
-  /** Performs a step, with or without an injected fault, then updates the hosts' claims as the runtime would. */
+  /**
+   * Performs a step, with or without an injected fault, then updates which actors each process believes it owns, as the
+   * runtime would.
+   */
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
     StepResult result = super.perform(action, params);
@@ -282,10 +300,11 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Excludes two interleavings with an unknown commit outcome in which the implementation stops earlier than the
-   * specification. If a node is marked as failed after it has stopped an actor, the actor stays stopped; in the
-   * specification it stays hosted, without a lease. If an election is taken over before its winner learns the outcome,
-   * that winner never leads; in the specification it briefly believes that it does.
+   * Excludes two interleavings that can occur while a commit's outcome is unknown, because in them the implementation
+   * gives up ownership earlier than the specification does. First, if a node stops an actor and is then marked as
+   * failed, the actor stays stopped, whereas in the specification the node still hosts it, without a lease. Second, if
+   * another node takes over an election before the winner learns that it has won, that winner never leads, whereas in
+   * the specification it briefly believes that it does.
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {
@@ -322,7 +341,10 @@ final class MigrationSystem extends MembershipSystem {
     return actorActions.contains(action);
   }
 
-  /** Omits the effects of membership actions on membership variables, which the membership models cover. */
+  /**
+   * Returns the stored variables to check for the action. For a membership action these are only the actor variables,
+   * because the membership models already cover the membership variables.
+   */
   @Override
   public Set<String> storedVariables(String action) {
     Set<String> variables = new TreeSet<>(ActorProjection.STORED);

@@ -17,27 +17,32 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Tracks each process's claims on actors or elections: TLA+ {@code hosted}. Events are applied by the implementation's
- * own {@link Machine}, so that its decisions are checked against the specification. Not thread-safe.
+ * Tracks each process's claims, that is, the actors or elections that it believes it owns: TLA+ {@code hosted}. Events
+ * go through the implementation's own state machine, {@link Machine}, so that the machine's decisions are checked
+ * against the specification. Not thread-safe.
  */
 final class SimulatedHosts {
   private final SimulatedCluster cluster;
   private final MemberStatus member;
 
-  /** The claims by process index. Copy-on-write, so snapshots can share the list. */
+  /** What each process believes it owns, by process index. Copy-on-write, so snapshots can share the list. */
   private List<Claims> claims;
 
   /**
-   * The claims of one process.
+   * The actors or elections that one process believes it owns.
    *
-   * @param incarnation the incarnation that acquired them
-   * @param lapses the number of lease expiries that have been delivered to the state machine
+   * @param incarnation the incarnation of the process when it acquired them
+   * @param lapses the number of lease expiries that have been reported to the ownership state machine
    */
   record Claims(long incarnation, long lapses, Map<ActorId, Claim> byName) {
     static final Claims NONE = new Claims(0, 0, Map.of());
   }
 
-  /** @param lapses how often the lease had expired when the claim was acquired */
+  /**
+   * A process's ownership of one actor or election.
+   *
+   * @param lapses how many times the process's lease had expired before it became the owner
+   */
   record Claim(Entry entry, long lapses) {}
 
   SimulatedHosts(SimulatedCluster cluster, boolean ofElections) {
@@ -62,7 +67,7 @@ final class SimulatedHosts {
     return entry(process, actor).mayWork() && cluster.process(process).lease().isLive(cluster.reading(process));
   }
 
-  /** Returns whether the lease has expired and was renewed since the process acquired its claim. */
+  /** Returns whether the process's lease has expired and been renewed since it acquired the actor or election. */
   boolean hasLapsed(int process, ActorId actor) {
     return claims.get(process).byName().get(actor).lapses() != cluster.process(process).lapses();
   }
@@ -82,10 +87,11 @@ final class SimulatedHosts {
   }
 
   /**
-   * Returns a claim's state once the actor has stopped and the releasing transaction is about to begin. That step is
-   * atomic in the specification, so the state is recorded only by {@link #settled}.
+   * Returns the actor's ownership state after it has stopped and just before the transaction that releases it. Stopping
+   * and releasing are one atomic step in the specification, so nothing is recorded until {@link #settled} is called.
    *
-   * @throws IllegalStateException if the actor is still running; another process may start it right after the commit
+   * @throws IllegalStateException if the actor is still running, which is unsafe because another process may start it
+   *     right after the commit
    */
   Entry stopped(int process, ActorId actor, Txn txn) {
     Entry held = entry(process, actor);
@@ -102,20 +108,21 @@ final class SimulatedHosts {
     return stopped;
   }
 
-  /** Applies the result of the transaction that releases a claim. */
+  /** Updates the ownership state with the result of the transaction that releases the actor or election. */
   void settled(int process, ActorId actor, Entry stopped, OwnershipAction result) {
     put(process, actor, after(stopped, result));
   }
 
-  /** Ends all claims of a process, after NodeLeave or at the end of its incarnation. */
+  /** Makes a process drop all its actors or elections, after NodeLeave or when its incarnation ends. */
   void end(int process) {
     Claims before = claims.get(process);
     replace(process, before.incarnation(), before.lapses(), (actor, entry) -> after(entry, OwnershipAction.END));
   }
 
   /**
-   * Notifies the state machine of ended incarnations, and of leases that expired and were renewed. A claim that ends
-   * with the lease is retained while the store still records it, because the process has yet to vacate it.
+   * Notifies the ownership state machine of incarnations that have ended, and of leases that expired and were renewed.
+   * If an expiry ends a process's ownership, its local entry is kept while the store still names it as the owner,
+   * because the process has yet to clear that record.
    */
   void follow(Supplier<StoredActors> stored) {
     for (int i = 0; i < claims.size(); i++) {
@@ -136,7 +143,7 @@ final class SimulatedHosts {
     }
   }
 
-  /** Applies the events to the entry in order, skipping those that are not enabled. */
+  /** Applies the events in order to an actor's ownership state, skipping those that are not enabled. */
   private Entry after(Entry entry, OwnershipAction... events) {
     Machine.Step now = new Machine.Step(member, entry, List.of());
     for (OwnershipAction event : events) {
@@ -168,7 +175,7 @@ final class SimulatedHosts {
     }
   }
 
-  /** Returns the claims of all processes. The same instance is returned until a claim changes. */
+  /** Returns what each process believes it owns. The same instance is returned until that changes. */
   List<Claims> snapshot() {
     return claims;
   }

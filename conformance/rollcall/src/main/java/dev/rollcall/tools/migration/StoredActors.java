@@ -16,10 +16,12 @@ import java.util.TreeSet;
 /**
  * A snapshot of the actor data in the store. Immutable.
  *
- * @param due the actors that need a new host, found as the primary finds them: in the index of inactive hosts
+ * @param due the actors that need a new host; read, as the primary does, from the per-host actor index of each inactive
+ *     host
  * @param arriving the actors that await activation at their hosts
- * @param disagreement describes how the index and counters differ from the placements; empty if they agree
- * @param epochFloor an upper bound on the epochs of all forgotten actors
+ * @param disagreement describes how the per-host indexes and counters differ from the placement records; empty if they
+ *     agree
+ * @param epochFloor an upper bound on the epochs of all actors whose placement records were deleted
  */
 record StoredActors(
     Map<ActorId, PlacementRecord> placements, Set<ActorId> due, Set<ActorId> arriving, String disagreement,
@@ -31,7 +33,7 @@ record StoredActors(
 
   /** Returns whether a store key holds actor or election data. */
   static boolean isActorKey(Bytes key) {
-    // Match the human-readable form of the key, which names its part of the schema.
+    // Match against the key's human-readable path, which shows what kind of data the key holds.
     return Keys.describe(key)
         .matches(
             "cluster/[^/]+/(elections/)?((actors|placed|hosts|arrivals|arrived|vacated|vacancies)/.*|epoch_floor|vacancies)");
@@ -65,7 +67,7 @@ record StoredActors(
         reads.epochFloor());
   }
 
-  /** Returns the indexed actors of each non-empty host, and checks them against the host's counter. */
+  /** Returns the actors in each host's index, omitting hosts with none. Throws if a host's stored count disagrees. */
   private static SortedMap<ActorHost, Set<ActorId>> indexed(Placements reads, int maxActors) {
     SortedMap<ActorHost, Set<ActorId>> indexed = new TreeMap<>();
     reads.loads().forEach((host, count) -> {

@@ -25,14 +25,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Maps {@code Ownership.tla} to the state machine of one actor or election. Not thread-safe.
+ * Maps {@code Ownership.tla} to the Java state machine of one actor or election. Not thread-safe.
  *
- * <p>MCOwnership models an isolated member, so the machine decides every step. OwnershipSystem adds the store and the
- * other members, whose variables are copied from the trace. They disable events that the machine would accept, so
- * traces of OwnershipSystem are replayed without trying disabled steps.
+ * <p>The module MCOwnership models one member in isolation, so the state machine alone decides which steps are enabled.
+ * The module OwnershipSystem adds the store and the other members, whose variables are copied from the trace. These
+ * additions disable some events that the state machine would accept, so replay of OwnershipSystem traces does not check
+ * that disabled steps are refused.
  */
 final class OwnershipAdapter implements ClosedSystem {
-  /** The variables and the actions that OwnershipSystem adds. */
+  /** The variables and actions with which the TLA+ module OwnershipSystem models the store and the other members. */
   static final List<String> OTHER_VARIABLES =
       List.of("host", "epoch", "arrival", "failed", "result", "read", "excused", "started", "applied", "asked");
   static final Set<String> OTHER_ACTIONS = Set.of("CommitAcquire", "CommitRelease", "CommitMove", "CommitNothing",
@@ -45,7 +46,10 @@ final class OwnershipAdapter implements ClosedSystem {
   private static final Map<String, OwnershipAction> TRANSITIONS =
       ALL.stream().collect(Collectors.toMap(OwnershipAdapter::action, transition -> transition));
   private static final String EPOCH = "e";
-  /** The epoch for steps that are only checked. The machine merely stores an epoch, so any value will do. */
+  /**
+   * The epoch for trial steps, whose results are checked and then discarded. The state machine only stores the epoch,
+   * so any value will do.
+   */
   private static final long ANY_EPOCH = 7;
 
   private final MachineRules rules;

@@ -23,9 +23,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Mutants of the ownership state machine, derived from the machine itself. A transition lacks a guard
- * ({@code Release.idle}) or fails to update a variable ({@code Begin.keeps-told}); or a step skips an automatic action
- * ({@code Step.skips-Mark}) or drops an effect ({@code Step.drops-Interrupt}).
+ * Mutants of the ownership state machine, generated from its transitions. There are four kinds: a transition lacks a
+ * guard (such as {@code Release.idle}); a transition fails to update a variable ({@code Begin.keeps-told}); event
+ * handling skips a transition that should follow automatically ({@code Step.skips-Mark}); or event handling omits a
+ * side effect ({@code Step.drops-Interrupt}).
  */
 public final class OwnershipMutants {
   private static final MachineRules.Call TAKE = MachineRules.STANDARD.take();
@@ -45,7 +46,7 @@ public final class OwnershipMutants {
     return mutants;
   }
 
-  /** Returns the variables that each transition changes in any state that the machine can reach. */
+  /** Returns, for each transition, the variables that it changes in at least one reachable state. */
   private static Map<OwnershipAction, Set<Variable>> writes() {
     Map<OwnershipAction, Set<Variable>> writes = new EnumMap<>(OwnershipAction.class);
     Stream.of(OwnershipAction.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
@@ -112,12 +113,19 @@ public final class OwnershipMutants {
             step.status(), step.entry(), step.effects().stream().filter(effect -> effect != dropped).toList())));
   }
 
-  /** Mutates whole steps. They are checked on entry to a state, and Renew or Lapse enters nearly every state. */
+  /**
+   * Creates a mutant of event handling as a whole, instead of one transition. Event handling is checked whenever a
+   * state is reached, so it suffices to explore lease renewal and expiry (Renew and Lapse), which reach nearly every
+   * state.
+   */
   private static Implementation.Mutant ofStep(String mistake, MachineRules.Call wrong) {
     return mutant("Step." + mistake, new MachineRules(TAKE, wrong), Set.of("Renew", "Lapse"), Check.TRANSITION);
   }
 
-  /** Creates a mutant for exploration only: committed traces neither try refusals nor cover every transition. */
+  /**
+   * Creates a mutant that state exploration must kill but replay need not, because replaying the checked-in traces
+   * neither tries disabled steps nor covers every transition.
+   */
   private static Implementation.Mutant mutant(String name, MachineRules rules, Set<String> actions, Check check) {
     return new Implementation.Mutant(new Variant(name, new OwnershipFactory(rules), actions, Set.of(check)), false);
   }

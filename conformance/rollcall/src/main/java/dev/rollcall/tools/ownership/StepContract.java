@@ -29,8 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the contract of {@link Machine#step}: it takes the event, then automatic actions in any order until none is
- * enabled, and returns exactly the effects of these transitions.
+ * Checks the contract of {@link Machine#step}. That method must take the event's transition, then take automatic
+ * actions (those that need no event) in any order until none is enabled, and return exactly the side effects of all
+ * these transitions.
  */
 final class StepContract {
   static final String NAME = "StepIsEventThenAutomatic";
@@ -47,7 +48,7 @@ final class StepContract {
 
   private StepContract() {}
 
-  /** Returns whether no automatic action is enabled. A member delivers events only in such states. */
+  /** Returns whether the state machine can do nothing without an event. It receives events only in such states. */
   static boolean isQuiescent(MachineState state) {
     for (OwnershipAction automatic : AUTOMATIC) {
       if (state.take(automatic, 0).isPresent()) {
@@ -85,7 +86,10 @@ final class StepContract {
     return after.equals(MachineState.after(result)) && effects.equals(result.effects()) && isQuiescent(after);
   }
 
-  /** Returns the expected effects, by transition where possible, to cross-check the machine's state-based rules. */
+  /**
+   * Returns the expected side effects of a transition. Where possible they are derived from which transition it is, as
+   * an independent check of the state machine, which derives them from the state.
+   */
   private static List<Effect> effects(OwnershipAction transition, Entry before, MachineState state) {
     Entry after = state.entry();
     List<Effect> effects = new ArrayList<>();

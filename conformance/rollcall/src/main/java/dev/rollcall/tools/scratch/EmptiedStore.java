@@ -15,7 +15,10 @@ public final class EmptiedStore extends ForwardingStore {
 
   private final String leftoverHint;
 
-  /** Wraps a store. If its keys cannot be deleted, the error ends with the hint, which says where they remain. */
+  /**
+   * Wraps a store. If its keys cannot be deleted on close, the given text is appended to the error message to tell the
+   * user where to find them.
+   */
   public EmptiedStore(Store delegate, String leftoverHint) {
     super(delegate);
     this.leftoverHint = leftoverHint;

@@ -90,7 +90,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  /** The shared state through which processes communicate in membership and actor traces, for ShiViz. */
+  /** Tells the ShiViz export which variables of membership and actor traces are shared between processes. */
   private static final ShivizLog.SharedState STORE = new ShivizLog.SharedState(
       Set.of("registry", "viewNumber", "primary", "term", "suspicions", "host", "epoch", "floor", "due"),
       Set.of("LeaseEnds", "NodeCrash", "CutStore", "HealStore", "PrimaryStepDown"));

@@ -123,13 +123,19 @@ final class TimedCluster {
     return doing(process, TimedStep.NOTHING);
   }
 
-  /** Loses a heartbeat's reply. Until the process resolves the outcome, any stored heartbeat may be its own. */
+  /**
+   * Simulates losing the reply to a heartbeat's commit. Until the process learns the outcome, it must assume that
+   * whichever heartbeat is stored for its node may be its own.
+   */
   StepResult loseReply(int process) {
     put(process, state(process).withAnyHeartbeat());
     return doing(process, TimedStep.NOTHING);
   }
 
-  /** Begins a poll. A process that may not monitor others abandons it before reading a heartbeat. */
+  /**
+   * Begins a poll of the target's heartbeat. If the process is not allowed to monitor others, the poll ends before it
+   * reads the heartbeat.
+   */
   StepResult beginPoll(int process, int target) {
     ProcessState polled = poll(process, target, copy(store.snapshot()), now(process));
     if (polled.history().equals(HeartbeatHistory.NONE)) {
@@ -255,7 +261,7 @@ final class TimedCluster {
     return state(process).lease().isLive(now(process));
   }
 
-  /** Returns how long the target must be monitored before it counts as silent, in model time units. */
+  /** Returns how long the target's heartbeat must be seen unchanged before it times out, in model time units. */
   int timeout(int target) {
     return timeouts[target];
   }
@@ -297,7 +303,7 @@ final class TimedCluster {
   /** A process's local state, its current clock reading and its step in progress. Immutable. */
   private record TimedProcess(ProcessState state, ClockReading reading, TimedStep step) {}
 
-  /** The kinds of step that take time. */
+  /** The kinds of protocol step that are not atomic in the timing model, so that time can pass while they run. */
   enum StepKind {
     NOTHING, HEARTBEAT, POLL, VOTE
   }
@@ -307,7 +313,7 @@ final class TimedCluster {
    *
    * @param target the index of the process that is polled or voted against, or -1
    * @param began the clock reading at the start of the step
-   * @param found for a poll, whether the target was already silent at its start
+   * @param found for a poll, whether the target's heartbeat had already timed out when the poll began
    * @param store the store's contents just before a heartbeat's commit or at a poll's read; null until then
    */
   record TimedStep(StepKind doing, int target, ClockReading began, boolean found, MemorySnapshot store) {
@@ -327,7 +333,10 @@ final class TimedCluster {
       this.moments = moments;
     }
 
-    /** Advances to the next reading. The implementation always reads the monotonic clock before the wall clock. */
+    /**
+     * Reads the monotonic clock, and first advances both clocks to their next scripted reading. That works because the
+     * implementation always reads the monotonic clock before the wall clock.
+     */
     long nanos() {
       next++;
       return shown().nanos();

@@ -35,7 +35,8 @@ record TimingConstants(
     List<String> processes = constants.names("Processes");
     List<String> watchers = constants.names("Watchers");
     if (processes.size() != 2) {
-      // The implementation polls all nodes at once and the specification one at a time, so allow only one target.
+      // Allow only one monitored node: the implementation polls all nodes at once, but the specification polls them one
+      // at a time.
       throw new BadTraceConstantException(
           "Processes", "expected two, one of which watches the other, found " + processes);
     }
@@ -46,7 +47,7 @@ record TimingConstants(
         constants.positive("Granularity"), constants.positive("Margin"), constants.names("Faults"));
   }
 
-  /** Returns the settings of a process, under which it monitors all other nodes. */
+  /** Returns the configuration of a process. It makes the process monitor all other nodes. */
   MembershipConfig config(int process) {
     Duration lease = duration(leases.get(process));
     Duration timeout = lease.multipliedBy(3).plus(MembershipConfig.MARGIN);
@@ -63,7 +64,7 @@ record TimingConstants(
     return Math.toIntExact((nanos + unit - 1) / unit);
   }
 
-  /** Returns how long the target must be monitored before it counts as silent, in model time units. */
+  /** Returns how long the target's heartbeat must be seen unchanged before it times out, in model time units. */
   int timeout(int target) {
     return units(config(target).silenceAfter(config(target).leaseDuration()).toNanos());
   }

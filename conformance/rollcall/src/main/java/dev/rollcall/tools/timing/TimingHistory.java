@@ -48,7 +48,10 @@ record TimingHistory(
     return new TimingHistory(constants, lead, store, calm, with(leased, process, true), left);
   }
 
-  /** Records that the process found the target silent. Ignored without a lease, since monitoring then restarts. */
+  /**
+   * Records that the process saw the target's heartbeat time out. Does nothing if the process has no lease, because it
+   * must then restart its monitoring.
+   */
   TimingHistory found(int process, int target) {
     if (!leased.get(process)) {
       return this;

@@ -27,7 +27,10 @@ import java.util.function.Function;
  * mutant of the same name, which TLC refutes.
  */
 public final class TimingMutants {
-  /** The mutant that polls without a lease. It diverges but violates no property; see {@link Observer}. */
+  /**
+   * The mutant that polls heartbeats without holding a lease. It diverges from the specification but violates no
+   * property; see {@link Observer}.
+   */
   static final String HARMLESS = "BeginPoll.lease";
 
   private TimingMutants() {}
@@ -78,7 +81,10 @@ public final class TimingMutants {
         mutant("Vote.silent", standard.with(GuardedAction.without(new DetectFailure(), "silent")), "Vote"));
   }
 
-  /** Creates a mutant whose hidden state is compared too, since a wrong timeout reaches the projection only later. */
+  /**
+   * Creates a mutant for which internal state is compared as well as the specification's variables, because a wrong
+   * timeout affects those variables only later.
+   */
   private static Implementation.Mutant mutant(String name, TimingRules rules, String... actions) {
     return new Implementation.Mutant(name, new TimingFactory(rules), Set.of(actions),
         Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE);
@@ -88,7 +94,11 @@ public final class TimingMutants {
     return mutant(name, TimingRules.STANDARD.with(observer), "BeginPoll", "ReadHeartbeat", "EndPoll");
   }
 
-  /** @param timeout computes how long to monitor a node, given its lease duration */
+  /**
+   * Creates a mutant with a wrong failure detection timeout.
+   *
+   * @param timeout computes how long a node's heartbeat must stay unchanged, given that node's lease duration
+   */
   private static Implementation.Mutant waiting(String name, BiFunction<Duration, MembershipConfig, Duration> timeout) {
     return polling(name, targets -> new Observer(targets) {
       @Override

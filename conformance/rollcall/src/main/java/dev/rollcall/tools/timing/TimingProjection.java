@@ -130,7 +130,7 @@ final class TimingProjection {
     NodeId node = cluster.node(target);
     Heartbeat heartbeat = registry.heartbeat(node).orElseThrow();
     HeartbeatHistory watch = cluster.state(watcher).history();
-    // Poll a copy of the history to find out how long ago the watcher first saw this heartbeat.
+    // Simulate a poll on a copy of the heartbeat history, to learn how long ago the watcher first saw this heartbeat.
     long now = cluster.now(watcher).nanos();
     HeartbeatHistory polled = watch.poll(now, now, ANY_GAP, Map.of(node, new HeartbeatSample(heartbeat, ANY_GAP)));
     int since = constants.units(polled.watchedNanos(node, heartbeat));

@@ -43,7 +43,7 @@ final class TimingSystem extends SpecAdapter {
         (d, t) -> cluster.readHeartbeat(d));
     environment("EndPoll", watcher, target,
         (d, t) -> isAt(d, StepKind.POLL, true) && isAbout(d, t), (d, t) -> cluster.endPoll(d));
-    // Only a vote has a guard that can refuse it. Heartbeats and polls always start, and differ in their results.
+    // Only a failure vote can be refused by a guard. Heartbeats and polls always start; only their results vary.
     action("CheckLease", watcher, target, isOther, cluster::checkLease);
     environment("Vote", watcher, target,
         (d, t) -> cluster.isDoing(d, StepKind.VOTE) && isAbout(d, t), (d, t) -> cluster.vote(d));

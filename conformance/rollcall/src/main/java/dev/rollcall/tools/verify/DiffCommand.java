@@ -82,7 +82,10 @@ final class DiffCommand implements Callable<Integer> {
     }
   }
 
-  /** Compares copies of the two versions, in which the module and the configuration have the same names. */
+  /**
+   * Compares two versions of a specification. Both are copied first, so that the old version's module and configuration
+   * can be given the same names as the new version's.
+   */
   private SpecDiff compare(TlcRun model) throws IOException, InterruptedException {
     String root = model.rootModule();
     boolean isFile = OwnSpec.isModule(Path.of(base)) || Files.isRegularFile(Path.of(base));
@@ -124,7 +127,10 @@ final class DiffCommand implements Callable<Integer> {
   /** A directory with one version of a specification. A temporary directory is deleted on close. */
   private record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable {
 
-    /** Resolves {@code base} as a directory that contains {@code file}, or else as a git revision of {@code now}. */
+    /**
+     * Finds the old version of the specification. {@code base} is either a directory that contains {@code file}, or a
+     * git revision from which the directory {@code now} is extracted.
+     */
     static SpecVersion of(String base, Path now, String file) throws IOException, InterruptedException {
       if (Files.isRegularFile(Path.of(base, file))) {
         return new SpecVersion(Path.of(base), false);
@@ -143,7 +149,9 @@ final class DiffCommand implements Callable<Integer> {
       return new SpecVersion(Files.createTempDirectory("rollcall-diff"), true);
     }
 
-    /** Copies the modules and configurations of a directory, and then the configuration of the model. */
+    /**
+     * Copies all .tla and .cfg files from the source directory, then the given configuration under the model's name.
+     */
     void add(Path source, Path cfg, TlcRun model) throws IOException {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(source, "[!.]*.{tla,cfg}")) {
         for (Path file : files) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The mixin of commands that can check another program instead of Rollcall's implementation. */
+/** The options with which a command checks an external program instead of Rollcall's implementation. */
 final class ExecOptions {
   static final String EXIT_CODES = "With --exec, 2 also means that the program crashed, hung or broke the protocol.";
   private static final String TIMEOUT = "--exec-timeout";
@@ -32,7 +32,10 @@ final class ExecOptions {
     return command != null;
   }
 
-  /** Rejects an option in combination with {@code --exec} if {@code withExec} is true, and otherwise without it. */
+  /**
+   * Rejects a misused option. If {@code withExec} is true, the option must not be combined with {@code --exec}; if
+   * false, the option requires it.
+   */
   void refuse(String option, boolean withExec) {
     if (isGiven() == withExec && has(option)) {
       throw new BadInputException(option + (withExec ? " cannot be combined with --exec" : " needs --exec COMMAND"));

@@ -155,7 +155,10 @@ final class MutantsCommand implements Callable<Integer> {
     return results.stream().allMatch(ProofMutants.Result::passed);
   }
 
-  /** Runs a system's code mutants. Traces are opt-in: they may be stale, or kill mutants that verify would miss. */
+  /**
+   * Runs the mutants of one system's implementation. Traces are replayed only on request, because they may be out of
+   * date, or may kill mutants that the verify command would miss.
+   */
   private boolean production(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {
     if (!traces.isEmpty() && !passesUnmutated(system, implementation, traces)) {

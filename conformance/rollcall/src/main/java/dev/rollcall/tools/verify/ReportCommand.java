@@ -61,7 +61,7 @@ final class ReportCommand implements Callable<Integer> {
       new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
       new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
 
-  /** How the player draws the variables of ClusterMembership and ActorMigration. */
+  /** How the HTML report's trace viewer draws the variables of ClusterMembership and ActorMigration. */
   private static final List<Track> TRACKS = List.of(
       new Track("time", "time", Style.plain),
       new Track("viewNumber", "view", Style.plain),
@@ -130,7 +130,7 @@ final class ReportCommand implements Callable<Integer> {
     return Rollcall.exitCode(divergence.isEmpty());
   }
 
-  /** Returns an empty report for the user's own module if the options name one, or else for the spec directory. */
+  /** Creates an empty HTML report: for a single module if --spec names one, or else for the specification directory. */
   static RunPage newPage(Workspace workspace, OwnSpec own) throws IOException {
     Optional<TlcRun> model = own.model(workspace.spec());
     return model.isPresent() ? new RunPage(model.get()) : newPage(workspace);

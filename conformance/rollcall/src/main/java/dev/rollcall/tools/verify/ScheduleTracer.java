@@ -4,8 +4,11 @@ import dev.rollcall.conformance.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Turns a schedule into a trace. It is a service because the simulator's module depends on this one. */
+/**
+ * Runs a fault schedule in the simulator to produce a trace. The implementation is loaded as a service, because a
+ * direct dependency on the simulator's module would be circular.
+ */
 public interface ScheduleTracer {
-  /** Runs the schedule in the file, without the guard that the option names, and returns the trace of the run. */
+  /** Simulates the schedule in the file and returns the run's trace. The option may name a guard to disable. */
   Trace trace(Path file, GuardOption guard) throws IOException;
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jline.utils.Levenshtein;
 import picocli.CommandLine.Option;
 
-/** Lists the names that a command takes, and suggests one where a name is misspelt. */
+/** The --list option, which prints the names that a command accepts. Also suggests corrections for misspelt names. */
 public final class ListOption {
   /** A name is suggested only if it differs from the input by at most one edit per three characters. */
   private static final int CHARACTERS_PER_EDIT = 3;

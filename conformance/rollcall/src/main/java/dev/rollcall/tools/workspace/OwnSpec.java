@@ -24,7 +24,10 @@ public final class OwnSpec {
   @Mixin
   private Libraries libraries;
 
-  /** The option {@code --library}. It needs --spec FILE.tla, as pins and cached results do not cover libraries. */
+  /**
+   * The option {@code --library}. It requires --spec FILE.tla, because the expected and cached results of a
+   * specification directory do not take library modules into account.
+   */
   public static final class Libraries {
     @Option(names = "--library", paramLabel = "DIR|JAR",
         description = "A directory or jar with modules that your own FILE.tla uses. Repeat it for several.")
@@ -62,7 +65,7 @@ public final class OwnSpec {
     return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths));
   }
 
-  /** Like {@link #model(Path)}, but rejects a module if the command line also has arguments that need a manifest. */
+  /** Like {@link #model(Path)}, but throws if --spec names a single module while other arguments need a manifest. */
   public Optional<TlcRun> model(Path spec, boolean needsManifest, String arguments) {
     if (needsManifest && isModule(spec)) {
       throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
@@ -70,7 +73,7 @@ public final class OwnSpec {
     return model(spec);
   }
 
-  /** Creates a stand-in manifest entry, which names a standalone model in messages and traces. */
+  /** Creates a manifest entry for a model that has no manifest, so that messages and traces can name the model. */
   public static Manifest.Proof entry(TlcRun model) {
     return new Manifest.Proof(model.model(), model.rootModule(), model.configFile().toString(), ModelSet.QUICK);
   }

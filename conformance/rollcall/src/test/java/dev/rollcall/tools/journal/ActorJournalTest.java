@@ -30,28 +30,29 @@ import org.junit.jupiter.api.Test;
 /** Tests that journal validation accepts real actor and election events, and rejects forged ones. */
 class ActorJournalTest {
   /**
-   * Forgeries that are valid behaviours. Dropping an actor's last event leaves a valid prefix. A reactivated actor gets
-   * the same epoch whether or not it was forgotten, unless another had a higher one. If a different actor is placed
-   * instead, the host can still activate the original as a vacant actor.
+   * The forgeries that validation accepts, because the forged journal is still a valid behaviour. (1) Dropping an
+   * actor's last event leaves a valid prefix. (2) Dropping the deletion of an actor's record does not change the
+   * actor's next epoch, unless another deleted actor had a higher epoch. (3) If a placement is altered to name a
+   * different actor, the original actor has no host, so the same node can still activate it.
    */
   private static final Set<String> HARMLESS = Set.of("drop ForgetActors, though more happens to the actor",
       "drop MigrateActors", "OfPlacement PlaceActor, though more happens to the actor");
 
-  /** Dropping an election's last event leaves a valid prefix of the journal. */
+  /** The forged election events that validation accepts: dropping an election's last event leaves a valid prefix. */
   private static final Set<String> HARMLESS_TO_ELECTIONS = Set.of("drop TakeDueActor");
 
   private static final Set<String> ALL =
       Stream.of(ActorVariables.OF_ACTORS, ActorVariables.OF_ELECTIONS).flatMap(Set::stream).collect(Collectors.toSet());
 
   @Test
-  void a_forged_actor_event_is_rejected_unless_it_is_harmless() {
+  void journal_validation_rejects_a_forged_actor_event_unless_the_result_is_still_a_valid_behaviour() {
     List<List<JournalEvent>> journals = TraceJournals.traces("migration").stream()
         .map(trace -> TraceJournals.of(ActorActions.STANDARD, trace)).toList();
     assertThat(accepted(journals, ActorVariables.OF_ACTORS)).isEqualTo(HARMLESS);
   }
 
   @Test
-  void a_forged_election_event_is_rejected_unless_it_is_harmless() {
+  void journal_validation_rejects_a_forged_election_event_unless_the_result_is_still_a_valid_behaviour() {
     List<List<JournalEvent>> journals = new ArrayList<>();
     for (Trace trace : TraceJournals.traces("elections")) {
       List<JournalEvent> journal = TraceJournals.of(ActorActions.OF_ELECTIONS, trace);
@@ -61,7 +62,10 @@ class ActorJournalTest {
     assertThat(accepted(journals, ActorVariables.OF_ELECTIONS)).isEqualTo(HARMLESS_TO_ELECTIONS);
   }
 
-  /** Truncates the journal after its election is vacated, and appends events that forget and then win it again. */
+  /**
+   * Truncates the journal after the leader's resignation. Then appends one event that deletes the election's record,
+   * and one in which the same node wins the election again.
+   */
   private static Optional<List<JournalEvent>> forgotten(List<JournalEvent> journal) {
     return journal.stream().filter(event -> event.action().equals("DeactivateActor")).findFirst().map(vacated -> {
       List<JournalEvent> longer = new ArrayList<>(journal.subList(0, journal.indexOf(vacated) + 1));
@@ -92,7 +96,7 @@ class ActorJournalTest {
     return accepted;
   }
 
-  /** Forges the first event of each action. */
+  /** Validates forged versions of the first event of each action, and collects the forgeries that are accepted. */
   private static void validateForgeries(
       List<JournalEvent> journal, JournalValidator validator, Set<String> actions, Set<String> accepted) {
     Result real = validator.validate(journal.iterator());
@@ -111,7 +115,7 @@ class ActorJournalTest {
     }
   }
 
-  /** Returns whether this is the last event for each of its actors. */
+  /** Returns whether no later event in the journal concerns any of the actors that this event concerns. */
   private static boolean isLast(List<JournalEvent> journal, int place) {
     Set<ActorId> actors = actors(journal.get(place));
     return journal.subList(place + 1, journal.size()).stream()

@@ -102,7 +102,7 @@ final class Conjuncts {
     }
   }
 
-  /** Returns whether a definition only groups actions. */
+  /** Returns whether a definition is just a disjunction of actions or an existential quantification over them. */
   private static boolean isChoice(OpDefNode definition) {
     return definition.getBody() instanceof OpApplNode body
         && Set.of("$DisjList", "\\lor", "$BoundedExists").contains(body.getOperator().getName().toString());
@@ -120,7 +120,10 @@ final class Conjuncts {
         .actions().add(action);
   }
 
-  /** Rewrites a conjunct so that it can be disabled. A disabled assignment may leave its variable unchanged. */
+  /**
+   * Rewrites a conjunct so that a test can switch it off. A conjunct that assigns a primed variable then also allows
+   * that variable to stay unchanged.
+   */
   private String droppable(SemanticNode formula, String isDropped) {
     String text = "(" + text(formula.getLocation()) + ")";
     if (!isOfNextState(formula)) {
@@ -150,8 +153,8 @@ final class Conjuncts {
   }
 
   /**
-   * Returns the module's source with conjuncts that can be disabled. The selector is an extra element of the variable
-   * {@code cut}, because no action removes it from there.
+   * Returns the module's source, rewritten so that each conjunct can be switched off. A marker added to the set
+   * variable {@code cut} selects that conjunct. This variable is used because no action removes the marker from it.
    */
   String droppable(String module) {
     List<String> lines = lines(module);

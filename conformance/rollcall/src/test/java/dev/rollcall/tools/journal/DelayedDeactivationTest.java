@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests the journal of a leader whose resignation reaches the store after its own later steps. */
+/** Tests journal validation when a leader's resignation is delayed, so that the leader's later steps commit first. */
 class DelayedDeactivationTest {
   private static final ActorId ELECTION = ActorId.of("e");
 
@@ -41,7 +41,7 @@ class DelayedDeactivationTest {
   private ProcessState process = ProcessState.NEW;
 
   @Test
-  void a_resignation_that_arrives_after_the_leave_is_refused_and_the_journal_stays_valid() {
+  void a_resignation_that_reaches_the_store_after_its_node_began_to_leave_is_refused_with_a_valid_journal() {
     assertThat(resignAfter(new NodeLeave(), new DeactivateActor()))
         .isEqualTo(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE));
     does(new NodeLeaveComplete());
@@ -49,14 +49,14 @@ class DelayedDeactivationTest {
   }
 
   @Test
-  void a_journal_with_a_resignation_after_the_leave_is_rejected() {
+  void validation_rejects_a_journal_in_which_a_leader_resigns_after_it_began_to_leave_the_cluster() {
     assertThat(resignAfter(new NodeLeave(), GuardedAction.without(new DeactivateActor(), "placed")))
         .isInstanceOf(ActorOutcome.Performed.class);
     assertThat(validate().rejection().orElseThrow()).contains("DeactivateActor", "hosted[p][a] = epoch[a]");
   }
 
   @Test
-  void a_resignation_that_arrives_after_a_lease_renewal_vacates_the_election_and_the_journal_stays_valid() {
+  void a_resignation_that_reaches_the_store_after_a_lease_renewal_takes_effect_with_a_valid_journal() {
     assertThat(resignAfter(new SendHeartbeat(), new DeactivateActor())).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(lead()).isEqualTo(2);
     assertThat(validate().rejection()).isEmpty();

@@ -41,7 +41,10 @@ public final class Forgeries {
     this.nodes = journal.stream().map(JournalEvent::node).distinct().toList();
   }
 
-  /** Returns the store's final contents after a journal: the last change of each key, and the epoch floor. */
+  /**
+   * Returns the store's final contents after a journal: the last change of each key, and the lower bound for new actor
+   * epochs.
+   */
   public static Map<Object, Object> end(List<JournalEvent> journal) {
     Map<Object, Object> last = new HashMap<>();
     journal.stream().flatMap(event -> event.changes().stream()).forEach(change -> {

@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests which missing guards of the implementation journal validation detects. */
+/** Removes guards from the implementation one at a time, and tests which removals journal validation detects. */
 class JournalMutantsTest {
   private enum Found { NOTHING_DONE, ACCEPTED, REJECTED }
 
@@ -40,24 +40,31 @@ class JournalMutantsTest {
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
 
   /**
-   * The guard mutants, besides those of lease guards, that journal validation cannot detect. A journal records neither
-   * clocks nor reachability, nor which process has which settings or memory. The rest write nothing on these traces.
+   * The guards, in addition to the lease guards, whose removal journal validation cannot detect. Most depend on
+   * something that a journal does not record: clocks, reachability, or a process's settings or local state. Removing
+   * the others causes no write on these traces.
    */
   private static final Set<String> UNSEEN = Set.of("ElectPrimary.quorum", "MarkNodeFailed.quorum",
       "MigrateActors.quorum", "NodeJoinComplete.quorum", "NodeRecover.superseded", "SyncViews.owns", "SyncViews.state",
       "NodeJoin.settings", "SendHeartbeat.clone");
 
   /**
-   * The guard mutants that cause no extra write: another check still refuses, only local state differs, or no trace
-   * reaches a state in which the guard matters.
+   * The guards whose removal does not change what is written to the store: another check still refuses the step, only
+   * local state differs, or no trace reaches a state in which the guard matters.
    */
   private static final Set<String> WRITING_NOTHING =
       Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease");
 
-  /** Caches validation results, because all mutants write the same journal until their missing guard matters. */
+  /**
+   * Caches validation results. All mutants write the same journal up to the first step that their removed guard would
+   * have refused.
+   */
   private final Map<List<JournalEvent>, Boolean> rejected = new HashMap<>();
 
-  /** Replays the traces on a mutant, trying the forbidden steps in each state, until its journal is rejected. */
+  /**
+   * Replays the traces on a mutant until validation rejects the mutant's journal. In each state, also tries the steps
+   * that the specification disables.
+   */
   private Found find(Start mutant, String name, List<Trace> traces, JournalValidator validator) {
     Found found = Found.NOTHING_DONE;
     for (Trace trace : traces) {
@@ -103,7 +110,8 @@ class JournalMutantsTest {
     try {
       return system.perform(step.action(), step.params()) instanceof StepResult.Performed;
     } catch (RuntimeException e) {
-      // A second check caught what the guard would have refused, and nothing was written.
+      // Another check in the implementation stopped the step that the removed guard would have refused, so nothing was
+      // written.
       return false;
     }
   }
@@ -134,7 +142,7 @@ class JournalMutantsTest {
   }
 
   @Test
-  void journal_validation_detects_each_missing_guard_that_a_journal_can_observe() {
+  void journal_validation_detects_each_removed_guard_whose_effect_is_visible_in_a_journal() {
     Map<String, Found> found = validating(validator -> {
       Map<String, Found> all = new TreeMap<>();
       List<Trace> ofMembership = TraceJournals.traces("membership");

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that every conjunct of the specification matters to journal validation: dropping it makes some rejected journal
- * acceptable. A new conjunct needs a state in {@link #RUN} in which it forbids a step, or an exemption in
- * {@link #UNSEEN}.
+ * Tests that journal validation depends on every conjunct of the specification: without the conjunct, some invalid
+ * journal is accepted. When you add a conjunct, make sure that it forbids a step in some state of {@link #RUN}, or
+ * exempt it in {@link #UNSEEN}.
  */
 class SpecConjunctsTest {
   private static final Path SPEC = Path.of("../../tla");
 
-  /** Patterns of the conjuncts that a journal cannot observe, each with the reason. */
+  /** Regular expressions for the conjuncts whose removal no journal can reveal, each mapped to the reason. */
   private static final Map<String, String> UNSEEN = Map.ofEntries(
       Map.entry(".*: UNCHANGED (?!store$).*", "it cannot be dropped: its variables would have no next value"),
       Map.entry(".*: Connected\\(.\\)", "no event records when a process lost the store"),
@@ -62,7 +62,10 @@ class SpecConjunctsTest {
       Map.entry("Renew: owner' = .*", "it changes the owner only where a machine was cloned"),
       Map.entry("(Renew|StopWatching): silent' = .*", "a node that is watched again may be found silent again"));
 
-  /** The behaviour in whose states the test tries forbidden steps, as actions with their arguments. */
+  /**
+   * A behaviour of the specification, as a list of actions with arguments. In each of its states, the test tries the
+   * steps that the specification forbids.
+   */
   private static final List<String> RUN =
       List.of("NodeJoin a1", "NodeJoin b1", "NodeJoinComplete b1", "PrimaryResign a1",
           "ElectPrimary a1", "NodeJoin c1",
@@ -114,7 +117,7 @@ class SpecConjunctsTest {
   @TempDir
   private Path temp;
 
-  /** The conjuncts that have not yet been shown to matter, by number. */
+  /** The conjuncts whose removal has not yet made validation accept an invalid journal, by conjunct number. */
   private final Map<Integer, Conjunct> open = new HashMap<>();
   /** Caches validation results: many conjuncts yield the same journals, and a rejection takes a long search. */
   private final Map<List<TraceState>, Boolean> rejected = new HashMap<>();
@@ -129,7 +132,7 @@ class SpecConjunctsTest {
   }
 
   @Test
-  void dropping_any_observable_conjunct_makes_the_spec_accept_an_invalid_journal() throws Exception {
+  void removing_any_conjunct_whose_effect_shows_in_a_journal_makes_the_spec_accept_an_invalid_journal() throws Exception {
     Conjuncts conjuncts = new Conjuncts(SPEC, "TraceElections", "TraceElectionsNext");
     conjuncts.all().forEach(conjunct -> open.put(conjunct.number(), conjunct));
     assertThat(UNSEEN.keySet()).allMatch(pattern -> open.values().removeIf(each -> each.name().matches(pattern)));
@@ -165,7 +168,7 @@ class SpecConjunctsTest {
         .map(value -> " " + value.toString().replaceAll("\\W", "")).collect(Collectors.joining());
   }
 
-  /** Returns the journal extended by this step, or unchanged if the action is not logged. */
+  /** Returns the journal with this step appended, or unchanged if the step's action produces no journal event. */
   private static List<TraceState> after(List<TraceState> journal, ActionLabel action, StateHandle state) {
     if (!LOGGED.contains(action.action())) {
       return journal;
@@ -180,7 +183,10 @@ class SpecConjunctsTest {
     return longer;
   }
 
-  /** Drops each remaining conjunct in this state, and tries the steps that become enabled. */
+  /**
+   * Switches off each conjunct not yet shown to be necessary, one at a time, and tries the steps that this enables in
+   * the given state.
+   */
   private void tryWithout(Evaluator spec, TraceValidator validator, StateHandle state, List<TraceState> journal) {
     for (ActionLabel drop : spec.actions(state)) {
       Conjunct conjunct = drop.action().equals("Drop") ? open.get(Integer.parseInt(text(drop).substring(5))) : null;
@@ -194,7 +200,7 @@ class SpecConjunctsTest {
       ActionLabel drop, List<TraceState> journal) {
     StateHandle without = spec.successors(state, drop).get(0);
     for (ActionLabel action : spec.actions(state)) {
-      // ActorsFollow is conjoined with every membership action.
+      // The conjuncts of the TLA+ formula ActorsFollow apply too, because it is part of every membership action.
       if (conjunct.actions().contains(action.action()) || conjunct.actions().contains("ActorsFollow")) {
         List<Map<String, Value>> allowed =
             spec.successors(state, action).stream().map(SpecConjunctsTest::rest).toList();
@@ -212,14 +218,14 @@ class SpecConjunctsTest {
     return false;
   }
 
-  /** Returns all variables except {@code cut}, which selects the dropped conjunct. */
+  /** Returns all variables except {@code cut}, which this test uses to mark the conjunct that is switched off. */
   private static Map<String, Value> rest(StateHandle state) {
     Map<String, Value> values = new HashMap<>(state.values());
     values.remove("cut");
     return values;
   }
 
-  /** Returns whether the journal is rejected, but accepted after the conjunct was dropped. */
+  /** Returns whether the full specification rejects the journal, while the one without the conjunct accepts it. */
   private boolean decides(TraceValidator validator, ActionLabel drop, List<TraceState> journal) {
     List<TraceState> dropped = new ArrayList<>(journal);
     dropped.add(0, new TraceState(0, drop.action(), drop.params(), Map.of()));

@@ -64,7 +64,7 @@ class TraceSpecTest {
   }
 
   @Test
-  void an_extra_step_in_the_trace_spec_violates_its_refinement_of_the_protocol() throws IOException {
+  void the_trace_spec_no_longer_refines_the_protocol_if_it_allows_a_step_that_the_protocol_forbids() throws IOException {
     String spec = Files.readString(Path.of("../../tla/TraceActorMigration.tla"));
     String step = "StepDownLocally(p)   == PrimaryStepDown(p) /\\ UNCHANGED store";
     assertThat(spec).contains(step);

@@ -21,7 +21,7 @@ class LockAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
   @Test
-  void the_lock_machine_conforms_and_all_its_mutants_are_killed() throws IOException, InterruptedException {
+  void the_lock_state_machine_conforms_to_its_specification_and_all_its_mutants_are_killed() throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
         .isNotEmpty().allMatch(Verdict.MutantRow::killed);
   }
@@ -35,7 +35,7 @@ class LockAdapterTest {
   }
 
   @Test
-  void an_unknown_action_or_thread_is_rejected() {
+  void the_lock_adapter_rejects_a_step_with_an_unknown_action_or_thread() {
     try (LockAdapter lock = new LockAdapter(List.of(), List.of("t1"))) {
       assertThatThrownBy(() -> lock.perform("Unlock", Map.of())).isInstanceOf(UnknownActionException.class);
       assertThatThrownBy(() -> lock.perform("Try", Map.of())).isInstanceOf(BadParameterException.class);

@@ -56,20 +56,23 @@ class EffectsTest {
     return new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(new PrimaryResign(), guards)));
   }
 
-  /** Returns the pinned digest without checking the spec's hash, so that a cosmetic edit needs no new pins. */
+  /**
+   * Returns the expected digest of the state graph. The specification's hash is not checked, so that a cosmetic edit
+   * does not require recording the expected values again.
+   */
   private static Optional<GraphDigest> pinnedDigest() {
     return Optional.of(GraphDigest.parse(model("QuickBystanders").digest()));
   }
 
   @Test
-  void a_resignation_that_clears_all_suspicions_changes_the_state_graph() {
+  void a_mutant_whose_resignation_also_clears_all_failure_votes_changes_the_explored_state_graph() {
     Exploration found = explore("QuickBystanders",
         resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
     assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
   }
 
   @Test
-  void a_write_to_data_outside_the_model_violates_a_store_rule() {
+  void exploration_reports_a_step_that_writes_store_data_that_the_specification_does_not_model() {
     Exploration found = explore("QuickClones",
         resigningAnd(registry -> registry.records().keySet().forEach(node -> registry.putEviction(node, 2))));
     assertThat(found.divergence().orElseThrow().text(""))
@@ -77,7 +80,7 @@ class EffectsTest {
   }
 
   @Test
-  void a_model_with_bystander_nodes_kills_every_derived_write_mutant() {
+  void a_model_with_nodes_uninvolved_in_a_step_kills_every_mutant_that_drops_a_write_or_deletes_data() {
     Exploration found = explore("QuickBystanders", new MembershipFactory());
     assertThat(found.digest()).isEqualTo(pinnedDigest());
     assertThat(found.effects().situations())
@@ -91,7 +94,7 @@ class EffectsTest {
   }
 
   @Test
-  void a_single_node_model_reports_effects_on_other_nodes_as_not_covered() {
+  void exploring_a_single_node_model_reports_a_coverage_gap_for_the_effects_of_actions_on_other_nodes() {
     assertThat(explore("QuickClones", new MembershipFactory()).effects().situations())
         .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), false)
         .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), false)

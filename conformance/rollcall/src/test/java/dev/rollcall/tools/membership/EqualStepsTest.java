@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that injecting store failures once per group of equivalent steps finds the same bugs as in all steps. */
+/**
+ * Tests that injecting store failures into only one of each group of equivalent steps finds the same bugs as injecting
+ * them into every step.
+ */
 class EqualStepsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final ClosedModel MODEL =
@@ -36,7 +39,7 @@ class EqualStepsTest {
   }
 
   @Test
-  void skipping_equivalent_steps_still_injects_each_kind_of_failure_into_each_action() {
+  void fault_injection_that_skips_equivalent_steps_still_covers_each_kind_of_failure_in_each_action() {
     Exploration all = explore(Protocol.standard(), ALL_STEPS);
     Exploration reduced = explore(Protocol.standard(), ALL_STEPS.skippingEqualWork());
     assertThat(reduced.passed()).isTrue();
@@ -46,7 +49,10 @@ class EqualStepsTest {
         reduced.faults().counts().get(action).get(kind) > 0).as("%s, %s", action, kind).isEqualTo(count > 0)));
   }
 
-  /** Returns conditions on state that a step reads only after a store failure. */
+  /**
+   * Returns rare conditions that trigger the injected bug. Each depends on state that a step reads only after a store
+   * failure.
+   */
   static Stream<Named<Predicate<Attempt>>> rareSituations() {
     return Stream.of(
         Named.of("a key", attempt -> attempt.registry().viewNumber() == 3),
@@ -56,7 +62,7 @@ class EqualStepsTest {
 
   @ParameterizedTest
   @MethodSource("rareSituations")
-  void skipping_equivalent_steps_still_finds_a_rare_bug_in_commit_resolution(Predicate<Attempt> isWrong) {
+  void fault_injection_that_skips_equivalent_steps_still_finds_a_rare_bug_in_resolving_unknown_commits(Predicate<Attempt> isWrong) {
     Protocol flawed = Protocol.standard()
         .with(new Settlement((attempt, receipt) -> isWrong.test(attempt) || Settlement.APPLIED.test(attempt, receipt)));
     assertThat(explore(flawed, ALL_STEPS.skippingEqualWork()).divergence().orElseThrow().text(""))

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what exploration needs from the membership adapter: snapshots, hidden state and fault injection. */
+/**
+ * Tests what state exploration needs from the membership adapter: snapshots, access to the state that the specification
+ * does not model, and fault injection.
+ */
 class ExplorationTest {
   private final ExplorableSystem system = start();
 
@@ -61,7 +64,7 @@ class ExplorationTest {
   }
 
   @Test
-  void restoring_a_snapshot_restores_the_projected_and_the_hidden_state() {
+  void restoring_a_snapshot_restores_both_the_spec_variables_and_the_state_that_the_spec_does_not_model() {
     take("NodeJoin n1", "NodeJoin n2", "LeaseEnds n2", "FindSilent n1,n2", "SendHeartbeat n1");
     Object snapshot = system.snapshot();
     Map<String, Value> projected = system.project();
@@ -75,7 +78,7 @@ class ExplorationTest {
   }
 
   @Test
-  void a_snapshot_can_be_restored_in_another_system() {
+  void a_snapshot_of_one_simulated_cluster_can_be_restored_in_another() {
     take("NodeJoin n1", "LeaseEnds n1");
     ExplorableSystem other = start();
     other.restore(system.snapshot());
@@ -86,9 +89,9 @@ class ExplorationTest {
   }
 
   @Test
-  void equal_paths_lead_to_equal_snapshots_including_the_heartbeat_history() {
+  void repeating_the_same_steps_from_the_same_state_gives_an_equal_snapshot_including_observed_heartbeats() {
     String[] path = {"LeaseEnds n2", "FindSilent n1,n2", "SendHeartbeat n1"};
-    // Join before taking the snapshot, because each join writes a unique receipt.
+    // Join before taking the snapshot: each join stores a unique token, so repeating it would give a different state.
     take("NodeJoin n1", "NodeJoin n2");
     Object start = system.snapshot();
     take(path);
@@ -99,19 +102,19 @@ class ExplorationTest {
   }
 
   @Test
-  void heartbeat_counters_and_incarnation_numbers_are_not_hidden_state() {
+  void the_comparison_of_unmodelled_state_ignores_heartbeat_counters_and_absolute_incarnation_numbers() {
     assertThat(hiddenAfter("NodeJoin n1", "SendHeartbeat n1")).isEqualTo(hiddenAfter("NodeJoin n1"));
     assertThat(hiddenAfter("NodeJoin n1", "NodeJoin n2", "NodeLeave n2", "NodeJoin n2"))
         .isEqualTo(hiddenAfter("NodeJoin n1", "NodeJoin n2"));
   }
 
   @Test
-  void an_expired_lease_and_no_lease_are_different_hidden_states() {
+  void the_comparison_of_unmodelled_state_distinguishes_an_expired_lease_from_no_lease() {
     assertThat(hiddenAfter("NodeJoin n1", "LeaseEnds n1")).isNotEqualTo(hiddenAfter("NodeJoin n1", "NodeCrash n1"));
   }
 
   @Test
-  void the_owner_of_an_incarnation_is_part_of_the_hidden_state() {
+  void the_unmodelled_state_records_which_running_process_if_any_has_a_stored_incarnation() {
     assertThat(hiddenAfter("NodeJoin n1", "NodeCrash n1").toString())
         .contains("incarnation in the record of n1 = 3").contains("incarnation of the primary = 3");
     assertThat(hiddenAfter("NodeJoin n1").toString()).contains("incarnation in the record of n1 = 1");
@@ -133,7 +136,7 @@ class ExplorationTest {
   }
 
   @Test
-  void a_fault_is_not_triggered_if_the_step_ends_before_reaching_it() {
+  void an_injected_store_fault_is_not_triggered_if_the_step_ends_before_the_targeted_store_call() {
     assertThat(under(StoreFault.unavailableAt(99), "NodeJoin", "n1")).isEqualTo(performed(false));
     assertThat(under(StoreFault.CONFLICT, "NodeJoin", "n1")).isEqualTo(refused(Refusal.NOT_IN_THIS_STATE, false));
     assertThat(under(StoreFault.UNKNOWN_COMMITTED, "SyncViews", "n1")).isEqualTo(performed(false));
@@ -167,7 +170,7 @@ class ExplorationTest {
   }
 
   @Test
-  void refusal_reasons_cover_the_guards_and_an_unavailable_store() {
+  void the_refusal_reasons_of_an_action_include_those_of_its_guards_and_store_unavailability() {
     Map<String, Set<String>> reasons = new MembershipFactory().refusalReasons();
     assertThat(reasons).hasSameSizeAs(Protocol.standard().actions())
         .containsEntry("NodeJoin", Set.of("NOT_IN_THIS_STATE", "OTHER_SETTINGS", "STORE_UNAVAILABLE"))

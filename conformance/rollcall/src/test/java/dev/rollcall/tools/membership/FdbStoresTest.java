@@ -56,7 +56,7 @@ class FdbStoresTest {
   }
 
   @Test
-  void a_temporary_store_starts_empty_is_isolated_and_is_cleared_on_close() {
+  void a_temporary_store_is_initially_empty_and_isolated_from_others_and_is_cleared_on_close() {
     try (Store one = stores.open(); Store other = stores.open(); Transaction transaction = one.begin()) {
       assertThat(contents(one)).isEmpty();
       transaction.set(KEY, mark);

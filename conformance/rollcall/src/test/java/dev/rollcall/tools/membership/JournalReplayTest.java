@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JournalReplayTest {
   private static final Protocol PROTOCOL = Protocol.standard();
 
-  /** During FindSilent, a process sends a heartbeat before each half of the failure timeout. */
+  /** The number of heartbeats that a process sends during a FindSilent step: one per half failure timeout. */
   private static final int HEARTBEATS_OF_A_WATCH = 2;
 
   static List<Path> traces() {
@@ -68,7 +68,7 @@ class JournalReplayTest {
   }
 
   @Test
-  void the_committed_traces_cover_every_action_that_writes() throws IOException {
+  void the_checked_in_traces_cover_every_action_that_writes_to_the_store() throws IOException {
     Set<String> written = new TreeSet<>();
     for (Path file : traces()) {
       Run run = new Run(file, Optional.empty());
@@ -165,7 +165,10 @@ class JournalReplayTest {
       }
     }
 
-    /** Compares record owners with the trace. Crashes and clones are skipped, because the journal cannot show them. */
+    /**
+     * Checks that the journal and the trace agree on which process owns each node's record. Crashed and cloned
+     * processes are skipped, because the journal does not record crashes or cloning.
+     */
     private void assertOwners(TraceState state) {
       for (NodeId node : constants.nodes()) {
         Value owner = of(state, "owner", node.value());

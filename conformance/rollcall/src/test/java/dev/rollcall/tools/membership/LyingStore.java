@@ -49,7 +49,7 @@ final class LyingStore extends ForwardingStore {
     };
   }
 
-  /** Disables speculation, whose retries would change which transaction is affected. */
+  /** Disables speculative transactions, whose retries would change which commit is misreported. */
   @Override
   public Optional<Transaction> beginSpeculative(Duration timeout) {
     return Optional.empty();

@@ -48,7 +48,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void the_adapter_lists_each_protocol_action_for_each_process_and_target() {
+  void the_adapter_lists_one_step_for_each_combination_of_protocol_action_and_process_and_target_node() {
     Stream<String> actions = Protocol.standard().actions().stream()
         .flatMap(action -> Stream.of("n1", "n2").map(self -> action.hasTarget()
             ? action.name() + "(d = " + self + ", t = " + (self.equals("n1") ? "n2" : "n1") + ")"
@@ -63,7 +63,7 @@ class MembershipSystemTest {
   @Test
   void the_implementation_refuses_every_step_that_the_spec_disables() {
     int instances = start().instances().size();
-    // Subtract LeaseEnds, which is a step of the environment.
+    // Subtract 1 for LeaseEnds, which is an action of the environment, not of the implementation.
     int enabled = TwoNodes.ENABLED_AT_INIT.size() + TwoNodes.ENABLED_AFTER_JOIN.size() - 1;
     assertThat(replay(TwoNodes.join())).isEqualTo(new Conforms(1, 2 * instances - enabled));
     assertThat(coverage.refusals().counts().get("ElectPrimary"))
@@ -97,7 +97,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void refused_steps_do_not_change_the_fingerprint() {
+  void refused_steps_do_not_change_the_state_fingerprint_of_the_cluster() {
     SystemUnderTest system = start();
     system.perform("NodeJoin", process("n1"));
     Object before = system.fingerprint();
@@ -107,7 +107,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void each_state_change_yields_a_new_immutable_fingerprint() {
+  void each_change_of_the_cluster_state_yields_a_new_fingerprint_and_leaves_earlier_ones_unchanged() {
     SystemUnderTest system = start();
     Value link = Value.setOf(Value.of("n1"), Value.of("n2"));
     Object first = system.fingerprint();
@@ -128,7 +128,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void extra_heartbeats_and_polls_are_reported_only_for_the_step_that_ran_them() {
+  void heartbeats_and_polls_that_the_harness_adds_to_a_spec_action_are_reported_only_for_that_step() {
     SystemUnderTest system = start();
     system.perform("NodeJoin", process("n1"));
     system.perform("FindSilent", Map.of("d", Value.of("n1"), "t", Value.of("n2")));

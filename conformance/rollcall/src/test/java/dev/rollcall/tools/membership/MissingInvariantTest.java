@@ -25,7 +25,7 @@ class MissingInvariantTest {
     TlcRun run = Manifest.read(SPECS).proofs().stream().filter(proof -> proof.name().equals("ClusterMembership"))
         .findFirst().orElseThrow().runIn(SPECS);
     ConfigFile all = ConfigFile.read(run.configFile());
-    // Action properties take most of the time, and no invariant depends on them.
+    // Omit the action properties: they take most of the proof time, and no invariant depends on them.
     Set<String> omitted = all.properties().stream()
         .filter(name -> name.equals("OnlyAliveAreWatched") || !all.isInvariant(name)).collect(Collectors.toSet());
     Path config = Files.writeString(temp.resolve("Weak.cfg"), all.without(omitted));

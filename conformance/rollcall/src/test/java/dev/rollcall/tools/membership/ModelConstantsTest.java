@@ -42,7 +42,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void missing_constants_default_to_one_vote_and_no_pauses() {
+  void a_trace_without_constants_defaults_to_one_required_failure_vote_and_no_process_pauses() {
     ModelConstants read = read();
     assertThat(read.nodes()).containsExactlyInAnyOrder(N1, N2);
     assertThat(read.nodeOf()).isEqualTo(Map.of("n1", N1, "n2", N2));
@@ -51,7 +51,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void votes_and_pauses_are_read_from_the_trace_constants() {
+  void the_required_failure_votes_and_whether_processes_can_pause_are_read_from_the_trace_constants() {
     constants.put("Votes", Value.of(2));
     constants.put("Faults", Value.setOf(Value.of("cut"), Value.of("pause")));
     assertThat(read().votes()).isEqualTo(2);
@@ -85,21 +85,21 @@ class ModelConstantsTest {
   }
 
   @Test
-  void an_extra_process_is_rejected_unless_a_constant_declares_it() {
+  void a_process_not_named_after_a_node_is_rejected_unless_a_constant_declares_it_as_a_second_process() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n1"));
     isRejected("Second", "whose id it shares");
   }
 
   @Test
-  void an_extra_process_is_rejected_unless_a_constant_names_its_node() {
+  void a_second_process_for_a_node_is_rejected_unless_a_constant_says_which_node_it_belongs_to() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("Second", Value.of("n1b"));
     isRejected("First", "found null");
   }
 
   @Test
-  void an_extra_process_of_an_unknown_node_is_rejected() {
+  void a_process_that_is_declared_to_share_the_id_of_an_unknown_node_is_rejected() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n9"));
     constants.put("Second", Value.of("n1b"));
@@ -107,7 +107,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void a_first_state_without_nodes_or_processes_is_rejected() {
+  void a_trace_whose_first_state_does_not_define_the_nodes_or_the_processes_is_rejected() {
     vars.remove("running");
     isRejected("running", "expected a function in the first state, found null");
     vars.put("registry", Value.of("n1"));

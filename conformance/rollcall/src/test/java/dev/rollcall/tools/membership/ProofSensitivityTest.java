@@ -22,7 +22,7 @@ class ProofSensitivityTest {
   private Path temp;
 
   @Test
-  void a_missing_guard_breaks_a_proof_unless_the_manifest_exempts_it() {
+  void removing_a_guard_from_the_spec_makes_a_proof_fail_unless_the_manifest_exempts_that_mutant() {
     Manifest manifest = Manifest.read(SPEC);
     List<Manifest.Mutant> some = manifest.mutants().stream().filter(mutant -> SOME.contains(mutant.name())).toList();
     List<Result> results =

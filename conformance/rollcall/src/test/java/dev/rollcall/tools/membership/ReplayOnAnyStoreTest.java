@@ -98,7 +98,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_mutant_diverges_at_the_same_step_on_an_external_store() throws IOException {
+  void a_mutant_diverges_from_a_trace_at_the_same_step_on_an_external_store_as_on_the_embedded_one() throws IOException {
     MembershipFactory mutant = new MembershipFactory(ProductionMutants.protocols().get("MarkNodeFailed.quorum"));
     TraceSource witness = TraceSource.file(Path.of("../traces/MinorityDecidesNothingAlone.itf.json"));
     var embedded = (Diverged) new Replayer(mutant).replay(witness, coverage);
@@ -121,7 +121,8 @@ class ReplayOnAnyStoreTest {
   void replay_detects_a_store_that_commits_but_reports_a_conflict(int honest) throws IOException {
     List<Diverged> found = divergences(() -> LyingStore.applyingAConflict(honest));
     assertThat(found).extracting(Diverged::kind).contains(Kind.REFUSED);
-    // If a heartbeat is refused during FindSilent, the watcher's lease expires and it finds no node silent.
+    // During the FindSilent step, the harness sends heartbeats for the monitoring node. If one is refused, that node's
+    // lease expires and it detects no timeout, so the state differs from the trace.
     assertThat(found).filteredOn(diverged -> diverged.kind() != Kind.REFUSED).allSatisfy(diverged -> {
       assertThat(diverged.kind()).isEqualTo(Kind.STATE_DIFFERS);
       assertThat(diverged.expected().action()).isEqualTo("FindSilent");
@@ -131,7 +132,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void replay_detects_a_write_by_another_client_during_a_refused_step() {
+  void replay_detects_that_another_client_wrote_to_the_store_during_a_step_that_a_guard_refused() {
     Store shared = new MemoryStore();
     Store disturbed = new ForeignWriteStore(shared, 12);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> disturbed), TwoNodes.join());
@@ -184,7 +185,7 @@ class ReplayOnAnyStoreTest {
       }
     }
 
-    /** Disables speculation, whose retries would change which transaction is affected. */
+    /** Disables transactions on a cached read version: their retries would shift the fault to another transaction. */
     @Override
     public Optional<Transaction> beginSpeculative(Duration timeout) {
       return Optional.empty();

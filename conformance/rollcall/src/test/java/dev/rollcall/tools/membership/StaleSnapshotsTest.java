@@ -24,7 +24,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Exploration lets steps read the store as it was before the latest write, and checks their commits. */
+/**
+ * Tests the stale reads that state exploration injects: a step reads the store as it was before the latest write, and
+ * its commit is then checked for conflicts with that write.
+ */
 class StaleSnapshotsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Bytes KEPT = Bytes.utf8("kept");
@@ -56,7 +59,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void a_speculative_transaction_misses_the_latest_write_even_after_a_read_only_step() {
+  void a_transaction_on_a_cached_read_version_misses_the_latest_write_even_after_a_read_only_step() {
     step(reading -> reading.get(UPDATED));
     try (Transaction stale = speculative()) {
       assertThat(stale.getAll(List.of(KEPT, UPDATED, DELETED, INSERTED))).containsExactly(OLD, OLD, OLD, null);
@@ -79,7 +82,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void a_speculative_commit_without_a_conflict_is_applied_to_the_current_contents() {
+  void a_transaction_on_a_stale_snapshot_commits_to_the_current_store_contents_if_it_has_no_conflict() {
     MemorySnapshot before = shared.contents();
     try (Transaction stale = speculative()) {
       assertThat(stale.get(KEPT)).isEqualTo(stale.snapshot().get(UPDATED));
@@ -97,9 +100,9 @@ class StaleSnapshotsTest {
         factory, ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT);
   }
 
-  /** The heartbeat of a clone must notice that the original has become primary since. */
+  /** The model clones a process. The clone's heartbeat must detect that the original has since become primary. */
   @Test
-  void omitting_read_conflicts_changes_the_state_graph() {
+  void a_store_that_ignores_explicit_read_conflict_ranges_changes_the_explored_state_graph() {
     ExplorableSystem.Factory flawed = new MembershipFactory().withStoreWrapper(store -> new InterceptedStore(store,
         begun -> new ForwardingTransaction(begun) {
           @Override

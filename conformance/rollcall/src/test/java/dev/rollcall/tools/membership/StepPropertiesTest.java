@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the Java action properties reject the steps that TLC rejects. Exploration checks the converse. */
+/**
+ * Tests that the Java versions of the TLA+ action properties reject the steps that TLC rejects. State exploration
+ * checks that they accept the steps that TLC accepts.
+ */
 class StepPropertiesTest {
   private static final Path SPEC = Path.of("../../tla");
 

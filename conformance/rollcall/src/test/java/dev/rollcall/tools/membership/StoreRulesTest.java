@@ -30,7 +30,7 @@ class StoreRulesTest {
   }
 
   @Test
-  void a_node_that_left_must_not_be_logged_as_failed() throws IOException {
+  void replay_detects_a_change_log_entry_that_records_a_graceful_leave_as_a_failure() throws IOException {
     SystemUnderTest.Factory factory = ChangeLogMutants.factory((store, transaction, key, value) -> {
       MembershipChange change = ChangeLog.decode(new Keys("replay"), 1, new KeyValue(key, value));
       transaction.set(key, change.kind() != Kind.LEFT ? value
@@ -40,7 +40,7 @@ class StoreRulesTest {
   }
 
   @Test
-  void a_heartbeat_must_not_write_a_receipt() throws IOException {
+  void replay_detects_a_heartbeat_that_needlessly_writes_a_token_for_resolving_unknown_commit_outcomes() throws IOException {
     SystemUnderTest.Factory factory = new MembershipFactory(Protocol.standard().with(new SendHeartbeat() {
       @Override
       protected Receipt writeReceipt(Attempt attempt) {

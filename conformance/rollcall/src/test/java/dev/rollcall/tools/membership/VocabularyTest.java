@@ -39,7 +39,7 @@ class VocabularyTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
 
-  /** Returns the names of the actions that the models take, as {@code scripts/rollcall check --pin} wrote them. */
+  /** Returns the names of the actions that occur in the models, as recorded by {@code scripts/rollcall check --pin}. */
   private static Set<String> specified(String system) {
     return MANIFEST.models().stream().filter(model -> model.system().equals(system))
         .flatMap(model -> model.actions().keySet().stream()).collect(Collectors.toCollection(TreeSet::new));
@@ -62,7 +62,7 @@ class VocabularyTest {
   }
 
   @Test
-  void every_implemented_action_is_in_the_specification_and_has_a_class_of_its_name() {
+  void every_implemented_action_is_in_the_specification_and_has_a_java_class_of_the_same_name() {
     Set<String> specified = specified("migration");
     specified.addAll(specified("elections"));
     specified.addAll(specified("membership"));
@@ -119,7 +119,7 @@ class VocabularyTest {
   }
 
   @Test
-  void the_manual_mentions_every_action_refusal_and_property() throws IOException {
+  void the_manual_mentions_every_action_and_every_refusal_reason_and_every_property() throws IOException {
     String manual = Files.readString(Path.of("..", "..", "docs", "concepts", "protocol.md"))
         + Files.readString(Path.of("..", "..", "docs", "reference", "properties.md"));
     Stream<String> properties = MANIFEST.models().stream()

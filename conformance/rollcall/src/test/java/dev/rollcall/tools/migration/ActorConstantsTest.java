@@ -36,14 +36,14 @@ class ActorConstantsTest {
   }
 
   @Test
-  void actors_are_read_from_the_first_state_and_other_constants_from_the_header() {
+  void the_actor_set_is_read_from_the_first_trace_state_and_the_other_constants_from_the_trace_header() {
     assertThat(read(HOST, Value.of(2)))
         .isEqualTo(new ActorConstants(
             List.of(A1, A2), 2, Set.of(A2), Set.of(A1, A2), Long.MAX_VALUE));
   }
 
   @Test
-  void batches_are_all_assignments_of_actors_to_nodes_up_to_the_batch_size() {
+  void the_possible_migration_batches_are_all_assignments_of_actors_to_nodes_within_the_batch_size() {
     List<NodeId> nodes = List.of(NodeId.of("n1"), NodeId.of("n2"));
     assertThat(read(HOST, Value.of(1)).batches(nodes).keySet().stream().map(Value::toString))
         .containsExactlyInAnyOrder("(a1 :> n1)", "(a1 :> n2)", "(a2 :> n1)", "(a2 :> n2)");
@@ -53,7 +53,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void forgettable_batches_are_all_sets_of_forgettable_actors_up_to_the_batch_size() {
+  void the_possible_deletion_batches_are_all_sets_of_deletable_actors_within_the_batch_size() {
     assertThat(read(HOST, Value.of(1)).forgettableBatches().values()).containsExactlyInAnyOrder(Set.of(A1), Set.of(A2));
     assertThat(read(HOST, Value.of(2)).forgettableBatches()).hasSize(3)
         .containsEntry(Value.setOf(Value.of("a1"), Value.of("a2")), Set.of(A1, A2));
@@ -71,7 +71,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void a_releasable_constant_that_is_not_a_set_is_rejected() {
+  void a_trace_is_rejected_if_its_constant_for_the_releasable_actors_is_not_a_set() {
     assertThatThrownBy(() -> read(HOST, Value.of(1), Value.of("a2"))).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expected a set, found a2");
   }

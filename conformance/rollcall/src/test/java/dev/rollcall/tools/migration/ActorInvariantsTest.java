@@ -117,8 +117,8 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void two_processes_passing_the_fence_of_one_actor_are_a_violation() {
-    // The fence compares incarnations, so two processes can pass it only if they share one.
+  void an_invariant_is_violated_if_two_processes_both_pass_the_fence_check_for_the_same_actor() {
+    // The fence check compares incarnations, so two processes can both pass it only if theirs are equal.
     shared.restore(MemorySnapshot.EMPTY, MemorySnapshot.EMPTY);
     start(functionOf("n1"), Map.of("First", Value.of("n1"), "Second", Value.of("n2")));
     take("NodeJoin", "n1");
@@ -136,7 +136,7 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void an_index_that_disagrees_with_the_placements_is_a_violation() {
+  void an_actor_index_that_disagrees_with_the_placement_records_violates_an_invariant() {
     write(transaction -> {
       transaction.clear(cluster.keys().actors().placed(host(0), ACTOR));
       transaction.add(cluster.keys().actors().host(host(0)), -1);

@@ -20,7 +20,7 @@ class ActorSymmetryTest {
   private Path temp;
 
   @Test
-  void asymmetric_actor_constants_satisfy_the_assumptions_but_cannot_use_symmetry_reduction() throws IOException {
+  void a_model_that_treats_actors_differently_is_valid_but_is_rejected_if_it_uses_symmetry_reduction() throws IOException {
     String config = Files.readString(SPEC.resolve("ActorsQuick.cfg")).replace("Actors = {a1}", "Actors = {a1, a2}")
         .replace("Releasable = {}", "Releasable = {a1}").replace("Forgettable = {}", "Forgettable = {a2}")
         .replace("MaxViewNumber = 3", "MaxViewNumber = 0");

@@ -23,14 +23,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a guard that accepts a delayed transaction's stale arguments is detected, and the real guards pass. */
+/**
+ * Tests the check that a delayed transaction with a stale epoch or incarnation writes nothing. The check must fail for
+ * mutated guards and pass for the real ones.
+ */
 class DelayedTransactionsTest {
   private static final String LEFT = "NodeJoin n1, ActivateActor n1, NodeLeave n1";
   private static final String ACTIVATED_AGAIN = "NodeJoin n1, ActivateActor n1, DeactivateActor n1, ActivateActor n1";
   private static final String BACK = LEFT + ", NodeLeaveComplete n1, NodeJoin n1";
   private static final String BACK_WITHOUT_ACTOR = "NodeJoin n1, NodeLeave n1, NodeLeaveComplete n1, NodeJoin n1";
 
-  /** @param stale the arguments with which the mutant writes after these steps */
+  /**
+   * A test case: the steps to run first, and a mutated action.
+   *
+   * @param stale describes the stale epoch or incarnation that the mutant wrongly accepts after those steps
+   */
   record Case(String steps, ActorAction mutant, String stale) {
     @Override
     public String toString() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that replaying the committed traces kills each replayable mutant of the actor actions. */
+/** Tests that the checked-in traces kill every mutant of the actor actions that replay is able to detect. */
 class MigrationMutantsTest {
   private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
@@ -35,7 +35,7 @@ class MigrationMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void a_committed_trace_kills_each_actor_guard_mutant(SystemUnderTest.Factory mutant) throws Exception {
+  void each_mutant_that_removes_a_guard_of_an_actor_action_is_killed_by_a_checked_in_trace(SystemUnderTest.Factory mutant) throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 
@@ -50,7 +50,7 @@ class MigrationMutantsTest {
   }
 
   @Test
-  void actor_traces_give_the_same_results_on_an_external_store() throws Exception {
+  void replaying_actor_traces_gives_the_same_results_on_an_external_store_as_on_the_embedded_one() throws Exception {
     ReplaySuite.Summary embedded = replay(new MigrationFactory(), false);
     ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new), false);
     assertThat(other.failures()).isEmpty();

@@ -53,7 +53,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void the_adapter_lists_membership_steps_and_steps_for_each_actor_and_batch() {
+  void the_adapter_lists_the_membership_steps_and_the_steps_for_each_actor_and_each_migration_batch() {
     assertThat(system.instances()).extracting(ActionInstance::step)
         .contains("NodeJoin(p = n1)", "ActivateActor(p = n2, a = a1)", "DeactivateActor(p = n1, a = a1)",
             "MigrateActors(p = n1, moves = (a1 :> n2))")
@@ -88,7 +88,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void restoring_a_snapshot_restores_the_projected_and_the_hidden_state() {
+  void restoring_a_snapshot_restores_both_the_spec_variables_and_the_state_that_the_spec_does_not_model() {
     leave();
     Object snapshot = system.snapshot();
     Map<String, Value> projected = system.project();
@@ -102,7 +102,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void a_pending_activation_is_part_of_the_hidden_state() {
+  void a_pending_actor_activation_is_tracked_as_implementation_state_that_the_spec_does_not_model() {
     leave();
     take("MigrateActors n1");
     Object waiting = system.hiddenState();
@@ -150,13 +150,13 @@ class MigrationSystemTest {
   }
 
   @Test
-  void refusal_reasons_cover_both_membership_and_actor_actions() {
+  void the_adapter_declares_refusal_reasons_for_both_membership_actions_and_actor_actions() {
     assertThat(new MigrationFactory().refusalReasons())
         .containsKeys("NodeJoin", "ActivateActor", "DeactivateActor", "MigrateActors");
   }
 
   @Test
-  void actors_stopped_by_the_harness_are_reported_as_extra_steps() {
+  void the_harness_reports_when_it_stops_actors_as_a_side_effect_of_a_leave_or_a_crash() {
     leave();
     assertThat(system.extraSteps()).singleElement().asString().startsWith("n2 stops its actors");
     take("MigrateActors n1", "ActivateActor n1", "NodeCrash n1");

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** Starts actor systems with the constants of a committed trace. */
+/** Starts simulated clusters that host actors, using the TLA+ constants of a checked-in trace. */
 public final class MigrationTraces {
   private static final Path FORGETS = named("ForgottenActorComesBack");
 
@@ -19,7 +19,7 @@ public final class MigrationTraces {
         .filter(file -> file.getFileName().toString().startsWith(trace + ".")).findFirst().orElseThrow();
   }
 
-  /** Starts a system with two nodes and one forgettable actor. */
+  /** Starts a simulated cluster with two nodes and one actor, whose placement record may be deleted. */
   public static ExplorableSystem start() {
     return start(new MigrationFactory());
   }

@@ -61,13 +61,13 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void the_whole_system_model_adds_only_actions_of_the_store_and_other_members() {
+  void the_full_ownership_spec_extends_the_java_state_machine_only_by_actions_of_the_store_and_of_peers() {
     assertThat(actions(read("OwnershipProperties", "OwnershipProof.cfg"))).containsExactlyInAnyOrderElementsOf(
         Stream.concat(TRANSITIONS.stream(), OwnershipAdapter.OTHER_ACTIONS.stream()).toList());
   }
 
   @Test
-  void the_step_contract_lists_the_same_automatic_actions_as_the_specification() {
+  void the_java_contract_check_and_the_spec_agree_on_which_actions_need_no_external_event() {
     String automatic = ModuleFiles.definition(SPECS, "OwnershipSystem", "Automatic").orElseThrow().text();
 
     assertThat(Pattern.compile("\\W+").splitAsStream(automatic).skip(1))
@@ -84,7 +84,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void derived_mutants_cover_each_guard_and_each_variable_that_a_transition_changes() {
+  void a_mutant_is_generated_for_each_guard_of_a_transition_and_for_each_variable_that_it_changes() {
     List<String> names = OwnershipMutants.all().stream().map(Implementation.Mutant::name).toList();
 
     assertThat(names).doesNotHaveDuplicates().contains("Step.skips-Mark", "Step.drops-HandOver");
@@ -93,7 +93,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void a_refusal_names_the_guard_that_failed() throws IOException {
+  void the_ownership_adapter_names_the_failed_guard_when_it_refuses_a_step() throws IOException {
     try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
       assertThat(actor.perform("Campaign", Map.of())).isEqualTo(StepResult.refused("ELECTION"));
       assertThat(actor.perform("Arrive", Map.of())).isEqualTo(StepResult.refused("ACTIVE"));
@@ -101,7 +101,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void invalid_constants_actions_and_parameters_in_a_trace_are_rejected() throws IOException {
+  void a_trace_with_an_invalid_constant_or_action_or_parameter_is_rejected() throws IOException {
     assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("IsElection");
     assertThatThrownBy(() -> start(Map.of("IsElection", Value.of(true), "HasFactory", Value.of(true))))

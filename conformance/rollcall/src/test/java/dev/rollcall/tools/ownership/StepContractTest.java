@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests violations of the step contract that the derived mutants do not cover. */
+/** Tests violations of the ownership state machine's event handling contract that no generated mutant covers. */
 class StepContractTest {
   private static final MachineRules.Call STEP = MachineRules.STANDARD.step();
 
-  /** An activation is in flight under a valid lease. Its result grants the request and schedules the start. */
+  /**
+   * A state in which the lease is valid and an activation's transaction is in flight. When it succeeds, the state
+   * machine completes the caller's request and schedules the actor's start.
+   */
   private final MachineState acquiring = after(OwnershipAction.JOIN, OwnershipAction.RENEW, OwnershipAction.ACTIVATE);
 
   private static MachineState after(OwnershipAction... events) {
@@ -32,31 +35,31 @@ class StepContractTest {
   }
 
   @Test
-  void the_step_contract_allows_automatic_actions_in_either_order() {
+  void the_event_handling_contract_allows_two_follow_up_actions_to_run_in_either_order() {
     assertThat(violationWith(Effect.GRANT, Effect.START)).isEmpty();
     assertThat(violationWith(Effect.START, Effect.GRANT)).isEmpty();
   }
 
   @Test
-  void an_extra_effect_violates_the_step_contract() {
+  void returning_a_side_effect_twice_violates_the_event_handling_contract() {
     assertThat(violationWith(Effect.GRANT, Effect.START, Effect.START)).isPresent();
   }
 
   @Test
-  void refusing_an_enabled_event_violates_the_step_contract() {
+  void refusing_an_enabled_event_violates_the_event_handling_contract() {
     assertThat(
         StepContract.violation((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
         .hasValueSatisfying(violation -> assertThat(violation).contains("ACQUIRED", "refused"));
   }
 
   @Test
-  void accepting_a_disabled_event_violates_the_step_contract() {
+  void accepting_a_disabled_event_violates_the_event_handling_contract() {
     assertThat(StepContract.violation((state, event, epoch) -> state.take(event, List.of(), epoch), acquiring,
         OwnershipAction.RETURN, 0)).isPresent();
   }
 
   @Test
-  void recording_the_wrong_epoch_violates_the_step_contract() {
+  void recording_the_wrong_epoch_violates_the_event_handling_contract() {
     assertThat(
         StepContract.violation((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED,
             2))

@@ -41,10 +41,10 @@ class DistributedCheckTest {
   }
 
   @Test
-  void a_distributed_check_starts_local_workers_and_matches_the_pinned_counts() {
+  void a_distributed_check_starts_local_workers_and_finds_the_expected_numbers_of_states_and_transitions() {
     assertThat(check()).as(err).isZero();
     assertThat(out).contains("ok   Small: 21 distinct states, 24 transitions, depth about ", "Acquire", "Release");
-    // Expect only one worker: the first may finish before the second joins.
+    // Assert only that one worker joined, because it may finish the model before the second one joins.
     assertThat(err).contains("serving at 127.0.0.1:", "joined, 1 now");
   }
 
@@ -58,7 +58,7 @@ class DistributedCheckTest {
   }
 
   @Test
-  void counts_that_differ_from_the_pinned_ones_fail_the_check() {
+  void a_distributed_check_fails_if_its_transition_count_differs_from_the_one_in_the_manifest() {
     door.replacing("models.json", "\"transitions\": 24", "\"transitions\": 25");
     assertThat(check("--local-workers", "1")).isEqualTo(1);
     assertThat(out).contains("transitions: found 24, the manifest says 25.").doesNotContain("depth: found");

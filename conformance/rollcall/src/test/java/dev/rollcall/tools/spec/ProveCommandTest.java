@@ -105,7 +105,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void a_proof_fails_if_tlc_refutes_an_unproved_property() throws IOException {
+  void the_prove_command_fails_if_tlc_finds_a_violation_of_a_property_that_was_not_proved() throws IOException {
     write("Lock.tla", SPEC.replace("(holders) < 2", "(holders) < 1"));
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
@@ -131,7 +131,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void inference_prints_a_missing_invariant_and_changes_no_file() throws IOException {
+  void prove_with_the_infer_option_prints_the_missing_invariant_and_changes_no_file() throws IOException {
     String spec = SPEC.replace("  /\\ holders = {}\n", "  /\\ latest = None\n");
     write("Lock.tla", spec);
     assertThat(prove().out()).contains(
@@ -149,7 +149,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void the_time_option_requires_the_infer_option() {
+  void the_prove_command_rejects_a_time_limit_unless_invariant_inference_is_requested() {
     CommandRun done = prove("--time", "1m");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: --time limits the search of --infer");
@@ -165,7 +165,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void a_manifest_without_proofs_is_bad_input() throws IOException {
+  void the_prove_command_reports_an_input_error_if_the_manifest_lists_no_proofs() throws IOException {
     write("models.json", MODELS.replaceAll("\\{\"name[^}]*}", ""));
     Files.delete(temp.resolve("Lock.cfg"));
     CommandRun done = prove();

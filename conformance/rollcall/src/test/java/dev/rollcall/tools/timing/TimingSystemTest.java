@@ -87,7 +87,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void a_node_that_is_silent_for_the_timeout_can_be_suspected_until_its_next_heartbeat() {
+  void a_node_that_sends_no_heartbeat_for_the_timeout_can_be_suspected_until_its_next_heartbeat() {
     take("Tick n2", "Tick n2", "Tick n2");
     n1WatchesForATimeout();
     assertThat(shown("watch", "n1", "n2", "silent")).isEqualTo(Value.of(true));
@@ -101,14 +101,14 @@ class TimingSystemTest {
   }
 
   @Test
-  void a_silent_node_with_a_valid_lease_is_a_violation() {
+  void treating_a_node_as_timed_out_while_its_lease_is_valid_violates_the_timing_invariant() {
     n1WatchesForATimeout();
     assertThat(system.violatedInvariants()).as("n2's clock stands still, which HeartbeatLease does not allow")
         .singleElement().satisfies(broken -> assertThat(broken.name()).isEqualTo("SilentMeansLeaseOver"));
   }
 
   @Test
-  void a_lease_is_measured_from_the_start_of_its_heartbeat() {
+  void a_lease_is_measured_from_the_start_of_the_heartbeat_that_renewed_it() {
     take("BeginHeartbeat n2", "Tick n2", "CommitHeartbeat n2", "ReceiveReply n2");
     assertThat(shown("lease", "n2")).isEqualTo(Value.of(20));
   }
@@ -171,7 +171,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void every_harmful_timing_mutant_has_a_specification_mutant_of_the_same_name() {
+  void every_timing_mutant_that_violates_a_property_has_a_specification_mutant_of_the_same_name() {
     List<String> mutants = TimingMutants.all().stream().map(mutant -> mutant.name()).toList();
     assertThat(mutants).doesNotHaveDuplicates().contains(TimingMutants.HARMLESS);
     List<String> ofTiming = Manifest.read(SPECS).mutants().stream()

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A user's own specification: a counter up to Max, for each of two names. */
+/** A sample of a user-supplied specification: two named counters that each count up to Max. */
 final class CounterFiles {
   private CounterFiles() {}
 

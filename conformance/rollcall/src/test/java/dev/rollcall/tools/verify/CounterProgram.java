@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Implements {@link CounterFiles} as a child process without snapshots. Its arguments are a fault, and a file to which
- * it writes its process id at its first step.
+ * A program that implements the specification in {@link CounterFiles}. It runs as a child process, and cannot save or
+ * restore its state. Its arguments are the bug to simulate, and a file to which it writes its process id at its first
+ * step.
  */
 public final class CounterProgram {
   private CounterProgram() {}

@@ -70,7 +70,7 @@ class DiffCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nowhere", "", "src"})
-  void a_base_that_is_neither_a_revision_nor_a_spec_directory_is_bad_input(String base) {
+  void diff_reports_an_input_error_if_its_baseline_is_neither_a_git_revision_nor_a_spec_directory(String base) {
     CommandRun run = diff(base);
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err())

@@ -45,7 +45,7 @@ class ExecOptionTest {
         program(fault), "--exec-timeout", "2m"), Stream.of(more)).toArray(String[]::new));
   }
 
-  /** Runs the command that an earlier one has printed. */
+  /** Runs the command line that the output of an earlier command suggests. */
   private static CommandRun paste(CommandRun earlier, String command) {
     List<String> words = Shell.split(
         earlier.out().lines().filter(line -> line.contains("rollcall " + command + " ")).findFirst().orElseThrow());
@@ -62,7 +62,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void a_conforming_program_is_reported_with_its_speed_and_the_omitted_checks() throws IOException {
+  void the_report_on_a_conforming_program_shows_the_steps_per_second_and_the_checks_that_were_skipped() throws IOException {
     CommandRun run = run("explore", "none");
 
     assertThat(run.out()).as(run.err()).contains("ok   Counter: 9 of 9 states, 18 steps performed, 18 refused",
@@ -72,7 +72,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void a_missing_guard_is_named_and_the_suggested_commands_reproduce_the_failure() {
+  void explore_names_the_guard_that_a_program_lacks_and_prints_commands_that_reproduce_the_failure() {
     CommandRun run = run("explore", "unguarded");
 
     assertThat(run.exit()).isEqualTo(1);
@@ -84,7 +84,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void an_action_that_is_never_taken_fails_the_check_unless_it_is_declared_rare() throws IOException {
+  void explore_fails_if_an_action_never_occurs_unless_the_rare_option_exempts_that_action() throws IOException {
     String cfg = Files.writeString(temp.resolve("One.cfg"), CounterFiles.config(1)).toString();
 
     CommandRun run = run("explore", "none", "--cfg", cfg);
@@ -96,7 +96,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void a_model_without_steps_fails_the_check() throws IOException {
+  void explore_fails_if_the_model_has_no_transitions() throws IOException {
     Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(0));
 
     CommandRun run = run("explore", "none", "--rare", "Up,Clear");
@@ -114,7 +114,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void a_program_that_times_out_is_bad_input() {
+  void a_timeout_of_the_checked_program_is_reported_as_an_input_error() {
     CommandRun run = CommandRun.of("explore", "--spec", spec.toString(), "--out", out.toString(), "--exec",
         program("hangs"), "--exec-timeout", "200ms");
 
@@ -154,7 +154,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void replay_without_a_specification_reports_that_refusals_were_not_checked() {
+  void replay_without_a_specification_reports_that_it_did_not_check_whether_disabled_steps_are_refused() {
     CommandRun run = CommandRun.of("replay", "--out", out.toString(), "--exec", program("unguarded"), "--exec-timeout",
         "2m", coveringTraces());
 
@@ -162,7 +162,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void the_report_of_a_diverging_program_contains_its_state() {
+  void the_html_report_shows_the_state_of_a_program_that_diverges_from_the_specification() {
     CommandRun run = run("report", "wrong", coveringTraces());
 
     assertThat(run.exit()).as(run.err()).isEqualTo(1);
@@ -187,7 +187,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void command_splitting_treats_only_quotes_and_white_space_as_special() {
+  void splitting_a_command_line_into_words_treats_only_quotes_and_white_space_as_special() {
     assertThat(Shell.split(" a\t'b \"c' \"\" x\"y z\" C:\\bin\\$HOME ")).containsExactly("a", "b \"c", "", "xy z",
         "C:\\bin\\$HOME");
   }

@@ -67,7 +67,7 @@ class OtherLanguagesTest {
 
   @Test
   void the_python_example_conforms_in_every_transition_of_the_quick_model() throws InterruptedException {
-    // Skip the live walks, which would repeat every transition and nearly double the run time.
+    // Skip the long walks through the state graph, which would repeat every transition and nearly double the run time.
     assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
         "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 154,676 refused");
   }
@@ -80,7 +80,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_guard_missing_from_the_python_example_is_named() throws IOException, InterruptedException {
+  void removing_a_guard_from_the_python_example_fails_the_check_with_a_message_that_names_the_guard() throws IOException, InterruptedException {
     assertRun(
         python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
         1, "NodeJoinComplete", "Broken guard: HasQuorum(p)");
@@ -92,13 +92,13 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_guard_missing_from_the_rust_example_is_named() throws IOException, InterruptedException {
+  void removing_a_guard_from_the_rust_example_fails_the_check_with_a_message_that_names_the_guard() throws IOException, InterruptedException {
     assertRun(rust(without(RUST, "require(token >= self.written, \"the token is stale\")?;")), 1,
         "Broken guard: held[c] >= written");
   }
 
   @Test
-  void the_quick_start_shows_its_example_and_what_the_check_prints() throws IOException, InterruptedException {
+  void the_quick_start_guide_matches_the_source_of_its_example_and_the_actual_output_of_the_check() throws IOException, InterruptedException {
     assumeInstalled("python3");
     Path spec = ROOT.resolve("conformance/examples/Lock.tla");
     String source = Files.readString(spec.resolveSibling("lock.py"));

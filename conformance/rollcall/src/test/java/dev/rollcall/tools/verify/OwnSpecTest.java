@@ -63,7 +63,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void variables_set_by_given_events_are_listed_as_not_checked() throws IOException {
+  void validate_lists_variables_as_not_checked_if_the_log_sets_them_directly_instead_of_by_an_action() throws IOException {
     CommandRun run = validate("{\"action\": \"Given\", \"state\": {\"count\": {\"b\": 1}}}\n" + UP);
 
     assertThat(run.out()).as(run.err()).contains("VERIFIED", "not checked: count, as set by 1 Given event");
@@ -85,7 +85,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void steps_of_an_unlogged_action_are_inferred() throws IOException {
+  void validate_infers_the_steps_of_an_action_that_is_declared_as_missing_from_the_log() throws IOException {
     CommandRun run = validate(UP.repeat(3), "--unlogged", "Clear");
 
     assertThat(run.exit()).isZero();
@@ -126,7 +126,7 @@ class OwnSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n \n", "{\"action\": \"Init\"}\n"})
-  void a_log_without_steps_is_bad_input(String text) throws IOException {
+  void validate_reports_an_input_error_for_a_log_without_steps(String text) throws IOException {
     CommandRun run = validate(text);
 
     assertThat(run.exit()).isEqualTo(2);
@@ -166,12 +166,12 @@ class OwnSpecTest {
     for (Path file : TraceFiles.in(temp.resolve("traces/covering-Counter"))) {
       ItfReader.readAll(file).states().stream().skip(1).forEach(to -> transitions.add(to.step() + to.vars()));
     }
-    // In each of 9 states, each of the 2 names has one step.
+    // The model has 9 states, and in each of them both counters can take exactly one step.
     assertThat(transitions).hasSize(18);
   }
 
   @Test
-  void integer_keys_written_as_strings_are_converted_and_noted_once() throws IOException {
+  void validate_converts_string_keys_in_a_log_to_integers_where_the_spec_needs_them_and_says_so_once() throws IOException {
     spec = Files.writeString(temp.resolve("Slots.tla"), """
         ---- MODULE Slots ----
         EXTENDS Naturals
@@ -211,7 +211,7 @@ class OwnSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lines=5", "textLength=0", "depth=501"})
-  void an_unknown_or_out_of_range_limit_is_rejected(String limit) throws IOException {
+  void validate_rejects_a_limit_option_with_an_unknown_name_or_an_out_of_range_value(String limit) throws IOException {
     CommandRun run = validate(UP, "--limit", limit);
 
     assertThat(run.err()).contains("--limit: give one of [depth, textLength,");

@@ -68,7 +68,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_model_with_proofs_liveness_and_unnamed_actions_passes_and_its_directory_is_unchanged() throws IOException {
+  void check_accepts_a_module_with_proofs_and_liveness_and_unnamed_actions_and_adds_no_files_next_to_it() throws IOException {
     Path other = write("spec/Other.cfg", "unused");
 
     expect(run("check"), 0, "ok   Ring: 4 distinct states, 4 transitions");
@@ -78,7 +78,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_violation_is_printed_from_its_initial_state_to_its_loop() throws IOException {
+  void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation() throws IOException {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
         "NotTwo is violated after 2 steps", "initial state: {x=0}", "x: 1 -> 2");
     configure("PROPERTY Settles");
@@ -98,7 +98,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_conjunction_is_named_after_its_only_named_action() throws IOException {
+  void a_step_that_conjoins_one_named_action_with_a_condition_is_reported_under_the_name_of_that_action() throws IOException {
     write("spec/Ring.tla", RING.replaceFirst("Next == .*", "Tick == x' = x + 1\nNext == Tick /\\\\ x' <= Max"));
     configure("");
 
@@ -106,7 +106,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void arguments_that_need_a_manifest_are_refused() {
+  void arguments_that_need_a_manifest_are_rejected_when_the_spec_is_a_single_module() {
     expect(run("check", "--pin"), 2, "give no MODEL, --pin");
     expect(run("prove", "Ring"), 2, "give no NAME");
     expect(run("diff", "HEAD", "Ring"), 2, "give no MODEL");
@@ -115,7 +115,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_failed_proof_suggests_a_command_that_infers_the_lemma() throws IOException {
+  void a_failed_proof_suggests_a_command_that_infers_the_missing_invariant() throws IOException {
     Path library = library();
     write("spec/Ring.tla", Files.readString(spec).replace("x < Max", "x = 0").replace("x' = 0", "x' = 5"));
     CommandRun failed =
@@ -127,7 +127,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_proof_of_no_property_fails() throws IOException {
+  void the_prove_command_fails_if_it_proves_none_of_the_properties() throws IOException {
     expect(run("prove"), 0, "1 of 2 properties proved");
     configure("PROPERTY Returns");
     expect(run("prove"), 1, "FAIL Ring: 0 of 1 properties proved");
@@ -165,7 +165,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_accepts_a_base_module_with_a_different_name() throws IOException {
+  void diff_accepts_an_old_version_of_the_module_that_has_a_different_name() throws IOException {
     Path library = library();
     Path old = write("Old.tla", Files.readString(spec).replace("MODULE Ring", "MODULE Old"));
 
@@ -178,7 +178,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_uses_the_configuration_in_the_base_directory() throws IOException {
+  void diff_checks_the_old_version_of_a_spec_with_the_configuration_in_the_directory_of_that_version() throws IOException {
     write("old/Ring.tla", RING);
     write("old/Ring.cfg", "SPECIFICATION Spec CONSTANT Max = 2");
 

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code scripts/verify --watch} in a fake project, whose source file scripts the output of each run. */
+/**
+ * Tests {@code scripts/verify --watch} in a fake project. The watched source file holds shell commands that produce the
+ * output of each verification run.
+ */
 class WatchTest {
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 
@@ -42,7 +45,7 @@ class WatchTest {
   }
 
   @Test
-  void each_save_prints_a_one_line_verdict_followed_by_any_failures() throws IOException, InterruptedException {
+  void watch_mode_prints_a_one_line_result_and_any_failures_each_time_a_source_file_is_saved() throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
     Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
     save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");

@@ -42,7 +42,7 @@ class ConsoleProgressTest {
   }
 
   @Test
-  void a_brief_progress_bar_is_erased_when_its_stage_ends() {
+  void at_low_verbosity_the_progress_bar_is_erased_when_its_stage_ends() {
     try (Progress progress = progress(80, 1, ConsoleProgress.Verbosity.BRIEF)) {
       progress.done("one");
     }

@@ -31,14 +31,14 @@ public final class CanonicalHash {
   private VariableMap.Names variables;
   private VariableHashes[] byVariable;
 
-  // The result of the latest call to state().
+  // These fields hold the hashes that the latest call to state() computed.
   private long[][] hashes;
   private long high;
   private long low;
   private long plain;
   private int permutation;
 
-  /** Two independent 64-bit sums, which are as good as one 128-bit sum and cheaper. */
+  /** A 128-bit hash whose halves are added separately, which is as good as a 128-bit addition and cheaper. */
   private record Hash(long high, long low) {
     Hash plus(Hash other) {
       return new Hash(high + other.high, low + other.low);
@@ -99,18 +99,24 @@ public final class CanonicalHash {
     return plain;
   }
 
-  /** Returns the index of the permutation that minimizes the latest state's hash. */
+  /** Returns the index of the symmetry permutation that gave the smallest hash for the most recently hashed state. */
   public int permutation() {
     return permutation;
   }
 
-  /** Returns a step's hash under each permutation, as (high, low) pairs. The caller must not modify the array. */
+  /**
+   * Returns a step's 128-bit hash under each symmetry permutation, as pairs of high and low words. The caller must not
+   * modify the array.
+   */
   public long[] step(String action, Map<String, Value> params) {
     return steps.computeIfAbsent(new Step(action, Map.copyOf(params)), step -> underEach(
         permuted -> name(action).then(fields(params, permuted))));
   }
 
-  /** Hashes a transition from its source, step and target. {@code under} is the source's minimizing permutation. */
+  /**
+   * Hashes a transition from its source, step and target. {@code under} is the index of the symmetry permutation that
+   * gives the source state its smallest hash.
+   */
   public GraphDigest transition(long fromHigh, long fromLow, long[] step, int under, long toHigh, long toLow) {
     return new GraphDigest(mix(mix(fromHigh * HIGH + step[2 * under]) * HIGH + toHigh),
         mix(mix(fromLow * LOW + step[2 * under + 1]) * LOW + toLow));
@@ -120,7 +126,7 @@ public final class CanonicalHash {
   private final class VariableHashes {
     private final Hash name;
     private final Map<Value, long[]> byValue = new HashMap<>();
-    /** A fast path by identity, because most values are objects that were hashed before. */
+    /** A faster cache, keyed by object identity, because most value objects have been hashed before. */
     private final IdentityHashMap<Value, long[]> byObject = new IdentityHashMap<>();
 
     VariableHashes(String variable) {

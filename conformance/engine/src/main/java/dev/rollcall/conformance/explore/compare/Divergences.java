@@ -6,11 +6,11 @@ import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import java.util.List;
 
-/** Builds and measures the traces of divergences, in the same way for every search. */
+/** Helpers that all searches share to build a counterexample trace and to compute its length. */
 public final class Divergences {
   private Divergences() {}
 
-  /** Returns the number of steps of a counterexample, including one that was only tried. */
+  /** Returns the number of steps of a counterexample, including a final attempted step that is not in its trace. */
   public static int length(Divergence found) {
     return found.diverged().step() + (found.diverged().tried().isPresent() ? 1 : 0);
   }

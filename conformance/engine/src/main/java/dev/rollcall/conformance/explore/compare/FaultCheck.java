@@ -60,7 +60,7 @@ public final class FaultCheck {
       }
       Optional<Mismatch> elsewhere = check.compare(expected);
       if (elsewhere.isPresent()) {
-        // A nondeterministic system may have chosen another valid successor this time.
+        // Not necessarily a bug: a nondeterministic system may reach a different valid state than without the fault.
         return successors.choice(system, elsewhere).isPresent()
             ? Optional.empty()
             : different(Kind.NOT_ONE_EXECUTION, fault, expected, "");

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Skips failure injection for a step if it has already passed in a state with the same footprint. Not thread-safe.
+ * Skips failure injection for a step that has already passed it in a state with the same footprint, that is, the same
+ * values of all data that the step reads or writes. Not thread-safe.
  *
- * <p>This is sound because a footprint is recorded only if it covers everything that each execution touched, and each
- * execution with an unknown outcome left it as the fault-free one did. In another state with that footprint, each
- * execution reads the same values, so it writes the same values and touches nothing else. A failed execution therefore
- * changes nothing there either, and a resolved one ends like the fault-free one, which is checked in every state.
+ * <p>This is sound because a footprint is cached only if it covers all data that any execution accessed, and if
+ * executions with an unknown commit outcome left the same values as the fault-free execution. In another state with
+ * that footprint, each execution reads the same values, so it writes the same values and accesses nothing else. There
+ * too, a failed execution changes nothing, and an execution with an unknown outcome ends like the fault-free one, which
+ * is checked in every state.
  */
 public final class FootprintCache {
   private static final List<StoreFault> UNKNOWN =
@@ -26,7 +28,10 @@ public final class FootprintCache {
     this.system = system;
   }
 
-  /** Runs {@code check}, which throws on failure, unless it has already passed for the same step and footprint. */
+  /**
+   * Runs {@code check}, which throws on failure, unless it has already passed for this step in a state where the data
+   * that the step accesses was the same.
+   */
   public void runOnce(ActionInstance step, Object from, Runnable check) {
     system.restore(from);
     Object before = system.footprint(step);

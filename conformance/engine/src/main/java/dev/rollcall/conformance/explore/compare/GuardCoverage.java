@@ -17,11 +17,14 @@ import java.util.Set;
  * guard and still pass. Not thread-safe.
  */
 public final class GuardCoverage {
-  /** For each action and guard, whether that guard alone has caused a refusal. */
+  /** For each action and guard, whether a step was ever refused while only that guard was false. */
   private final Map<String, Map<String, Boolean>> isTried = new HashMap<>();
   private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
 
-  /** Returns a state's steps, enabled or not, grouped by the request to the system. Registers their guards. */
+  /**
+   * Returns the spec's enabled and disabled steps in a state, grouped by the call to the implementation that each maps
+   * to. Also registers their guards for coverage.
+   */
   public Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, StateHandle state) {
     Map<ActionInstance, List<ActionLabel>> steps = new LinkedHashMap<>();
     for (ActionLabel label : state.offered()) {

@@ -19,7 +19,7 @@ public final class HiddenStateCheck {
   private final Map<Object, Integer> hiddenStates = new ConcurrentHashMap<>();
   private final AtomicInteger nextNumber = new AtomicInteger();
 
-  /** Compares a hidden state with the one recorded on the first visit to this spec state. */
+  /** Compares the implementation's internal state with the one recorded on the first visit to this spec state. */
   public Optional<Mismatch> check(long state, Object hidden) {
     Integer known = hiddenStates.get(hidden);
     int number = known != null ? known : hiddenStates.computeIfAbsent(hidden, key -> nextNumber.getAndIncrement());
@@ -40,7 +40,7 @@ public final class HiddenStateCheck {
     return firstSeen.size();
   }
 
-  /** Returns the number of distinct hidden states over all spec states. */
+  /** Returns the number of distinct internal states that the implementation had, over all spec states. */
   public int hiddenStates() {
     return hiddenStates.size();
   }

@@ -32,7 +32,7 @@ public final class LateResolutionCheck {
   /** The fault-free execution of each enabled step, computed lazily. */
   private FirstStep[] firsts = {};
 
-  /** The most recent step of another process, which is named in the report of a crash. */
+  /** The most recent interleaved step of another process. The report names this step if an exception is thrown. */
   private ActionInstance latest;
 
   public LateResolutionCheck(ExplorableSystem system, StepCheck check, FaultCounts counts) {
@@ -46,10 +46,10 @@ public final class LateResolutionCheck {
   /** The result of the other process's step, and the system's state after both steps. */
   private record PairResult(StepResult other, SystemState then) {}
 
-  /** A fault-free execution of a step, with the lazily computed result of each step that may follow it. */
+  /** The result of running a step without faults, and a lazily filled cache of the results of each next step. */
   private record FirstStep(StepResult result, Object snapshot, SystemState then, PairResult[] followed) {}
 
-  /** Moves to a new state, given its snapshot and the steps that the spec enables and disables in it. */
+  /** Sets the state to check next, given its snapshot and the steps that the spec enables and disables in it. */
   public void begin(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     this.from = from;
     this.taken = taken;
@@ -57,9 +57,13 @@ public final class LateResolutionCheck {
     this.firsts = new FirstStep[taken.size()];
   }
 
-  /** Tries each step of other processes while the outcome of the enabled step with this index is unresolved. */
+  /**
+   * Gives the enabled step with this index an unknown commit outcome, and tries each step of the other processes before
+   * that outcome is resolved.
+   */
   public Optional<Mismatch> check(int step) {
-    // If the commit was not applied, the store is unchanged, so disabled steps are still refused and can be skipped.
+    // If the commit was not applied, the store is unchanged and disabled steps stay disabled, so only the enabled steps
+    // need to be interleaved.
     return resolveLate(StoreFault.UNKNOWN_NOT_COMMITTED, step, taken.size())
         .or(() -> resolveLate(StoreFault.UNKNOWN_COMMITTED, step, taken.size() + disabled.size()));
   }
@@ -89,10 +93,11 @@ public final class LateResolutionCheck {
   }
 
   /**
-   * Takes a step, runs the other steps, and then resolves the first. Most other steps change nothing, so they are
-   * checked in one batch. In a batch of several, a step that changes the state is undone.
+   * Takes a step with an unknown commit outcome, runs steps of other processes, and then resolves the outcome. Most of
+   * those steps change nothing, so they are checked in one batch. If one of several steps does change the state, it is
+   * rolled back and must be checked individually.
    *
-   * @param alone receives the steps to check individually: those that were undone, or all after a crash
+   * @param alone receives the steps to check individually: those that were rolled back, or all after an exception
    */
   private Optional<Mismatch> resolveAfter(List<Integer> others, List<Integer> alone, int step, StoreFault fault) {
     try {
@@ -119,7 +124,10 @@ public final class LateResolutionCheck {
     }
   }
 
-  /** Runs the other steps while one is unresolved. Returns their results, with null for each undone step. */
+  /**
+   * Runs steps of other processes while one step's commit outcome is unknown. Returns their results, with null for each
+   * step that changed the state and was rolled back.
+   */
   private List<StepResult> unsettled(StoreFault fault, int step, List<Integer> others, List<Integer> alone) {
     List<StepResult> results = new ArrayList<>();
     latest = instance(others.get(0));

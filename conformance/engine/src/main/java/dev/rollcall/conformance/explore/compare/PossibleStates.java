@@ -42,15 +42,16 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
   /**
    * A step to request from the implementation.
    *
-   * @param request the step, with the choices that the implementation is offered as extra parameters
-   * @param wanted the successor that it should choose; empty if no possible state enables the step
+   * @param request the step, with values for its nondeterministic choices added as extra parameters
+   * @param wanted the next state that the implementation should choose; empty if the step is disabled in every state
+   *     that it may be in
    */
   public record Move(ActionInstance step, ActionInstance request, Map<String, Value> wanted) {}
 
-  /** A state at the end of a behaviour of the specification. */
+  /** A spec state that the implementation may be in, with the path that leads to it. */
   public static final class Possible {
     public final StateHandle state;
-    /** Whether the whole behaviour stays within the model's CONSTRAINTs. */
+    /** Whether every state on the path to this one satisfies the model's CONSTRAINTs. */
     public final boolean isInModel;
     // The predecessor and the step from it. Both are null in an initial state.
     private final Possible before;
@@ -92,12 +93,12 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
     return new PossibleStates(distinct(states), 0, List.of());
   }
 
-  /** Returns the possible states after a performed step. */
+  /** Returns the spec states that the implementation may be in after it has performed a step. */
   PossibleStates performed(List<Possible> successors) {
     return new PossibleStates(distinct(successors), length + 1, refusals);
   }
 
-  /** Returns the possible states after a refusal: only those in which the step is disabled. */
+  /** Returns the states that the implementation may be in after it refused a step: those that disable the step. */
   PossibleStates refused(ActionInstance step, List<Possible> disabling) {
     List<String> all = new ArrayList<>(refusals);
     all.add("In state " + (length - refusals.size()) + " the implementation refused " + step + ", which ruled out "
@@ -112,12 +113,12 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
     return states;
   }
 
-  /** Returns whether any possible state is within the CONSTRAINTs. If none is, this set is not expanded. */
+  /** Returns whether any state in this set is within the CONSTRAINTs. If none is, the search does not go on from it. */
   public boolean isInModel() {
     return states.values().stream().anyMatch(each -> each.isInModel);
   }
 
-  /** Returns a value that is equal for equal sets, whichever behaviours led to them. */
+  /** Returns a deduplication key for this set of states, which ignores the paths that led to them. */
   public Object key() {
     return states.values().stream().map(each -> List.of(each.state.values(), each.isInModel))
         .collect(Collectors.toSet());

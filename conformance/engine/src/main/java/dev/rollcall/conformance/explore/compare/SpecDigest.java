@@ -43,7 +43,7 @@ public final class SpecDigest implements TransitionListener {
         long[] step = hash.step(transition.label().action(), transition.label().params());
         hash.state(transition.to().values());
         GraphDigest one = hash.transition(high, low, step, permutation, hash.high(), hash.low());
-        // TLC finds a step twice where both sides of a disjunction allow it.
+        // TLC reports the same transition twice if both sides of a disjunction allow it.
         if (ofState.add(one)) {
           digest = digest.plus(one);
         } else {

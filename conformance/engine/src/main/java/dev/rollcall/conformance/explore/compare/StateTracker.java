@@ -64,9 +64,10 @@ public final class StateTracker {
   }
 
   /**
-   * The result of checking one step against the possible states.
+   * The result of checking one step against the spec states that the implementation may be in.
    *
-   * @param next the possible states after the step; unchanged after a divergence or a refusal that rules out nothing
+   * @param next the states that it may be in afterwards; unchanged after a divergence, or if it refused a step that all
+   *     of those states disable
    * @param refusal the refusal reason; empty if the step was performed
    */
   public record Observation(PossibleStates next, Optional<String> refusal, Optional<Divergence> divergence) {}
@@ -94,7 +95,7 @@ public final class StateTracker {
         : new Observation(PossibleStates.initial(alike(all, at)), Optional.empty(), Optional.empty());
   }
 
-  /** Returns every step to try: once for each successor, or once if there is none. */
+  /** Returns the requests to try: one for each next state of an enabled step, and one for each disabled step. */
   public List<Move> moves(SystemUnderTest system, PossibleStates from) {
     Set<ActionInstance> steps = new LinkedHashSet<>();
     from.states().values().forEach(each -> steps.addAll(allowed(system, each).keySet()));
@@ -121,13 +122,13 @@ public final class StateTracker {
     return guards.map(coverage -> coverage.offered(system, in.state)).orElse(Map.of());
   }
 
-  /** Records guard coverage for the refusal of a step that no possible state enables. */
+  /** Records guard coverage for a refused step that is disabled in every state that the system may be in. */
   public void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
     guards.ifPresent(coverage -> coverage.refused(step.action(), in.states().values().stream()
         .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 
-  /** Returns one move for each successor that the step has in the given states. */
+  /** Returns one request to the implementation for each state that the step can lead to from the given states. */
   public List<Move> moves(SystemUnderTest system, Collection<Possible> from, ActionInstance step) {
     return from.stream().flatMap(each -> allowed(system, each).getOrDefault(step, List.of()).stream()
         .flatMap(to -> Successors.requests(factory, step, each.state, to).stream()
@@ -135,13 +136,19 @@ public final class StateTracker {
         .distinct().toList();
   }
 
-  /** Returns whether the outcome of a step can be judged: every possible state allows it, or it may be refused. */
+  /**
+   * Returns whether a step can be tested: either it is enabled in every state that the system may be in, or the system
+   * is allowed to refuse it.
+   */
   public boolean canTake(SystemUnderTest system, PossibleStates from, ActionInstance step) {
     return disabling(system, from, step).isEmpty()
         || (triesRefusals && system.instances().stream().anyMatch(other -> other.action().equals(step.action())));
   }
 
-  /** Requests a step for which {@link #canTake} holds, and narrows the possible states by its result. */
+  /**
+   * Asks the system to take a step, and keeps only the spec states that are consistent with the result.
+   * {@link #canTake} must hold for the step.
+   */
   public Observation take(SystemUnderTest system, PossibleStates from, Move move) {
     ActionInstance step = move.request();
     List<Possible> successors = new ArrayList<>();
@@ -206,7 +213,10 @@ public final class StateTracker {
     return new Observation(from.performed(left), Optional.empty(), Optional.empty());
   }
 
-  /** Returns a divergence at a behaviour's last step or, if {@code tried} is not null, at that step after it. */
+  /**
+   * Returns a divergence at the last step of a trace. If {@code tried} is not null, the divergence is instead at that
+   * step, which was attempted in the trace's last state.
+   */
   private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried,
       Mismatch mismatch) {
     List<TraceState> states = end.behaviour();

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The successor states that the spec allows for one step. Immutable.
+ * The next states that the spec allows for one step. Immutable.
  *
- * @param wanted the successor that a nondeterministic system should choose
- * @param allowed all successors, keyed by their variables; empty if {@code wanted} is the only one
+ * @param wanted the transition that the engine asks a nondeterministic system to take
+ * @param allowed all allowed transitions, keyed by their target's variables; empty if {@code wanted} is the only one
  */
 public record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed) {
 
@@ -42,7 +42,10 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
     return states;
   }
 
-  /** Returns one request per combination of choices that leads to a successor, or the step if none are passed. */
+  /**
+   * Returns a request for each combination of nondeterministic choices with which the step takes the given transition.
+   * Returns just the step if the system does not accept choices as parameters.
+   */
   public static List<ActionInstance> requests(
       ExplorableSystem.Factory factory, ActionInstance step, StateHandle from, Transition to) {
     return !factory.takesChoices() ? List.of(step)
@@ -50,7 +53,10 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
             .toList();
   }
 
-  /** Returns the combinations of choices that a state offers to a system, whether or not their guards hold. */
+  /**
+   * Returns a request for each combination of values that the existential quantifiers inside an action range over in
+   * this state, including values that a guard rules out.
+   */
   public static Stream<Move> offers(SystemUnderTest system, StateHandle from) {
     return from.offered().stream().flatMap(label -> from.choices(label, Optional.empty()).stream()
         .filter(all -> !all.equals(label.params())).map(all -> new Move(
@@ -58,7 +64,7 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
         .filter(move -> system.instances().contains(move.step()));
   }
 
-  /** Returns the label of a transition with the choices of its request, without which a trace cannot be replayed. */
+  /** Returns a transition's action label, extended by the requested nondeterministic choices, which replay needs. */
   public static ActionLabel label(Transition step, ActionInstance request) {
     Map<String, Value> params = new LinkedHashMap<>(step.label().params());
     params.putAll(request.params());
@@ -71,7 +77,7 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
         .map(step -> returned.expected(step.label().params(), reached.values())).toList());
   }
 
-  /** Returns the successor with the fewest differences from the given state. */
+  /** Returns the next state that differs least from the given state, among those that the spec allows. */
   public StateHandle nearest(Map<String, Value> actual) {
     return allowed.values().stream().map(Transition::to)
         .min(Comparator.comparingInt(to -> Difference.betweenStates(to.values(), actual).stream()
@@ -80,8 +86,8 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
   }
 
   /**
-   * Returns the successor that the system chose instead of the wanted one, given its mismatch with the wanted one. The
-   * result is empty if the system is in no valid successor, or violates a property.
+   * Returns the transition that the system took if it reached a valid next state other than the requested one. The
+   * result is empty if the spec does not allow the system's state, or a property is violated.
    */
   public Optional<Transition> choice(SystemUnderTest system, Optional<Mismatch> mismatch) {
     boolean isElsewhere = mismatch.isPresent() && mismatch.get().kind() == Kind.STATE_DIFFERS

@@ -39,7 +39,10 @@ public final class CounterexampleSearch {
   private long steps;
   private boolean isRepeatable = true;
 
-  /** Set {@code mergesPaths} if systems with equal hidden state are known to behave the same. */
+  /**
+   * Set {@code mergesPaths} to continue only one of the paths that end in the same state. This requires that instances
+   * with equal internal state behave the same.
+   */
   public CounterexampleSearch(StateTracker tracker, boolean mergesPaths, BooleanSupplier cancelled) {
     this.tracker = tracker;
     this.mergesPaths = mergesPaths;
@@ -48,7 +51,7 @@ public final class CounterexampleSearch {
 
   private record MovePath(StateHandle initial, List<Move> moves, PossibleStates end) {}
 
-  /** Returns the same divergence, with a note that there may be a shorter one. */
+  /** Returns the same divergence, with a note that a shorter counterexample may exist. */
   public static Divergence markNotMinimal(Divergence found, String why) {
     Diverged at = found.diverged();
     Mismatch noted = new Mismatch(at.kind(), at.details())
@@ -60,13 +63,14 @@ public final class CounterexampleSearch {
   /**
    * Returns a shortest counterexample, or the given one with a note that a shorter one may exist.
    *
-   * @param length the length of the given counterexample, including refusals that rule out states
+   * @param length the length of the given counterexample, including refused steps that narrowed down the system's
+   *     possible states
    */
   public Divergence shorten(Divergence found, int length) {
     try {
       return search(found, length);
     } catch (UnreplayableTraceException e) {
-      // The original counterexample is still valid.
+      // The search for a shorter counterexample failed, but the original one is still valid.
       return markNotMinimal(found, "the search for one failed, because " + e.getMessage());
     }
   }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Rebuilds the trace that leads to a finding, after the search has ended.
+ * Rebuilds the trace that leads to a failed check, after the search has ended.
  *
  * @param labels looks up an action label by its number
  * @param initials the initial states, keyed by fingerprint

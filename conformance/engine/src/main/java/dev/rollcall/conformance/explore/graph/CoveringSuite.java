@@ -58,8 +58,8 @@ public final class CoveringSuite {
   }
 
   /**
-   * Returns a lower bound on the steps of any covering suite. A suite must enter each state at least as often as its
-   * in-degree and, unless the state is initial, as its out-degree.
+   * Returns a lower bound on the total length of any set of walks that covers every edge. The walks must enter each
+   * state once per incoming edge. They must also enter a non-initial state at least as often as it has outgoing edges.
    */
   public long minSteps() {
     int[] arrivals = new int[graph.states()];
@@ -112,7 +112,7 @@ public final class CoveringSuite {
 
   /** The greedy search for a suite. Used once, by one thread. */
   private static final class Search {
-    /** The maximum number of uncovered edges compared in one state. Bounds the time at a high out-degree. */
+    /** The maximum number of candidates for a walk's next edge. Limits the time spent in states with many edges. */
     private static final int MAX_COMPARED = 16;
 
     private final TransitionGraph graph;
@@ -129,7 +129,7 @@ public final class CoveringSuite {
     /** All states, sorted by their distance from an initial state. */
     private final int[] order;
 
-    /** An index into {@link #order}: all edges of the states before it are covered. */
+    /** A cursor into {@link #order}. The states before the cursor have no uncovered edges left. */
     private int nearestOpen;
 
     private int[] walk = new int[64];
@@ -190,7 +190,7 @@ public final class CoveringSuite {
       int maxOnward = -1;
       for (int i = first; i < first + Math.min(open[state], MAX_COMPARED); i++) {
         int target = graph.target(edges[i]);
-        // A self-loop is itself one of its target's uncovered edges, so subtract it.
+        // Count the uncovered edges that could follow this one. A self-loop must not count itself.
         int onward = target == state ? open[state] - 1 : open[target];
         if (onward > maxOnward) {
           maxOnward = onward;

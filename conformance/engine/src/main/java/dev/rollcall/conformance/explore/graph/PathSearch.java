@@ -30,7 +30,7 @@ final class PathSearch {
     return all;
   }
 
-  /** Returns the nearest goal state other than a start, or -1 if there is none within the limits. */
+  /** Returns the nearest goal state, excluding the start states, or -1 if none is within the search limits. */
   int find(int[] starts, int maxDistance, IntPredicate isGoal) {
     search++;
     end = 0;

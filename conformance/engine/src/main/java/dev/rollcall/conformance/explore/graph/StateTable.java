@@ -17,7 +17,10 @@ public final class StateTable {
 
   public record Entry(long link, int number) {}
 
-  /** Stores an entry unless the key has one. Returns the existing number or -1. Numbers must not be negative. */
+  /**
+   * Inserts an entry if the key is absent, and returns -1. Otherwise returns the existing entry's int value. The int
+   * values must not be negative.
+   */
   public int putIfAbsent(long key, long link, int number) {
     long spread = spread(key);
     Stripe stripe = stripes[(int) (spread >>> 58)];
@@ -55,7 +58,7 @@ public final class StateTable {
   private static final class Stripe {
     private long[] keys = new long[16];
     private long[] links = new long[16];
-    /** One more than the number stored; 0 marks an empty slot. */
+    /** Each entry's int value plus one, so that 0 can mark an empty slot. */
     private int[] numbers = new int[16];
     private int size;
 

@@ -47,7 +47,7 @@ public final class TransitionGraph {
     return keys[state];
   }
 
-  /** Returns the initial states, ascending. */
+  /** Returns the numbers of the initial states in ascending order. */
   public int[] initial() {
     return initial.clone();
   }

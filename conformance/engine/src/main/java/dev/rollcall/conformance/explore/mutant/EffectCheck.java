@@ -24,12 +24,12 @@ public final class EffectCheck {
   private final Map<String, ActionSituations> actions = new HashMap<>();
   private final IdentityHashMap<StoreEffects.Mutant, String> mutants = new IdentityHashMap<>();
 
-  /** The situations in which one action has been taken. */
+  /** The coverage of one action: whether it ran while another node was alive, and which variables it preserved. */
   private static final class ActionSituations {
     boolean hadAnotherNode;
-    /** Stored variables that some step left unchanged. */
+    /** The variables in the store that this action has left unchanged at least once. */
     final Set<String> unchanged = new HashSet<>();
-    /** Stored variables that no step has left unchanged at a non-initial value. */
+    /** The variables in the store that this action has not yet been seen to preserve at a non-initial value. */
     final List<String> open;
 
     ActionSituations(Set<String> stored) {

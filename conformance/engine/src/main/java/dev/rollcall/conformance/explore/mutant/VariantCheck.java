@@ -51,7 +51,10 @@ public final class VariantCheck {
         && !(options.skipsEqualWork() ? kills.isKilled(variant) : kills.isKilled(variant, what));
   }
 
-  /** Takes an enabled step, and compares the result with the spec and with the original's {@code hidden} state. */
+  /**
+   * Runs an enabled step on the mutant. Compares its variables with the spec, and its internal state with
+   * {@code hidden}, that of the unmutated system.
+   */
   public void take(ActionInstance step, Object from, Successors successors, Object hidden) {
     if (wants(Check.TRANSITION, step) || wants(Check.HIDDEN_STATE, step)) {
       system.restore(from);
@@ -78,7 +81,10 @@ public final class VariantCheck {
     }
   }
 
-  /** Takes each enabled step with an unknown outcome, which is resolved only after a step of another process. */
+  /**
+   * Runs each enabled step on the mutant with an unknown commit outcome, which is resolved only after a step of another
+   * process.
+   */
   public void resolveLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     late.begin(from, taken, disabled);
     for (int i = 0; i < taken.size(); i++) {
@@ -88,7 +94,7 @@ public final class VariantCheck {
     }
   }
 
-  /** Tries a disabled step. {@code reason} is why the original system refused it, or null if that is unknown. */
+  /** Tries a disabled step on the mutant. {@code reason} is why the unmutated system refused it, or null if unknown. */
   public void refuse(ActionInstance step, String reason, Object from, Map<String, Value> vars) {
     boolean mayDiffer = reason == null || variant.refusals().isEmpty() || variant.refusals().contains(reason);
     if (mayDiffer && wants(Check.REFUSAL, step)) {
@@ -99,7 +105,7 @@ public final class VariantCheck {
     }
   }
 
-  /** Records the checks that killed each variant, and the first step at which they did. Thread-safe. */
+  /** Records which checks killed each mutant, and the first step at which each did so. Thread-safe. */
   public static final class VariantKills {
     private final List<Variant> variants;
     private final Map<String, Map<Check, String>> kills = new ConcurrentHashMap<>();
@@ -125,7 +131,7 @@ public final class VariantCheck {
       kills.get(variant.name()).putIfAbsent(check, step.step());
     }
 
-    /** Returns the first killing step, by variant name and check. */
+    /** Returns, for each mutant name and check, the first step at which the check killed the mutant. */
     public SortedMap<String, Map<Check, String>> all() {
       SortedMap<String, Map<Check, String>> all = new TreeMap<>();
       kills.forEach((name, checks) -> all.put(name, new TreeMap<>(checks)));

@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** One thread of an exploration without TLC: tries every step in each state, and sums the digest. Not thread-safe. */
+/**
+ * One thread of an exploration without TLC: tries every step in each state, and adds the hash of each transition to the
+ * digest of the state graph. Not thread-safe.
+ */
 public final class ClosedWorker {
   private final SpecInfo spec;
   private final ClosedSystem system;
@@ -182,7 +185,10 @@ public final class ClosedWorker {
     return Optional.empty();
   }
 
-  /** Records a step to the most recently hashed state. Returns whether that state is new and within the bounds. */
+  /**
+   * Records a step, whose target state must have just been hashed. Returns whether that state is new and satisfies the
+   * CONSTRAINTs.
+   */
   private boolean arrive(Step step, boolean isInBounds) {
     step.performed++;
     if (!isInBounds) {
@@ -213,7 +219,7 @@ public final class ClosedWorker {
     return true;
   }
 
-  /** Returns a handle for the system's current state, which must be the most recently hashed one. */
+  /** Returns a handle for the system's current state. The caller must have just hashed that state. */
   private Reached reached(VariableMap values) {
     return new Reached(hash.high(), values, system.snapshot());
   }
@@ -294,7 +300,7 @@ public final class ClosedWorker {
     return steps.stream().mapToLong(step -> step.performed).sum();
   }
 
-  /** Returns how many steps of an action stayed within the bounds, and how many of them found a new state. */
+  /** Returns how many steps of an action satisfied the CONSTRAINTs, and how many of those reached a new state. */
   public ActionCount count(String action) {
     List<Step> named = steps.stream().filter(step -> step.instance.action().equals(action)).toList();
     return new ActionCount(action, named.stream().mapToLong(step -> step.performed - step.excluded).sum(),

@@ -44,7 +44,10 @@ public final class Frontier {
     this.options = options;
   }
 
-  /** Returns the number under which a label is stored in paths. Labels with different choices differ in number. */
+  /**
+   * Returns the id that represents an action label in stored paths. Labels that differ only in their nondeterministic
+   * choices get different ids.
+   */
   int numberOf(ActionLabel label) {
     int number = numbers.computeIfAbsent(label, any -> nextNumber.getAndIncrement());
     labels.put(number, label);
@@ -119,7 +122,10 @@ public final class Frontier {
     return waiting.remove(state);
   }
 
-  /** Queues a state that the system reached by a different step than TLC, which may have expanded it already. */
+  /**
+   * Queues a state for exploration after TLC finishes. The system reached the state by a different step than TLC did,
+   * so TLC may already be past it.
+   */
   void detour(StateHandle state, long source, int label, Object snapshot) {
     hasDetours = true;
     synchronized (detours) {
@@ -127,7 +133,10 @@ public final class Frontier {
     }
   }
 
-  /** A state that the system reached outside TLC's search order, because of a nondeterministic choice. */
+  /**
+   * A state that is explored after TLC finishes, because a nondeterministic system reached it by a different step than
+   * TLC did.
+   */
   private record Detour(StateHandle state, long source, int label, Object snapshot) {}
 
   /** Returns the next state that remains unexplored after TLC has finished, or null if there is none. */
@@ -146,7 +155,7 @@ public final class Frontier {
     }
   }
 
-  /** Returns whether the system has left TLC's breadth-first order, so that paths may not be shortest ones. */
+  /** Returns whether the system reached any state by another step than TLC did. If so, paths may not be shortest. */
   public boolean hasDetours() {
     return hasDetours;
   }
@@ -182,7 +191,7 @@ public final class Frontier {
     private final Frontier frontier;
     private final ExplorableSystem system;
     private final IntFunction<ActionInstance> instances;
-    // The states along the previous path, starting with the initial state, and their snapshots.
+    // The states of the most recently replayed path, starting with the initial state, and their snapshots.
     private final List<Long> states = new ArrayList<>();
     private final List<Object> snapshots = new ArrayList<>();
     private long reached;
@@ -210,7 +219,7 @@ public final class Frontier {
       return snapshots.get(snapshots.size() - 1);
     }
 
-    /** Returns the number of leading states that this path shares with the cached one, at least 1. */
+    /** Returns the number of leading states that this path shares with the previously replayed path, at least 1. */
     private int sharedPrefix(StatePath path) {
       if (states.isEmpty() || states.get(0) != path.initial()) {
         truncate(0);

@@ -60,7 +60,10 @@ public final class LiveWalks {
   private int walks;
   private long taken;
 
-  /** Set {@code triesRefusals} if only later steps can expose the side effect of a refusal. */
+  /**
+   * Set {@code triesRefusals} to also try disabled steps during the walks. This is needed if internal state cannot be
+   * inspected, because a side effect of a refused step then shows only in later steps.
+   */
   public LiveWalks(TraceHeader header, ExplorableSystem.Factory factory, boolean triesRefusals) {
     this.triesRefusals = triesRefusals;
     this.header = header;
@@ -108,7 +111,8 @@ public final class LiveWalks {
 
   private Optional<Divergence> take(Walk walk, TransitionGraph all, RefusalPass pass) {
     List<TraceState> path = new ArrayList<>();
-    // Shrinks only when the walk's system is closed: it may hold files or ports that the next one needs.
+    // Shrink the counterexample only after the walk has closed its system, which may hold files or ports that the next
+    // instance needs.
     return take(walk, all, pass, path).map(diverged -> shrunk(path, pass.noted(diverged)));
   }
 
@@ -161,13 +165,16 @@ public final class LiveWalks {
     return Optional.empty();
   }
 
-  /** Builds a trace state. If refusals are tried, it lists the enabled steps so that a replay tries them too. */
+  /**
+   * Builds a trace state. If the walk tests disabled steps, the state lists the enabled ones, so that a replay can tell
+   * which steps are disabled and test them too.
+   */
   private TraceState state(int index, String action, Map<String, Value> params, StateHandle at) {
     TraceState state = new TraceState(index, action, params, at.values());
     return triesRefusals ? state.withEnabled(at.enabled()) : state;
   }
 
-  /** Tries steps that the spec disables, on the system that then takes the next step. */
+  /** Checks that disabled steps are refused. The walk continues on the same instance, to expose their side effects. */
   private Optional<Diverged> tryDisabled(
       SystemUnderTest system, StepCheck check, StateHandle at, RefusalPass pass, List<TraceState> path) {
     if (!triesRefusals) {

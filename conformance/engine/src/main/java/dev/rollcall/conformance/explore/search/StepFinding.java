@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param in the source state of the step, or the initial state that did not match
  * @param step the failing step; empty for an initial state
- * @param to the target state, if the mismatch is relative to that state
+ * @param to the expected next state, if the check compared the system with one
  */
 public record StepFinding(
     Check check, StateHandle in, Optional<ActionInstance> step, Optional<StateHandle> to, Mismatch mismatch) {}

@@ -44,8 +44,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Explores a system with unobserved variables. Its exact spec state is unknown, so it cannot follow TLC state by state.
- * Instead, sets of {@link PossibleStates} are searched breadth first after TLC has finished. Used once, by one thread.
+ * Explores a system that does not expose all spec variables. Its exact spec state is unknown, so the search cannot
+ * follow TLC state by state. Instead, after TLC has finished, it searches breadth first over the sets of states that
+ * the system may be in ({@link PossibleStates}). Used once, by one thread.
  */
 public final class UnobservedExplorer {
   private static final int MAX_TRACKED = 1_000_000;
@@ -61,7 +62,7 @@ public final class UnobservedExplorer {
   private final Set<Long> reached = new HashSet<>();
   private final Set<String> withoutStore = new HashSet<>();
 
-  // The explored graph, for the live walks. The label of an edge is the index of its move.
+  // The explored graph, kept for the walks without snapshots. Each edge label is an index into the list of steps.
   private final TransitionGraphBuilder graph = new TransitionGraphBuilder();
   private final Map<Long, StateHandle> starts = new HashMap<>();
   private final List<Move> moves = new ArrayList<>();
@@ -71,7 +72,10 @@ public final class UnobservedExplorer {
   private long tracked;
   private int length;
 
-  /** Set {@code replays} if a restored system may have made other hidden choices than the saved one. */
+  /**
+   * Set {@code replays} if states are restored by replaying their steps, in which case a nondeterministic system may
+   * choose different values for its unobserved variables than the first time.
+   */
   public UnobservedExplorer(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
     this.replays = replays;
     this.tracker = tracker;
@@ -80,10 +84,15 @@ public final class UnobservedExplorer {
     this.seesHiddenState = options.has(Check.HIDDEN_STATE);
   }
 
-  /** A queued set of possible states. {@code steered} is the one that the system was asked to choose. */
+  /**
+   * A queued search node: the set of spec states that the system may be in. {@code steered} is the state that the
+   * engine asked the system to reach.
+   */
   private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, MoveChain path) {}
 
-  /** The moves since an initial state, as a linked list. {@code before} and {@code last} are null at its root. */
+  /**
+   * The steps requested since an initial state, as a linked list. {@code before} and {@code last} are null at its root.
+   */
   private record MoveChain(StateHandle initial, MoveChain before, Move last) {
     MoveChain then(Move move) {
       return new MoveChain(initial, this, move);
@@ -117,7 +126,10 @@ public final class UnobservedExplorer {
     }
   }
 
-  /** Explores until the first divergence, or until {@code isOver}, polled before each set, returns true. */
+  /**
+   * Explores until the first divergence, or until {@code shouldStop} returns true. That callback is polled before each
+   * set of states is expanded.
+   */
   public Optional<Divergence> explore(BooleanSupplier shouldStop) {
     for (StateHandle initial : tracker.initials()) {
       try (ExplorableSystem system = tracker.start(initial)) {
@@ -147,7 +159,10 @@ public final class UnobservedExplorer {
     return options.has(Check.LIVE_WALK) && !shouldStop.getAsBoolean() ? walk() : Optional.empty();
   }
 
-  /** Returns the moves to try. If hidden state is invisible, prefers those of the state that was last requested. */
+  /**
+   * Returns the requests to try. If the system's internal state cannot be inspected, prefers the transitions from the
+   * state that the system was last asked to reach.
+   */
   private List<Move> moves(ExplorableSystem system, Node node) {
     List<Move> all = tracker.moves(system, node.possible);
     return seesHiddenState ? all : all.stream().filter(move -> {
@@ -197,7 +212,10 @@ public final class UnobservedExplorer {
     }
   }
 
-  /** Reproduces a divergence on one instance, because replay may have used a different instance for each step. */
+  /**
+   * Confirms a divergence by running its whole path on one new instance, because the exploration may have run each step
+   * on a different instance.
+   */
   private Divergence confirmed(Divergence found, MoveChain path) {
     return follow(path.initial, path.moves(), new RefusalPass())
         .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + Divergences.length(found)
@@ -205,7 +223,7 @@ public final class UnobservedExplorer {
             + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
   }
 
-  /** Runs a sequence of moves on a new system, without restoring snapshots. */
+  /** Runs a sequence of steps on a new system, without restoring snapshots. */
   private Optional<Divergence> follow(StateHandle initial, List<Move> path, RefusalPass pass) {
     try (ExplorableSystem system = tracker.start(initial)) {
       Observation seen = tracker.begin(system, initial);
@@ -216,7 +234,7 @@ public final class UnobservedExplorer {
           length = seen.next().length() + 1;
           return notRefused;
         }
-        // The system may have made other choices than during exploration, so the step may not apply.
+        // A nondeterministic system may be in another state than during exploration, so skip steps it cannot take.
         if (tracker.canTake(system, seen.next(), path.get(i).step())) {
           length = seen.next().length() + 1;
           seen = tracker.take(system, seen.next(), path.get(i));
@@ -227,9 +245,13 @@ public final class UnobservedExplorer {
     }
   }
 
-  /** Tries the steps that no possible state enables, so that later steps can expose side effects of refusals. */
+  /**
+   * Tries the steps that are disabled in every state that the system may be in. If refusing one has a side effect,
+   * later steps can expose it.
+   */
   private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
-    // Omit disabled choices: a system may ignore the choice and perform the step, which would leave this state.
+    // Skip requests in which only the value of a nondeterministic choice is invalid. The system may ignore that value
+    // and perform the step, but it must stay in the current state here.
     List<ActionInstance> disabled = tracker.moves(system, possible).stream()
         .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).map(Move::step).toList();
     return pass.tryDisabled(disabled,
@@ -249,7 +271,10 @@ public final class UnobservedExplorer {
     }
   }
 
-  /** Queues a node if it is new, and returns its number. One set may have a node for each hidden state. */
+  /**
+   * Queues a search node if it is new, and returns its id. The same set of spec states may have several nodes, one for
+   * each internal state of the system.
+   */
   private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted, MoveChain path) {
     Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
     Object key = List.of(possible.key(), seesHiddenState ? system.hiddenState() : steered.state.values());
@@ -272,7 +297,10 @@ public final class UnobservedExplorer {
     return next;
   }
 
-  /** Runs walks like those of {@link LiveWalks}, over the graph of sets of possible states. */
+  /**
+   * Runs long walks without snapshots, like {@link LiveWalks}. Here, each node of the graph is a set of spec states
+   * that the system may be in.
+   */
   private Optional<Divergence> walk() {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
@@ -289,7 +317,7 @@ public final class UnobservedExplorer {
     return Optional.empty();
   }
 
-  /** Returns the length of the counterexample, including refusals that rule out states. */
+  /** Returns the counterexample's length, including refused steps that narrowed down the system's possible states. */
   public int length() {
     return length;
   }

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /**
  * Checks the constant values of a model against the types that {@link Theory} derives from a proof's configuration.
  *
- * <p>A proof may have constants that the model lacks. If the behavior or a property uses such a set, the set is treated
- * as empty: a proof for any set of misconfigured processes covers a model that has none. Other missing constants keep
- * the proof's value.
+ * <p>A proof may have constants that the model lacks. If such a constant is a set that the behavior spec or a property
+ * uses, it is treated as empty. For example, a proof for any set of misconfigured processes also applies to a model
+ * without misconfigured processes. Other missing constants keep the value from the proof's configuration.
  */
 public final class CoveredConstants {
   private final Spec proof;
@@ -89,7 +89,8 @@ public final class CoveredConstants {
     }
     List<Requirement> requirements =
         example instanceof Value.Set set && !set.elements().isEmpty() ? setRequirements(set, source) : List.of();
-    // A record reads as a function only if its fields are a constant set, which may differ between the two specs.
+    // Infer the value's type in both specs. A record is typed as a function only if its field names form a constant
+    // set, and the constant sets of the proof and the model may differ.
     return !requirements.isEmpty() ? requirements : Theory.configuredType(constant, proof)
         .map(type -> new Requirement("an element of " + type, value -> Stream.of(source, proof)
             .flatMap(spec -> Theory.configuredType(value, spec).stream()).anyMatch(type::includes)))
@@ -128,7 +129,10 @@ public final class CoveredConstants {
         .toList();
   }
 
-  /** Returns the proof's constant sets of strings or model values whose configured value passes the test. */
+  /**
+   * Returns the proof's constants that are configured as non-empty sets of strings or model values, and whose value
+   * satisfies the predicate.
+   */
   private List<Symbol> setsOfNames(Predicate<Value.Set> test) {
     return proof.constants().entrySet().stream()
         .filter(constant -> constant.getValue() instanceof Value.Set set && !set.elements().isEmpty()

@@ -78,7 +78,10 @@ public final class Covers {
         .or(() -> properties("PROPERTY", general.properties(), instance.properties(), proved, same));
   }
 
-  /** Compares the properties of one section. Under PROPERTY, a state predicate constrains only the initial states. */
+  /**
+   * Compares the properties of the proof and the model in one configuration section, INVARIANT or PROPERTY. The section
+   * matters, because under PROPERTY a state predicate constrains only the initial states.
+   */
   private static Optional<String> properties(
       String section, List<Symbol> general, List<Symbol> instance, Set<String> proved, SameDefinitions same) {
     return instance.stream().filter(property -> proved.contains(property.name()))
@@ -89,7 +92,7 @@ public final class Covers {
         .findFirst();
   }
 
-  /** Evaluates the proof's additional assumptions with TLC, in a module that extends both proof and model. */
+  /** Has TLC evaluate the proof's ASSUME statements for the model's constants, in a module that extends both specs. */
   private Optional<String> assumptions(
       Manifest.Proof proof, Spec general, Manifest.Configured model, CoveredConstants constants) throws IOException {
     Path overlay = Files.createDirectories(workDir.resolve(model.name()));
@@ -107,7 +110,7 @@ public final class Covers {
           : "the proof's assumptions cannot be evaluated in a module that extends both modules: ")
           + ModelCheck.describe(outcome));
     }
-    // The model's overrides may have changed the meaning of an assumption.
+    // The model's configuration may override a definition that one of the proof's ASSUME statements uses.
     return new SameDefinitions(Set.of()).firstMissing(general.assumptions(), Tlc.read(run).assumptions())
         .map(Expression::at).map(at -> "its configuration changes the meaning of an assumption (" + at + ")");
   }

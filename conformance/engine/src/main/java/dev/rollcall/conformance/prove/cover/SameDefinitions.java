@@ -25,13 +25,13 @@ final class SameDefinitions {
   private static final Set<String> FAIRNESS = Set.of("$WF", "$SF");
 
   private final Set<Symbol> empty;
-  /** Maps each bound name of the proof to the corresponding name of the model. */
+  /** Maps each bound variable or parameter in the proof's spec to its counterpart in the model's spec. */
   private final Map<Symbol, Symbol> bound = new HashMap<>();
   private final Map<List<Symbol>, Boolean> compared = new HashMap<>();
-  /** The innermost definition that differs; empty if none is known. */
+  /** Describes the innermost definition that differs between the proof and the model; empty if none is known. */
   private String difference = "";
 
-  /** @param empty constants of the proof that stand for the empty set */
+  /** @param empty the proof's constants that the model lacks, and that are treated as the empty set */
   SameDefinitions(Set<Symbol> empty) {
     this.empty = empty;
   }
@@ -139,7 +139,7 @@ final class SameDefinitions {
 
   private boolean sameBodies(Symbol proof, Symbol model) {
     List<Symbol> pair = List.of(proof, model);
-    // The pair is assumed equal while it is compared, because a function may be recursive.
+    // Assume that the two definitions are equal while comparing their bodies, so that recursive ones terminate.
     Boolean known = compared.putIfAbsent(pair, true);
     if (known != null) {
       return known;

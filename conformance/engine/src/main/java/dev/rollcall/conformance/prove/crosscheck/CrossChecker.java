@@ -32,7 +32,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs a {@link CrossCheck}: TLC with the configured constants, the translation check, then other constants. */
+/**
+ * Runs a {@link CrossCheck} of a proof. It runs TLC with the configured constants, checks that the Z3 translation
+ * allows a sample of TLC's steps, and then runs TLC with other constant values.
+ */
 public final class CrossChecker {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
 
@@ -69,7 +72,7 @@ public final class CrossChecker {
         ? Optional.empty()
         : new Variations(run, spec, proved, instances).check(effort.varied(), run.timeLimit().orElse(TIME_LIMIT));
     CrossCheck shown = violated.orElse(configured);
-    // Hides the helper constants that a varied run declares for its model values.
+    // A run with changed constant values declares helper constants for its model values. Omit those from the result.
     Map<String, Value> constants = new TreeMap<>(shown.spec().constants());
     constants.keySet().retainAll(configured.spec().constants().keySet());
     SpecInfo loaded = new SpecInfo(constants, shown.spec().variables(), shown.spec().actions(),
@@ -87,7 +90,8 @@ public final class CrossChecker {
   private static CrossCheck run(TlcRun run, BoundedSampler sampler) {
     CheckResult found = Tlc.check(run.withWorkers(1).withTransitions(sampler)
         .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)), sampler::readSamples);
-    // TLC reports the exception that stops it as an error of the specification, and not always with its message.
+    // The sampler stops TLC at the transition limit by throwing an exception. TLC reports that as a spec error,
+    // sometimes without the exception's message, so check the sampler's flag.
     boolean isAtBound = found.outcome() instanceof Outcome.SpecError && sampler.isSpent;
     if (found.outcome() instanceof Outcome.Cancelled) {
       throw new CancellationException(run.model());
@@ -123,7 +127,10 @@ public final class CrossChecker {
 
   /** Counts and samples the states and steps that TLC checks, and stops TLC at the bound. */
   private static final class BoundedSampler implements TransitionListener {
-    /** 2^64 divided by the golden ratio. Keeping the smallest multiples samples the search evenly, without a seed. */
+    /**
+     * The Fibonacci hashing multiplier, 2^64 divided by the golden ratio. Keeping the steps whose sequence numbers have
+     * the smallest hashes spreads the samples evenly over TLC's search, without a random seed.
+     */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     private final long bound;
@@ -168,7 +175,7 @@ public final class CrossChecker {
       offer("", () -> List.of(first(state)));
     }
 
-    /** TLC has checked these steps and their targets before this call. */
+    /** When TLC invokes this callback, it has already checked these steps and their successor states. */
     @Override
     public void onExpanded(StateHandle state, List<Transition> steps) {
       states.addAndGet(steps.stream().filter(Transition::isNew).count());

@@ -20,12 +20,15 @@ public final class TemporaryModule {
 
   private TemporaryModule() {}
 
-  /** Calls the function with a run that has additional definitions and configuration entries. */
+  /** Calls the function with a copy of the TLC run that has additional TLA+ definitions and configuration entries. */
   public static <T> T apply(TlcRun run, String definitions, String entries, Function<TlcRun, T> work) {
     return apply(run, definitions, config -> config + "\n" + entries + "\n", work);
   }
 
-  /** Calls the function with a run that has additional definitions and an edited configuration. Calls may nest. */
+  /**
+   * Calls the function with a copy of the TLC run that has additional TLA+ definitions and an edited configuration.
+   * Calls to this method may be nested.
+   */
   static <T> T apply(TlcRun run, String definitions, UnaryOperator<String> edit, Function<TlcRun, T> work) {
     String name = run.rootModule().equals(NAME) ? NAME + "Extended" : NAME;
     try {

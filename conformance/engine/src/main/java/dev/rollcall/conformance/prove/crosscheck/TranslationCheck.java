@@ -46,10 +46,10 @@ final class TranslationCheck {
 
   final Encoding encoding;
   final ValueEncoder encoder;
-  /** A solver that holds the facts about the constants and their configured values. */
+  /** A solver in which the assumptions about the constants, and the constants' configured values, are asserted. */
   final Solver solver;
   private final Spec spec;
-  /** The strings and model values that occur in the constants and the behavior. */
+  /** The strings and model values in the constants, the initial predicate and the next-state relation. */
   private final Set<String> names;
   private final Map<List<Object>, BoolExpr> formulas = new HashMap<>();
 
@@ -61,7 +61,7 @@ final class TranslationCheck {
     this.solver = Solvers.general(encoding.z3, MAX_WORK);
     solver.add(encoding.premises(true, List.of()).toArray(BoolExpr[]::new));
     spec.constants().forEach((constant, value) -> {
-      // A constant without a finite value, such as an operator, is constrained only by the facts.
+      // A constant without a finite value, such as an operator, is constrained only by the proof's assumptions.
       if (value != null && encoding.translator.constant(constant) != null && isComparable(value)) {
         Solvers.add(solver, encoder.hasValue(encoding.translator.constant(constant), value));
       }
@@ -78,7 +78,7 @@ final class TranslationCheck {
     }
   }
 
-  /** Runs the work on an encoding whose finite sorts include the strings and model values of the given states. */
+  /** Calls the function with a check whose finite Z3 sorts include all strings and model values in the given states. */
   static <T> T using(Spec spec, List<Map<String, Value>> states, Function<TranslationCheck, T> work) {
     Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
         states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
@@ -88,7 +88,8 @@ final class TranslationCheck {
       try {
         return using(spec, sorts, universe, work);
       } catch (NoSuchElementException e) {
-        // A sort lacks a value that no formula compares. Retries with all values in every sort, which is slower.
+        // A string or model value is missing from a finite sort, because no formula compares it with the sort's
+        // elements. Retry with all values in every sort, which is slower.
         Set<String> all = universe.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         universe.values().forEach(sort -> sort.addAll(all));
         return using(spec, sorts, universe, work);
@@ -106,7 +107,10 @@ final class TranslationCheck {
     }
   }
 
-  /** Returns the elements of each sort: those of its constant sets, and the literals that they are compared with. */
+  /**
+   * Returns the elements of each finite Z3 sort: the members of the constant sets that the sort represents, and the
+   * strings and model values that the spec compares with those members.
+   */
   private static Map<String, Set<String>> universe(Spec spec, Map<String, String> sorts, Set<String> names) {
     Map<String, Set<String>> universe = new TreeMap<>();
     Function<String, Set<String>> sortOf =
@@ -118,7 +122,8 @@ final class TranslationCheck {
     spec.constants().forEach((constant, value) -> {
       if (value instanceof Value.Set set) {
         Set<String> sort = sortOf.apply(constant.name());
-        // The sets of a family, such as quorums, each have an index in its sort.
+        // In a set of sets, such as a set of quorums, each inner set is represented by an index in the outer set's
+        // sort.
         set.elements().stream().filter(element -> element instanceof Value.Str || element instanceof Value.Set)
             .forEach(element -> sort.add(element instanceof Value.Str name ? name.value() : "#" + sort.size()));
       }
@@ -193,7 +198,10 @@ final class TranslationCheck {
     solver.add(known.subList(encoding.premises(true, List.of()).size(), known.size()).toArray(BoolExpr[]::new));
   }
 
-  /** Tries every step of the encoding, since TLC may name the action differently. Matching names are tried first. */
+  /**
+   * Checks whether any encoded step allows a sample from TLC. Steps with the sample's action name are tried first, and
+   * then all others, since TLC may name the action differently.
+   */
   private Status check(List<TraceState> sample) {
     TraceState last = sample.get(sample.size() - 1);
     Status result = Status.UNSATISFIABLE;
@@ -208,9 +216,12 @@ final class TranslationCheck {
     return result;
   }
 
-  /** Returns whether an encoded step can lead from one state to the other. Pass an initial state as both. */
+  /**
+   * Returns whether the Z3 encoding of a step allows the transition between the two states. To check an initial state,
+   * pass it as both states.
+   */
   Status allows(Step step, Map<String, Value> from, Map<String, Value> to) {
-    // Most steps are ruled out without Z3, by a variable that they leave unchanged.
+    // Avoids most Z3 calls: a step cannot match if it leaves a variable unchanged that differs in the two states.
     boolean changesOthers = encoding.before.entrySet().stream()
         .filter(variable -> variable.getValue().equals(step.values().get(variable.getKey())))
         .map(variable -> variable.getKey().name()).anyMatch(name -> !from.get(name).equals(to.get(name)));

@@ -45,7 +45,10 @@ public final class ValueEncoder {
     this.sets = logic.sets;
   }
 
-  /** Returns the formula that the term equals the value. Compares by element, not with the translated set equality. */
+  /**
+   * Returns the formula that the term equals the value. Sets are compared element by element, so that the result does
+   * not depend on how the prover translates set equality.
+   */
   public BoolExpr hasValue(Term term, Value value) {
     if (term instanceof Term.Union union) {
       return value instanceof Value.Str ? logic.and(union.hasName(), hasValue(union.name(), value))
@@ -102,7 +105,10 @@ public final class ValueEncoder {
     return value instanceof Value.Fun || value instanceof Value.Rec || value instanceof Value.Seq;
   }
 
-  /** Checks all three views of a symbolic set against the elements: membership, quantification and choice. */
+  /**
+   * Returns the formula that a symbolic set has exactly these elements. It covers all three operations of the set:
+   * testing membership, quantifying over it, and picking an element.
+   */
   private BoolExpr hasElements(SetTerm set, List<Value> elements) {
     Function<Term, BoolExpr> isOne = element -> logic.or(elements.stream().map(value -> hasValue(element, value)));
     List<BoolExpr> all = new ArrayList<>();
@@ -112,7 +118,8 @@ public final class ValueEncoder {
         all.add(
             logic.all(set.element(), element -> logic.implies(set.contains().apply(element), isOne.apply(element))));
         if (set.element().contains(Type.SetOf.class::isInstance)) {
-          // Z3 knows that a set exists only if a term for it occurs in the formula.
+          // Mention each inner set in a trivial equation, since Z3 knows of a set only if a term for it is in the
+          // formula.
           elements.forEach(element -> logic.arguments.with(List.of(), term(element, set.element()), set.element())
               .forEach(part -> all.add(logic.z3.mkEq(part, part))));
         }
@@ -121,7 +128,7 @@ public final class ValueEncoder {
       } catch (Untranslatable.SortsOverlap e) {
         throw e;
       } catch (Untranslatable e) {
-        // Z3 cannot quantify over this element type, so only the set's own quantifier is checked below.
+        // Z3 cannot quantify over all values of this type. The checks below quantify only over the set's elements.
       }
     }
     all.add(set.each().apply(isOne));

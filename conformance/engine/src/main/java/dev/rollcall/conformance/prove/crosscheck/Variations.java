@@ -44,9 +44,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks the proved properties with TLC for constant values close to the configured ones, which the proof claims to
- * cover too. Only a violation fails the proof. An evaluation error does not, because a definition may fit only the
- * configured values. Single-use.
+ * Checks the proved properties with TLC for constant values close to the configured ones, since the proof claims to
+ * hold for those values too. A violated property fails the proof. An evaluation error does not, because a definition
+ * may be valid only for the configured values. Single-use.
  */
 final class Variations {
   /** The name prefix of a generated state predicate that wraps a constant-level property. */
@@ -54,7 +54,7 @@ final class Variations {
 
   private final TlcRun run;
   private final Spec spec;
-  /** The specification with constant values that are representative of the types the proof assumes. */
+  /** A copy of the spec in which each constant's value is an example of the type that the proof assumes for it. */
   private final Spec kinds;
   private final Set<String> proved;
   private final Set<String> modelValues;
@@ -72,9 +72,9 @@ final class Variations {
   }
 
   /**
-   * Returns the first run that finds a violation.
+   * Runs TLC with each variation of the constants, and returns the first run that finds a violation.
    *
-   * @param budget the transitions that the instances share; each gets at least {@link CrossCheck#QUICK_BOUND}
+   * @param budget the total number of transitions for all runs; each gets at least {@link CrossCheck#QUICK_BOUND}
    */
   Optional<CrossCheck> check(long budget, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -95,7 +95,8 @@ final class Variations {
       CrossCheck found = with(changes, true, search);
       if (found.failed()
           && !(found.outcome() instanceof Outcome.Violated || found.outcome() instanceof Outcome.TimedOut)) {
-        // A CONSTRAINT or VIEW may refer to a removed element. The proof does not need them, so retry without.
+        // A CONSTRAINT or VIEW may refer to an element that was removed from a constant set. The proof depends on
+        // neither entry, so retry without them.
         found = with(changes, false, search);
       }
       left -= found.transitions();
@@ -145,7 +146,10 @@ final class Variations {
         spec.invariants(), spec.properties(), spec.names(), spec.overrides());
   }
 
-  /** Maps to -1 each integer constant whose type comes from an ASSUME, so that negative values count as covered. */
+  /**
+   * Returns the example value -1 for each integer constant whose type is declared by an ASSUME. The constant is then
+   * typed as Int instead of Nat, so negative values are not skipped as outside the proof.
+   */
   private Map<Symbol, Value> signed(Map<String, String> sorts) {
     try (Context z3 = Solvers.context()) {
       Hypotheses stated = new Theory(new Logic(z3, sorts, Map.of()), spec).hypotheses;
@@ -156,7 +160,10 @@ final class Variations {
     }
   }
 
-  /** Loads the varied run, and returns the hypothesis or axiom that it violates. This covers derived constants. */
+  /**
+   * Returns the assumption of the proof that the changed constants violate, if any. Loads the spec with TLC, so that
+   * constants defined in terms of the changed ones are checked too.
+   */
   private Optional<String> excluded(TlcRun varied) {
     try {
       return new CoveredConstants(kinds, Tlc.read(varied)).mismatch();
@@ -165,7 +172,10 @@ final class Variations {
     }
   }
 
-  /** Returns the variations to try. Small ones come first, so that their unused budget goes to the larger ones. */
+  /**
+   * Returns the changes of constant values to try. Smaller models come first, so that larger ones can use what remains
+   * of the transition budget.
+   */
   private List<Map<Symbol, Value>> candidates() {
     Set<Map<Symbol, Value>> all = new LinkedHashSet<>();
     for (Symbol constant : spec.constantsInUse()) {
@@ -193,14 +203,20 @@ final class Variations {
     return value instanceof Value.Int number ? number.value().longValue() : value.parts().size();
   }
 
-  /** Removes an element from the set and its subsets; if possible one that no other constant names. */
+  /**
+   * Removes an element from a constant set and from the constants that are its subsets. Prefers an element that is not
+   * the value of another constant.
+   */
   private Optional<Map<Symbol, Value>> smaller(Value.Set set) {
     return set.elements().stream().reduce((kept, next) -> spec.constants().containsValue(next) ? kept : next)
         .map(removed -> change(other -> other.contains(removed) && set.elements().containsAll(other.elements()),
             other -> other.elements().stream().filter(element -> !element.equals(removed))));
   }
 
-  /** Adds an element from a superset named in an ASSUME, or else adds a new element to the set and its supersets. */
+  /**
+   * Enlarges a constant set by one element. The element comes from a superset that an ASSUME declares, if possible.
+   * Otherwise a new element is added to the set and to all constant sets that include it.
+   */
   private Optional<Map<Symbol, Value>> larger(Symbol constant, Value.Set set) {
     return spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null))
         .flatMap(assumption -> assumption instanceof Apply apply && apply.operator().equals("\\subseteq")
@@ -221,7 +237,7 @@ final class Variations {
             : Stream.empty();
   }
 
-  /** Returns the next integer, or an unused name with the same stem. */
+  /** Returns a new set element after the given one: the next integer, or an unused name such as n3 after n2. */
   private Optional<Value> successor(Value last) {
     if (!(last instanceof Value.Str name)) {
       return Optional.of(last).filter(Value.Int.class::isInstance).map(number -> Value.of(size(number) + 1));
@@ -246,19 +262,20 @@ final class Variations {
     return changes;
   }
 
-  /** Runs the work with the changed constants. SYMMETRY is omitted, since it may be invalid for them. */
+  /** Calls the function with a TLC run that has the changed constants. Omits SYMMETRY, which they may invalidate. */
   private <T> T with(Map<Symbol, Value> changes, boolean isConstrained, Function<TlcRun, T> work) {
     List<String> module = new ArrayList<>(List.of("RollcallIntegers == INSTANCE Integers"));
     List<String> entries = new ArrayList<>();
     changes.forEach((constant, value) -> {
       String text = text(value, module, entries);
-      // M!C stands for the definition C of module M.
+      // Convert a name M!C, the definition C of module M, to TLC's syntax for an override within a module.
       entries.add("CONSTANT " + (constant + " <- ").replaceFirst("(.*)!(.*)", "$2[$1] ") + "Rollcall" + module.size());
       module.add("Rollcall" + module.size() + " == " + text);
     });
     for (Symbol property : Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList()) {
       if (proved.contains(property.name())) {
-        // TLC refuses to load a property that is false for the constants alone, before it checks the assumptions.
+        // Turn a constant-level property into a state predicate. If it is false, TLC would otherwise refuse to load the
+        // spec before checking whether the constants satisfy the ASSUME statements.
         boolean isConstant = !ExpressionFinder.forVariables().in(property.body(), null);
         if (isConstant) {
           module.add(IN_STATE + property + " == " + property + " /\\ ENABLED TRUE");

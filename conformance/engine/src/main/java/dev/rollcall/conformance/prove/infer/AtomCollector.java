@@ -30,9 +30,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Collects the atomic formulas of a specification: those that the types of its variables suggest, and those of its
- * guards, assignments and properties. A bound name becomes a parameter, of which only the type is kept. Not
- * thread-safe.
+ * Collects the atomic formulas from which lemmas are built. They are generated from the types of the spec's variables,
+ * and extracted from its guards, assignments and properties. Each bound variable in a formula is replaced by an
+ * anonymous parameter of the same type. Not thread-safe.
  */
 final class AtomCollector {
   private static final Place NOWHERE = new Place("", 0);
@@ -69,7 +69,10 @@ final class AtomCollector {
         expression.parts().flatMap(AtomCollector::symbols));
   }
 
-  /** Translates an expression in an arbitrary state, naming parameters by position. Empty if the result is inexact. */
+  /**
+   * Translates an expression for Z3 in an arbitrary state, with its parameters renamed to $0, $1 and so on. Returns
+   * empty if any part is untranslatable.
+   */
   Optional<Term> value(Expression expression) {
     Scope scope = null;
     List<Symbol> params = params(expression);
@@ -112,7 +115,7 @@ final class AtomCollector {
 
   private void visit(Expression expression) {
     if (expression instanceof Use use) {
-      // A conjunction without parameters is an initial condition, an action or an invariant.
+      // Do not use a parameterless conjunction as an atom: it is an initial predicate, an action or an invariant.
       if (!use.args().isEmpty() || !(use.symbol().body() instanceof Apply and && and.operator().equals("\\land"))) {
         all.add(use);
       }
@@ -132,7 +135,7 @@ final class AtomCollector {
     }
   }
 
-  /** Adds the atoms that hold after the value is assigned to the term. */
+  /** Collects the atomic formulas that an assignment makes true, such as x = 0 for x' = 0. */
   private void assign(Expression term, Expression value) {
     Apply apply = value instanceof Apply built ? built : apply("");
     List<Expression> args = apply.args();
@@ -154,7 +157,7 @@ final class AtomCollector {
       case "\\union" -> args.stream().filter(set -> set instanceof Apply few && few.operator().equals("$SetEnumerate"))
           .flatMap(Expression::parts).forEach(element -> all.add(apply("\\in", element, term)));
       case "+", "-", "\\" -> {
-        // After x' = x + 1, it is not true that x = x + 1.
+        // Skip a value that refers to the assigned variable: x' = x + 1 would yield the false formula x = x + 1.
         if (symbols(term).limit(1).noneMatch(symbols(value).toList()::contains)) {
           all.add(apply("=", term, value));
         }
@@ -174,7 +177,7 @@ final class AtomCollector {
     return params;
   }
 
-  /** Returns a new parameter, or a tuple of them. */
+  /** Returns a new formula parameter of the given type; for a tuple type, a tuple of new parameters. */
   Expression any(Type type) {
     if (type instanceof Type.Tuple tuple) {
       return apply("$Tuple", tuple.parts().stream().map(this::any).toArray(Expression[]::new));
@@ -213,7 +216,7 @@ final class AtomCollector {
     return expression;
   }
 
-  /** Returns false for an operator that is passed as an argument. */
+  /** Returns whether the expression calls a definition, as opposed to passing it as an operator argument. */
   private static boolean isCall(Use use) {
     return use.symbol().body() != null && use.args().size() == use.symbol().params().size();
   }

@@ -67,8 +67,8 @@ final class InductionCheck implements AutoCloseable {
   private record Implication(List<BoolExpr> premises, Set<BoolExpr> conclusions) {}
 
   /**
-   * @param encoding the encoding to use; closing this check closes it
-   * @param size the maximum size of a range that the encoding does not bound, such as a set of integers
+   * @param encoding the spec's Z3 encoding, which is closed together with this check
+   * @param size the maximum size of a quantified set that the encoding does not bound, such as a set of integers
    */
   InductionCheck(Encoding encoding, LemmaVocabulary vocabulary, Predicate<ProofGoal> isOpen, int size) {
     this.encoding = encoding;
@@ -93,7 +93,8 @@ final class InductionCheck implements AutoCloseable {
     return logic.elements(set.element())
         .map(all -> all.stream().map(value -> new Element(value, set.contains().apply(value))).toList())
         .orElseGet(() -> {
-          // An ASSUME may fix the set's size, so the larger bounds allow at least the configured size.
+          // An ASSUME may require the set to have its configured size, so allow at least that many elements, except in
+          // the checks for the smallest sizes.
           List<Element> few = Stream.generate(() -> set.some().apply("element"))
               .limit(size < LemmaSearch.FIRST_SIZE ? size : Math.max(size, range.size())).toList();
           bounds.add(set.each().apply(value -> logic
@@ -112,8 +113,8 @@ final class InductionCheck implements AutoCloseable {
       budget.check();
       Optional<Counterexample> found = counterexample(check, lemmas);
       if (found.isPresent()) {
-        // A step that failed is likely to fail again, so it moves to the front. Initial states stay first, because they
-        // refute lemmas outright.
+        // A check that failed is likely to fail again, so it moves to the front. The checks of initial states stay
+        // first, because a lemma that is false initially can be discarded at once.
         Collections.rotate(checks.subList(0, checks.indexOf(check) + 1), 1);
         checks.sort(Comparator.comparing(other -> !other.isInitial));
         return found;
@@ -138,7 +139,7 @@ final class InductionCheck implements AutoCloseable {
       Solvers.add(check.solver, logic.not(logic.and(wanted.stream())));
       Status status = check.solver.check(assumed.toArray(BoolExpr[]::new));
       if (status != Status.SATISFIABLE) {
-        // If Z3 gives up, the implication is assumed here, and the final proof checks it.
+        // If Z3 returns unknown, treat the induction step as proved. This is safe, as the final proof checks it again.
         check.proved
             .add(new Implication(status == Status.UNKNOWN ? assumed : List.of(check.solver.getUnsatCore()), wanted));
         return Optional.empty();

@@ -37,7 +37,10 @@ import java.util.stream.Collectors;
  * has been parsed, proved by {@link Prover} and cross-checked like any other invariant.
  */
 public final class Inferrer {
-  /** The maximum size of constant sets in the search. The size grows while the lemmas hold only for small sets. */
+  /**
+   * The maximum size of constant sets in the lemma search. The search is repeated with larger sets as long as the
+   * lemmas that it finds hold only for small ones.
+   */
   private static final int LAST_SIZE = 5;
   private static final String ADVICE = """
       Run the proof by itself to see the states that an invariant has to exclude. Write one for some of them, or
@@ -92,7 +95,10 @@ public final class Inferrer {
     }
   }
 
-  /** Unlike an ordinary proof, this one is cross-checked even if nothing is proved: the properties may be false. */
+  /**
+   * Runs the proof and its TLC cross-check. Unlike in an ordinary proof, TLC runs even if no property was proved,
+   * because it may show that the properties are false.
+   */
   private Proof prove(TlcRun model, String activity) {
     progress.accept(activity);
     Proof proof =

@@ -23,12 +23,14 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
   private static final Comparator<Lemma> ORDER = Comparator.comparing(Lemma::shape, Shape.ORDER)
       .thenComparingInt(Lemma::weight).thenComparing(lemma -> lemma.literals.stream().toArray(), Arrays::compare);
 
-  /** A class of lemmas: a quantifier prefix and a maximum number of literals. */
+  /** A template for candidate lemmas: a quantifier prefix, and the maximum number of literals in the clause. */
   record Shape(int literals, Prefix prefix) {
     static final Comparator<Shape> ORDER = Comparator.comparingInt(Shape::size).thenComparingInt(Shape::literals)
         .thenComparing(shape -> shape.prefix.ranges.stream().mapToInt(set -> set).toArray(), Arrays::compare);
 
-    /** Returns all lemma shapes within the search limits, the simplest first. */
+    /**
+     * Returns all lemma templates (quantifier prefix and clause length) within the search limits, the simplest first.
+     */
     static List<Shape> all(LemmaVocabulary vocabulary, List<StateSample> reachable) {
       List<Integer> sets = LemmaVocabulary.indices(vocabulary.ranges, range -> true);
       List<Boolean> isPartial = IntStream.range(0, vocabulary.atoms.size())
@@ -43,7 +45,10 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
           .sorted(ORDER).toList();
     }
 
-    /** Returns the shape's complexity. A literal counts double, because it adds more candidates than a variable. */
+    /**
+     * Returns the complexity of this lemma template. A literal counts twice as much as a quantified variable, because
+     * it adds more candidate lemmas.
+     */
     int size() {
       return 2 * literals + prefix.ranges.size();
     }
@@ -53,7 +58,10 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     return shape.prefix.rows(state).stream().allMatch(literals::intersects);
   }
 
-  /** Returns whether at most one literal can be undefined. TLC evaluates that one last, guarded by the others. */
+  /**
+   * Returns whether TLC can evaluate the lemma, which requires that at most one literal can be undefined. That literal
+   * is placed last, so that the others guard it.
+   */
   boolean isEvaluable() {
     return literals.stream().filter(this::isPartial).count() <= 1;
   }

@@ -29,24 +29,27 @@ final class LemmaCandidates {
     this.budget = budget;
   }
 
-  /** Discards the candidates that are false in a state. */
+  /** Discards the candidate lemmas that are false in the given state. */
   void requireTrueIn(StateSample state) {
     states.add(state);
     tables.values().forEach(table -> table.add(state));
   }
 
-  /** Returns the simplest candidate that is false in a state. */
+  /** Returns the simplest candidate lemma that is false in the given state. */
   Optional<Lemma> excluding(StateSample state) {
     return shapes.stream().map(shape -> tables.computeIfAbsent(shape.prefix(), RowIndex::new).excluding(state, shape))
         .flatMap(Optional::stream).findFirst();
   }
 
-  /** The distinct truth-table rows of all states, for one quantifier prefix. */
+  /**
+   * The truth table of the literals under one quantifier prefix. A row is the set of literals that are true in one
+   * state for one assignment to the quantified variables. Duplicate rows are omitted.
+   */
   private final class RowIndex {
     private final Prefix prefix;
     private final List<BitSet> rows = new ArrayList<>();
     private final Set<BitSet> known = new HashSet<>();
-    /** For each literal, the indices of the rows in which it is not true. */
+    /** For each literal, the indices of the truth-table rows in which the literal is not true. */
     private final List<BitSet> misses;
 
     RowIndex(Prefix prefix) {
@@ -80,7 +83,10 @@ final class LemmaCandidates {
       return found.stream().filter(Lemma::isEvaluable).min(Comparator.naturalOrder());
     }
 
-    /** Finds every way to add at most {@code max} literals to a clause so that it also holds in the remaining rows. */
+    /**
+     * Finds every way to add at most {@code max} literals to a clause so that it becomes true in all truth-table rows
+     * that it does not satisfy yet.
+     */
     private void complete(BitSet clause, int max, BitSet choices, BitSet open, Consumer<BitSet> found) {
       budget.check();
       BitSet next = (BitSet) choices.clone();

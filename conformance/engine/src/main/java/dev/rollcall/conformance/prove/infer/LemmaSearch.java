@@ -12,11 +12,12 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Searches for the simplest lemmas that make an induction succeed. This is Houdini (Flanagan and Leino, 2001), made
- * lazy: Z3 sees a candidate only once it is needed to exclude a counterexample. Not thread-safe.
+ * Searches for the simplest lemmas that make an induction succeed. This is a lazy form of Houdini (Flanagan and Leino,
+ * 2001): a candidate is passed to Z3 only once it is needed to exclude a counterexample. Not thread-safe.
  *
- * <p>The result is the least set in the order of lemmas, compared from the most complex lemma down. It is therefore
- * minimal, and does not depend on which counterexamples Z3 happens to return.
+ * <p>Sets of lemmas are ordered by their most complex lemma, then by the next most complex one, and so on. The result
+ * is the first sufficient set in this order. It is therefore minimal, and does not depend on which counterexamples Z3
+ * happens to return.
  */
 final class LemmaSearch implements AutoCloseable {
   /** The initial size of constant sets. Lemmas that hold for this size usually hold for any size. */
@@ -26,7 +27,9 @@ final class LemmaSearch implements AutoCloseable {
   private final List<Shape> shapes;
   private final List<StateSample> reachable;
   private final SearchBudget budget;
-  /** One check for each set size, in ascending order, because small counterexamples are found faster. */
+  /**
+   * One induction check for each size of the constant sets, smallest first, as small counterexamples are found faster.
+   */
   private final List<InductionCheck> inductions = new ArrayList<>();
   /** The counterexamples found so far. Most also refute later attempts, which saves calls to Z3. */
   private final List<Counterexample> counterexamples = new ArrayList<>();
@@ -39,7 +42,7 @@ final class LemmaSearch implements AutoCloseable {
     this.budget = budget;
   }
 
-  /** Returns the simplest lemmas that complete the proof for sets up to the given size, or empty if none do. */
+  /** Returns the simplest lemmas that complete the proof for constant sets up to the given size; empty if none do. */
   Optional<SortedSet<Lemma>> run(int elements) {
     while (inductions.size() < elements) {
       budget.report("translating for sets of size " + (inductions.size() + 1));
@@ -79,7 +82,9 @@ final class LemmaSearch implements AutoCloseable {
     }
   }
 
-  /** Adds allowed lemmas to the given ones until the induction succeeds. Returns empty if that is impossible. */
+  /**
+   * Extends the given lemmas with candidates that pass the filters until the induction succeeds; empty if it cannot.
+   */
   private Optional<SortedSet<Lemma>> sufficient(Set<Lemma> given, List<Shape> allowed, Predicate<Lemma> isAllowed) {
     LemmaCandidates candidates = new LemmaCandidates(allowed, reachable, budget);
     SortedSet<Lemma> lemmas = new TreeSet<>(given);
@@ -89,7 +94,8 @@ final class LemmaSearch implements AutoCloseable {
       if (excluding.isPresent()) {
         lemmas.add(excluding.get());
       } else {
-        // Every candidate holds before the step, so each inductive set of them holds after it.
+        // No candidate lemma excludes the state before this step. A lemma that is false after the step therefore cannot
+        // be part of an inductive set, and is discarded.
         candidates.requireTrueIn(step.after());
         lemmas.removeIf(lemma -> !lemma.holdsIn(step.after()));
         if (step.breaksGoal() || !lemmas.containsAll(given)) {

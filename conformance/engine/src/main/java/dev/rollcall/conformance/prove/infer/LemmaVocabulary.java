@@ -35,7 +35,10 @@ final class LemmaVocabulary {
   private static final int MAX_RANGES = 8;
   private static final int MAX_ELEMENTS = 8;
 
-  /** Matches the tokens that add to an atom's weight. A string counts twice, so that a named set is preferred. */
+  /**
+   * Matches the tokens that count towards the complexity of an atomic formula. A string literal counts twice, so that a
+   * formula that names a set is preferred to one that spells out strings.
+   */
   private static final Pattern WEIGHTED_TOKEN = Pattern.compile("(?<![\\w\\\\])\\w+|\"(?=\\w)");
 
   final List<Range> ranges = new ArrayList<>();
@@ -47,7 +50,7 @@ final class LemmaVocabulary {
    * A constant set that lemmas can quantify over.
    *
    * @param size the set's size in the configuration
-   * @param variables the names of the specification's variables that are bound to this set, the shortest first
+   * @param variables the names of the bound variables that range over this set in the spec, the shortest first
    */
   record Range(Expression set, String text, Type element, int size, List<String> variables) {
     boolean has(Type type) {
@@ -116,7 +119,10 @@ final class LemmaVocabulary {
     });
   }
 
-  /** Excludes tuples, which get one variable per component, and functions, which Z3 cannot quantify over. */
+  /**
+   * Returns whether a lemma can quantify over this type. Tuples are excluded because each component gets its own
+   * variable, and functions because Z3 cannot quantify over them.
+   */
   private static boolean isSimple(Type element) {
     return !(element instanceof Type.Tuple)
         && !element.contains(part -> part instanceof Type.Function || part instanceof Type.Sequence);

@@ -20,16 +20,19 @@ import java.util.stream.IntStream;
 final class Prefix {
   /** For each quantified variable, the index of the set that it ranges over. */
   final List<Integer> ranges;
-  /** Literal {@code 2 * i} is application i, and literal {@code 2 * i + 1} its negation. */
+  /**
+   * The atomic formulas over the quantified variables. Formula i has the literal index {@code 2 * i}, and its negation
+   * has {@code 2 * i + 1}.
+   */
   final List<Application> applications = new ArrayList<>();
   private final IdentityHashMap<StateSample, List<BitSet>> rows = new IdentityHashMap<>();
   private final Map<BitSet, BitSet> interned = new HashMap<>();
 
   /**
-   * An atom applied to variables of the quantifier prefix.
+   * An atomic formula with some of the lemma's quantified variables as its arguments.
    *
-   * @param index the atom's index in the vocabulary
-   * @param isPartial whether TLC fails to evaluate the atom in some reachable state
+   * @param index the formula's index in the list of all atomic formulas
+   * @param isPartial whether TLC fails to evaluate the formula in some reachable state
    */
   record Application(Atom atom, int index, List<Integer> variables, boolean isPartial) {
     /** Looks up this atom in a state's truth tables, for an assignment to the quantified variables. */

@@ -18,10 +18,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A state, reduced to the truth values of the atoms that lemmas are built from.
+ * A state, reduced to the truth values of the atomic formulas that lemmas are built from.
  *
- * @param sizes the size of each quantifier range of the vocabulary
- * @param tables each atom's value for all arguments in lexicographic order; empty where TLC cannot evaluate it
+ * @param sizes the size of each set that lemmas can quantify over
+ * @param tables for each formula, its value for all arguments in lexicographic order; an entry is empty if TLC cannot
+ *     evaluate it
  */
 record StateSample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
   /** The seed of the random walks. It affects only how long the search takes, not its result. */
@@ -92,7 +93,7 @@ record StateSample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
     }
   }
 
-  /** Returns whether TLC can evaluate an atom for all arguments. */
+  /** Returns whether TLC can evaluate the atomic formula in this state for all arguments. */
   boolean defines(int atom) {
     return !tables.get(atom).contains(Optional.empty());
   }

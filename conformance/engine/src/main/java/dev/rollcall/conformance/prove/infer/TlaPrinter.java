@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Prints simple expressions as TLA+ that keeps its meaning when appended to the root module. Immutable. */
 final class TlaPrinter {
-  /** Each relation with its spelling, and the spelling of its negation if there is one. */
+  /** Maps each relational operator to its TLA+ symbol and, if there is one, the symbol of its negation. */
   private static final Map<String, List<String>> RELATIONS = Map.of("=", List.of("=", "#"),
       "\\in", List.of("\\in", "\\notin"), "\\subseteq", List.of("\\subseteq"), "<", List.of("<", ">="),
       ">", List.of(">", "<="), "\\leq", List.of("<=", ">"), "\\geq", List.of(">=", "<"));

@@ -49,7 +49,10 @@ public final class BoundedSearch {
     this.literals = literals;
   }
 
-  /** Returns a finite universe: each sort's literals, plus {@code size} elements named like the configured ones. */
+  /**
+   * Returns the elements of each sort for a bounded search: the strings and model values that the spec mentions, plus
+   * {@code size} elements named in the style of the configuration, such as n1 and n2.
+   */
   public Map<String, List<String>> universe(int size) {
     Map<String, List<String>> universe = new LinkedHashMap<>();
     literals.forEach((sort, all) -> universe.put(sort, new ArrayList<>(all)));
@@ -69,7 +72,7 @@ public final class BoundedSearch {
       }
     });
     universe.values().removeIf(List::isEmpty);
-    // An empty universe would mean that the sorts are unbounded.
+    // Always add the sort of strings, because an empty map would be interpreted as "all sorts are unbounded".
     universe.putIfAbsent(sorts.getOrDefault(Logic.STRINGS, Logic.STRINGS), List.of("a"));
     return universe;
   }
@@ -81,7 +84,10 @@ public final class BoundedSearch {
     return model(encoding, formulas).map(model -> read(encoding, step, new ModelReader(encoding.translator, model)));
   }
 
-  /** Finds a model, preferring small integers, then those near the numerals, since Z3 tends to pick infinite sets. */
+  /**
+   * Finds a Z3 model of the formulas. Z3 tends to pick infinite sets, so this prefers a model with only small integers,
+   * and next one that also has integers close to the formulas' integer literals.
+   */
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
     Status status = any.check();
@@ -118,7 +124,10 @@ public final class BoundedSearch {
     return solver;
   }
 
-  /** Returns the formula that a function's values, or a set's elements, contain only small or the given integers. */
+  /**
+   * Returns the constraint that each integer result of a function, or integer in a set, is either small or one of the
+   * given integers.
+   */
   private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
     Context z3 = logic.z3;
     Expr<?>[] args =

@@ -50,7 +50,10 @@ public final class CounterexampleCheck {
             + (untranslated.isEmpty() ? "" : "\n" + causes(untranslated)));
   }
 
-  /** @param abstractions returns the over-approximations in the step and in the named property */
+  /**
+   * @param abstractions given a property's name, returns the expressions in that property and in the step that the Z3
+   *     translation over-approximates
+   */
   Gap of(Failure failure, GivenStep step, Function<String, Map<Place, String>> abstractions) {
     Optional<String> unread = step.states().stream().flatMap(state -> Stream.of(state.vars(), state.params()))
         .flatMap(values -> values.entrySet().stream()).filter(value -> isUnread(value.getValue()))

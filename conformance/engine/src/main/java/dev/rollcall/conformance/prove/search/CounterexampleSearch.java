@@ -40,7 +40,7 @@ public final class CounterexampleSearch {
     this.check = new CounterexampleCheck(run, left);
   }
 
-  /** Returns a counterexample to induction for each distinct failure, those that TLC confirms first. */
+  /** Returns a counterexample to induction for each distinct failure. Those that TLC confirms are listed first. */
   public List<Gap> of(List<Failure> failures) {
     if (failures.isEmpty()) {
       return List.of();
@@ -106,7 +106,7 @@ public final class CounterexampleSearch {
         .orElse(known);
   }
 
-  /** Returns the over-approximations in a step's guards, in its next state and in the selected goals. */
+  /** Returns the over-approximated expressions in a step's guards, its assignments and the selected proof goals. */
   private static Map<Place, String> abstractions(Encoding encoding, Step step, Predicate<ProofGoal> goals) {
     Map<Place, String> all = new TreeMap<>(Comparator.comparing(Place::module).thenComparing(Place::line));
     encoding.obligations(step, goals).forEach(obligation -> all.putAll(encoding.abstractions(step, obligation)));
@@ -115,7 +115,7 @@ public final class CounterexampleSearch {
         all.putAll(encoding.translator
             .abstractionsIn(List.of(encoding.logic.equal(value, encoding.before.get(variable)))));
       } catch (Untranslatable | Untranslatable.SortsOverlap e) {
-        // A value that does not have the variable's type is already a violation.
+        // Safe to ignore: the new value does not have the variable's type, which is a violation in itself.
       }
     });
     return all;

@@ -84,7 +84,8 @@ final class ModelReader {
     try {
       return read(term);
     } catch (Untranslatable | Untranslatable.SortsOverlap | NoSuchElementException e) {
-      // NoSuchElementException means that the universe lacks a string, because no formula compares it.
+      // NoSuchElementException means that a string is missing from a finite sort, because no formula compares it with
+      // the sort's elements.
       return new Value.Unserializable("a value");
     }
   }
@@ -153,9 +154,10 @@ final class ModelReader {
     throw new Untranslatable("cannot be evaluated");
   }
 
-  /** Returns all elements of a set, or empty if the set has elements beyond the candidates tested. */
+  /** Returns a set's elements by testing candidate values for membership; empty if it has other elements too. */
   private Optional<List<Term>> elements(SetTerm set) {
-    // Explicitly listed elements are visited at depth 0, whatever their type. All others are under a quantifier.
+    // Collect the elements that the set expression lists explicitly, which works for any element type. The callback
+    // receives them outside any quantifier (depth 0), and all other elements as quantified variables.
     List<Term> written = new ArrayList<>();
     BoolExpr hasNoOthers =
         set.each().apply(element -> logic.depth() == 0 && written.add(element) ? logic.yes : logic.no);
@@ -171,7 +173,10 @@ final class ModelReader {
     return candidates.stream().filter(element -> isTrue(set.contains().apply(element))).toList();
   }
 
-  /** Returns the integers to test for membership: those near the set's numerals, and in short ranges between them. */
+  /**
+   * Returns the integers to test for membership in the set: the integer literals in its definition, their neighbours,
+   * and all integers in short gaps between those.
+   */
   private Set<BigInteger> numbers(SetTerm set) {
     SortedSet<BigInteger> numbers = set.element() == Type.Basic.ANY ? new TreeSet<>()
         : nearNumerals(List.of(model.eval(set.contains().apply(logic.sample(set.element())), false)));
@@ -189,7 +194,7 @@ final class ModelReader {
     return new TreeSet<>(IntStream.rangeClosed(first, last).mapToObj(BigInteger::valueOf).toList());
   }
 
-  /** Returns the numerals in the formulas, each with its two neighbours. */
+  /** Returns n - 1, n and n + 1 for each integer literal n in the formulas. */
   static SortedSet<BigInteger> nearNumerals(List<? extends Expr<?>> formulas) {
     return new TreeSet<>(Connectives.applications(formulas).stream().flatMap(part -> Stream.of(part.getArgs()))
         .map(part -> part.isUMinus() ? part.simplify() : part).filter(Expr::isIntNum)

@@ -40,7 +40,7 @@ public final class VacuityCheck {
     try {
       return set.some().apply(constant.name()).condition();
     } catch (Untranslatable e) {
-      // Z3 cannot represent these elements, so only the set's type can force the set to be empty.
+      // Z3 cannot represent these elements, so treat the set as non-empty unless it has the type of the empty set.
       return set.element() == Type.Basic.ANY ? encoding.logic.no : encoding.logic.yes;
     }
   }
@@ -52,7 +52,8 @@ public final class VacuityCheck {
     if (status == Status.UNSATISFIABLE) {
       throw new Untranslatable(general.cause());
     }
-    // Z3 may find no model with unbounded sets. A model with small sets is sufficient.
+    // Z3 may fail to find an initial state while the constant sets are unbounded. Retry with small sets, since any
+    // instance shows that the proof is not vacuous.
     BoundedSearch small = new BoundedSearch(spec, sorts, encoding.logic.literals());
     for (int size = 1; status != Status.SATISFIABLE; size++) {
       if (size > BoundedSearch.MAX_SIZE) {

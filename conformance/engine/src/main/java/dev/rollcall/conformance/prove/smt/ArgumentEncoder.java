@@ -25,21 +25,26 @@ public final class ArgumentEncoder {
   private static final String NOTHING = "#nothing";
 
   private final Logic logic;
-  /** The optional components of quantified variables, keyed by their presence condition. */
+  /**
+   * The optional parts of quantified variables, such as record fields, keyed by the condition that they are present.
+   */
   private final Map<BoolExpr, Field> quantified = new HashMap<>();
 
   ArgumentEncoder(Logic logic) {
     this.logic = logic;
   }
 
-  /** Returns the arguments followed by the flattened value. */
+  /** Returns the given Z3 arguments, followed by the Z3 expressions for the components of the value. */
   public List<Expr<?>> with(List<Expr<?>> args, Term value, Type type) {
     List<Expr<?>> all = new ArrayList<>(args);
     add(value, type, all);
     return all;
   }
 
-  /** Returns the formula that a value has the type's structure. {@link #with} ignores any other components. */
+  /**
+   * Returns the formula that a value has the structure of the given type. This needs a separate check, because
+   * {@link #with} ignores components that the type does not have.
+   */
   BoolExpr fits(Term term, Type type) {
     if (term instanceof Union union) {
       return logic.choose(union.hasName(), fits(union.name(), type), fits(union.other(), type));
@@ -70,8 +75,8 @@ public final class ArgumentEncoder {
   }
 
   /**
-   * Returns the formula that an optional component of a quantified variable has the default value when absent. The
-   * component can then be passed to Z3 directly, without an if-then-else.
+   * Returns the constraint that an optional part of a quantified variable, such as a record field, equals a default
+   * value whenever it is absent. The part can then be passed to a Z3 function directly, without an if-then-else.
    */
   BoolExpr normal(Field part) {
     quantified.put(part.present(), part);
@@ -117,14 +122,14 @@ public final class ArgumentEncoder {
     }
   }
 
-  /** Adds an optional component, or the default value if the component is null or absent. */
+  /** Appends an optional part of a value, such as a record field, to the Z3 arguments; a default if it is absent. */
   private void addOptional(Field part, Type type, List<Expr<?>> args) {
     add(part == null ? defaultValue(type) : part.equals(quantified.get(part.present())) ? part.value()
         : logic.ite(part.present(), part.value(), defaultValue(type)), type, args);
   }
 
   private Term defaultValue(Type type) {
-    // The default integer is 0, because SmallCount enumerates only small integers.
+    // Use 0 instead of an arbitrary integer, because SmallCount computes set sizes by enumerating small integers.
     return type == Basic.INTEGER ? new IntTerm(logic.z3.mkInt(0)) : logic.named(NOTHING, type, List.of());
   }
 }

@@ -57,17 +57,18 @@ public final class Logic extends Connectives {
   private final List<BoolExpr> facts = new ArrayList<>();
   /** The variables of the quantifiers that enclose the current formula, outermost first. */
   private final List<Expr<?>> bound = new ArrayList<>();
-  /** The quantified variable under construction, or null. */
+  /** Collects the Z3 variables that represent a quantified TLA+ variable while it is being created; otherwise null. */
   private PendingVariable pending;
   private int mixedUses;
 
   private record PendingVariable(List<Expr<?>> parts, List<Field> optional) {}
 
   /**
-   * A quantified variable.
+   * A quantified TLA+ variable.
    *
    * @param parts the Z3 variables that represent it
-   * @param isNormal holds for exactly one assignment to the parts for each TLA+ value
+   * @param isNormal the condition that the parts are in canonical form, so that each TLA+ value has exactly one
+   *     representation
    */
   record Variable(Term value, List<Expr<?>> parts, BoolExpr isNormal) {}
 
@@ -91,8 +92,9 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Records the use of a construct that lets a property fall back to TLC: {@code :>}, {@code @@}, IsFiniteSet, a
-   * structured constant without an ASSUME, or a mix of types such as an integer and None.
+   * Records the use of a construct that allows a property, if unproved, to be left for TLC to check: {@code :>},
+   * {@code @@}, IsFiniteSet, a function, record or tuple constant without an ASSUME, or a mix of types such as an
+   * integer and None.
    */
   public void noteMixedUse() {
     mixedUses++;
@@ -146,7 +148,7 @@ public final class Logic extends Connectives {
     }
   }
 
-  /** Runs the work without adding its symbols to the quantified variable under construction. */
+  /** Calls the supplier so that the Z3 symbols it creates are not bound by the quantifier that is being built. */
   <T> T outsideQuantifier(Supplier<T> work) {
     return pending(null, work);
   }
@@ -184,7 +186,7 @@ public final class Logic extends Connectives {
     return List.copyOf(facts);
   }
 
-  /** Runs work whose terms are temporary, and then discards the facts recorded about them. */
+  /** Runs a computation whose Z3 terms are temporary, and then discards the facts recorded about those terms. */
   public <T> T scoped(Supplier<T> work) {
     int mark = facts.size();
     T result = subsets.scoped(work);
@@ -201,8 +203,9 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Returns a dummy argument for finding a function's result type. Each call returns a new term: if {@code p = q}
-   * simplified to TRUE for two nested binders, a branch and its type would be lost.
+   * Returns a dummy argument, to which a function is applied to find its result type. Each call returns a new term. If
+   * nested bound variables p and q shared one, the condition {@code p = q} would simplify to TRUE, and the type of its
+   * ELSE branch would be missed.
    */
   public Term sample(Type type) {
     return any("sample", type);
@@ -213,7 +216,10 @@ public final class Logic extends Connectives {
     return named("#unspecified", type, List.of());
   }
 
-  /** Unwraps a union for an operator that takes no strings or model values. For those, the result is unspecified. */
+  /**
+   * Narrows a value of mixed type, such as an integer or None, for an operator that accepts no strings or model values.
+   * If the value is a string or model value, the result is unspecified.
+   */
   public Term withoutName(Term term) {
     return term instanceof Union union ? ite(union.hasName(), unspecified(typeOf(union.other())), union.other())
         : term;
@@ -310,7 +316,10 @@ public final class Logic extends Connectives {
         formula -> all(element, value -> implies(contains.apply(value), formula.apply(value))));
   }
 
-  /** Creates a set. Strings and model values never match elements of another type, so {@code contains} skips those. */
+  /**
+   * Creates a symbolic set. A string or model value never equals a value of another type, so a membership test that
+   * mixes the two is false without a call to {@code contains}.
+   */
   SetTerm set(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each) {
     if (element.contains(Type.Union.class::isInstance)) {
@@ -422,7 +431,7 @@ public final class Logic extends Connectives {
         and(values.stream().limit(i).map(earlier -> not(equal(earlier, values.get(i))))))));
   }
 
-  /** Wraps a term as a union. The alternative that the term cannot have is null. */
+  /** Converts a term to a tagged union of "string or model value" and "other value". The unused alternative is null. */
   Union union(Term term) {
     return term instanceof Union union ? union : term.isName() ? new Union(yes, term, null) : new Union(no, null, term);
   }

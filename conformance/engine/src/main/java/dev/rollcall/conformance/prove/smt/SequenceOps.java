@@ -28,7 +28,8 @@ public final class SequenceOps {
 
   public Sequence of(Term term) {
     if (term instanceof Union union) {
-      // Converts before unwrapping, so that None does not inherit the fixed length of the union's tuple.
+      // For a value that is a tuple or None, convert the tuple to a sequence first. Otherwise the unspecified result
+      // for None would be assumed to have the tuple's length.
       return (Sequence) logic.withoutName(new Union(union.hasName(), union.name(), of(union.other())));
     } else if (term instanceof Sequence sequence) {
       return sequence;

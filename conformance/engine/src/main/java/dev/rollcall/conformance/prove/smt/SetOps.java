@@ -40,7 +40,8 @@ public final class SetOps {
     if (term instanceof SetTerm set) {
       return set;
     } else if (term instanceof Union union && union.other() instanceof SetTerm set) {
-      // Membership in None is unspecified. An unspecified set would imply too much, such as being a subset of Int.
+      // If the value is a model value such as None instead of a set, each test on it gets an unspecified result. Using
+      // an unspecified set instead would make too much provable, for example that None is a subset of Int.
       UnaryOperator<BoolExpr> unlessName =
           formula -> logic.choose(union.hasName(), ((BoolTerm) logic.any("unspecified", Basic.BOOLEAN)).value(),
               formula);
@@ -131,7 +132,7 @@ public final class SetOps {
 
   /** Returns {@code UNION sets}. */
   public SetTerm unionAll(SetTerm sets) {
-    // The element type may still be a union after a filter has removed model values such as None.
+    // The element type may still allow model values such as None, even if a set filter has removed them.
     Type type = sets.element() instanceof Type.Union union ? union.other() : sets.element();
     if (type != Basic.ANY && !(type instanceof Type.SetOf)) {
       throw logic.unexpected(sets, "a set of sets");
@@ -142,7 +143,8 @@ public final class SetOps {
         formula -> sets.each().apply(set -> asSet(set).each().apply(formula)), name -> {
           Element set = sets.some().apply(name);
           SetTerm inner = asSet(set.value());
-          // The element type was derived from a dummy argument, so this particular inner set may still be empty.
+          // The element type was inferred from a dummy inner set. The inner set picked here may be the empty set, which
+          // has no element type.
           Element element = inner.element() == Basic.ANY ? new Element(logic.any(name, members.element()), logic.no)
               : inner.some().apply(name);
           return new Element(element.value(), logic.and(set.condition(), element.condition()));
@@ -248,7 +250,7 @@ public final class SetOps {
     return piecewise(union(a.domain(), b.domain()), a.domain().contains(), a, b);
   }
 
-  /** Returns the function that equals a for arguments that satisfy the condition, and b for all others. */
+  /** Returns the function that maps x to a[x] if x satisfies the condition, and to b[x] otherwise. */
   FunctionTerm piecewise(SetTerm domain, Function<Term, BoolExpr> condition, FunctionTerm a, FunctionTerm b) {
     return new FunctionTerm(domain, a.domain().element() == Basic.ANY ? b.at() : b.domain().element() == Basic.ANY
         ? a.at()

@@ -18,18 +18,21 @@ import java.util.stream.Stream;
  */
 public final class SetSort {
   /**
-   * A quantifier weight that keeps Z3 from eagerly instantiating a law with terms that the law itself created. Z3
-   * instantiates eagerly only if the weight plus the generation of the terms is at most 10.
+   * A quantifier weight that keeps Z3 from eagerly instantiating an axiom with terms that the axiom itself created. Z3
+   * instantiates eagerly only if the weight plus the terms' generation (instantiation depth) is at most 10.
    */
   private static final int ONCE = 9;
 
-  /** Groups of cardinality laws, each including SIZES. Every law slows Z3 down, and few formulas need all of them. */
+  /**
+   * Groups of cardinality axioms. Every axiom slows Z3 down, and few formulas need all of them. Each group includes the
+   * basic group SIZES.
+   */
   public enum Laws {
-    /** The laws that distinguish sets with zero, one and several elements. */
+    /** The cardinality axioms that distinguish sets with zero, one and several elements. */
     SIZES,
-    /** Size is monotone and adds up over disjoint sets, so two majorities of a set intersect. */
+    /** Axioms that cardinality is monotone and additive for disjoint sets. They imply that two majorities intersect. */
     SUMS,
-    /** Size is monotone, and an element that is added or removed changes it by one. */
+    /** Axioms that cardinality is monotone, and that adding or removing an element changes it by one. */
     STEPS,
     ALL
   }
@@ -72,7 +75,10 @@ public final class SetSort {
         .filter(set -> set.isConst() && set.getSort().equals(sort) && contains(set, value).equals(condition));
   }
 
-  /** Returns a set's size. The laws relate the sets marked {@code isCompared}, at a cost cubic in their number. */
+  /**
+   * Returns a set's cardinality. If {@code isCompared} is true, the axioms relate it to the cardinalities of other such
+   * sets, at a cost that is cubic in the number of those sets.
+   */
   Expr<IntSort> size(Expr<?> set, boolean isCompared) {
     isCounted = true;
     return isCompared ? compared(set) : size(set);
@@ -96,7 +102,10 @@ public final class SetSort {
     return symbol("argument", sort, List.of(set));
   }
 
-  /** Returns the laws of the group that are relevant to how this sort has been used. */
+  /**
+   * Returns the finite-set axioms of the given group that this sort needs: extensionality if its sets are used as
+   * function arguments, and cardinality axioms if their sizes are used.
+   */
   List<BoolExpr> laws(Laws wanted) {
     Expr<?> a = variable("a");
     Expr<?> b = variable("b");
@@ -136,7 +145,10 @@ public final class SetSort {
         logic.implies(logic.iff(contains(a, x), contains(b, x)), logic.equal(a, b)));
   }
 
-  /** Restricts all sets to a few shared elements, with exact sizes. Valid only for finding counterexamples. */
+  /**
+   * Returns the constraint that all sets of this sort are subsets of one small set, so that their cardinalities can be
+   * computed exactly. Valid only for finding counterexamples.
+   */
   BoolExpr boundedTo(int max) {
     Expr<?> a = variable("a");
     List<Term> few = IntStream.range(0, max).mapToObj(i -> witness("few" + i, List.of())).toList();
@@ -188,7 +200,10 @@ public final class SetSort {
             logic.and(contains(c, x), logic.not(contains(a, x)), logic.not(contains(b, x))))));
   }
 
-  /** The predicate that a has an element outside b. Z3 tries FALSE first, so it creates that element only if needed. */
+  /**
+   * Returns the predicate "set a is not a subset of set b". Z3 tries FALSE first, so it introduces a witness element
+   * only if needed.
+   */
   private BoolExpr exceeds(Expr<?> a, Expr<?> b) {
     return (BoolExpr) symbol("exceeds", z3.mkBoolSort(), List.of(a, b));
   }

@@ -17,7 +17,10 @@ final class SmallCount {
 
   private SmallCount() {}
 
-  /** @param otherwise the fallback size if there are too many values, or an element has an integer out of range */
+  /**
+   * @param otherwise supplies the set's size if it cannot be counted by enumeration, because there are too many
+   *     possible elements or an element contains an integer outside the enumerated range
+   */
   static Expr<IntSort> of(Logic logic, SetTerm set, Supplier<Expr<IntSort>> otherwise) {
     if (!logic.isBounded()) {
       return otherwise.get();

@@ -41,12 +41,18 @@ public final class Subsets {
   private final Logic logic;
   private final Map<Type, SetSort> sorts = new LinkedHashMap<>();
   private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
-  /** The constant intervals. A majority of {@code 1 .. N} is compared with N, so their sizes are always needed. */
+  /**
+   * The integer intervals with constant bounds. Their cardinalities are always given to Z3, because a spec tests for a
+   * majority of {@code 1 .. N} by comparing with N, without mentioning the interval's cardinality.
+   */
   private final Map<Extent, SetTerm> intervals = new LinkedHashMap<>();
   private final Map<BoolExpr, Set<FuncDecl<?>>> symbolsIn = new HashMap<>();
   private int symbols;
   private int uses;
-  /** The nesting depth of set definitions. A cardinality inside a definition is not compared with other sets. */
+  /**
+   * The nesting depth of the set definitions being translated. The axioms that compare the sizes of sets are not
+   * applied to a Cardinality inside such a definition.
+   */
   private int defining;
 
   /** A set's membership condition, with placeholders for the element and for all free variables. */
@@ -58,13 +64,15 @@ public final class Subsets {
     this.logic = logic;
   }
 
-  /** Returns a counter that increases whenever a set is counted or used as a value. */
+  /**
+   * Returns a counter that increases whenever the translation takes a set's cardinality or uses a set as a Z3 value.
+   */
   public int uses() {
     return uses;
   }
 
   private SetSort sort(Type element) {
-    // A dummy term resolves the type of a literal to the type of its Z3 sort.
+    // Normalize the element type through a dummy term, which maps the type of literals to the type of their Z3 sort.
     return sorts.computeIfAbsent(logic.typeOf(logic.sample(element)).general(),
         type -> new SetSort(logic, type, "set" + sorts.size()));
   }
@@ -110,7 +118,7 @@ public final class Subsets {
     });
   }
 
-  /** Returns a superset of the set's elements, or empty if enumerating them needs a quantifier. */
+  /** Returns a list of terms that includes every element of the set; empty if the set cannot be listed explicitly. */
   private Optional<List<Term>> listed(SetTerm set) {
     int outside = logic.depth();
     List<Term> candidates = new ArrayList<>();
@@ -134,7 +142,10 @@ public final class Subsets {
     return "needs a finite set, but a subset of " + set.element() + " may be infinite";
   }
 
-  /** Returns a set as a Z3 value. Sets that differ only in free variables share a symbol, so Z3 can equate them. */
+  /**
+   * Returns a set as a Z3 value. Set expressions that differ only in their free variables become applications of the
+   * same Z3 function, so Z3 knows that they are equal when those variables are.
+   */
   private Expr<?> term(SetTerm set, SetSort sort, String name) {
     requireFinite(set);
     return logic.binding(sort.element, element -> {
@@ -168,7 +179,7 @@ public final class Subsets {
     }).symbol.apply(params);
   }
 
-  /** Runs work whose terms are temporary, and then discards the sets that it defined. */
+  /** Runs a computation whose Z3 terms are temporary, and then discards the set definitions that it added. */
   <T> T scoped(Supplier<T> work) {
     Set<Shape> defined = Set.copyOf(definitions.keySet());
     Set<Extent> remembered = Set.copyOf(intervals.keySet());
@@ -178,18 +189,21 @@ public final class Subsets {
     return result;
   }
 
-  /** Returns the groups of finite-set laws to try, in order. */
+  /** Returns the groups of finite-set axioms, in the order in which the solver tries them. */
   public List<Laws> usefulLaws() {
     return sorts.values().stream().anyMatch(SetSort::isCounted) ? List.of(Laws.SUMS, Laws.STEPS, Laws.ALL)
         : sorts.isEmpty() ? List.of() : List.of(Laws.SUMS);
   }
 
-  /** Returns the definitions of the sets in the formulas, and the given laws of finite sets. */
+  /** Returns the axioms that define the sets used in the formulas, plus the given group of finite-set axioms. */
   public List<BoolExpr> facts(List<BoolExpr> formulas, Laws laws) {
     return facts(formulas, sort -> sort.laws(laws));
   }
 
-  /** Returns the set definitions and a bound on the total number of elements, under which cardinalities are exact. */
+  /**
+   * Returns the axioms that define the sets in the formulas, plus a constraint that limits the total number of
+   * elements. That constraint makes cardinalities exact.
+   */
   public List<BoolExpr> boundedFacts(List<BoolExpr> formulas, int max) {
     return facts(formulas, sort -> List.of(sort.boundedTo(max), sort.extensionality()));
   }
@@ -202,13 +216,13 @@ public final class Subsets {
           .forEach(interval -> facts
               .add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
     }
-    // The laws for sets of sets add further sorts during this loop.
+    // Iterate by index, because creating the axioms for sets of sets adds further sorts during the loop.
     for (int i = 0; i < sorts.size(); i++) {
       facts.addAll(ofSort.apply(List.copyOf(sorts.values()).get(i)));
     }
     Set<FuncDecl<?>> used = new HashSet<>();
     Stream.concat(formulas.stream(), facts.stream()).forEach(formula -> used.addAll(symbolsIn(formula)));
-    // A definition refers only to earlier sets, so one pass in reverse order finds all that are needed.
+    // A set's definition refers only to sets defined earlier, so one backward pass finds all needed definitions.
     List<Definition> all = new ArrayList<>(definitions.values());
     Collections.reverse(all);
     for (Definition definition : all) {

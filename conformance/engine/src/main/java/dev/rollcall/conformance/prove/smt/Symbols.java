@@ -24,11 +24,11 @@ public final class Symbols {
   enum Role {
     /** Whether an optional record field is present. */
     IS_PRESENT("?"),
-    /** Whether a union currently holds a string or model value. */
+    /** The tag of a value of mixed type, such as an integer or None: true if it is a string or model value. */
     HAS_NAME("!hasName"),
-    /** The two alternatives of a union. */
+    /** The two alternatives of a value of mixed type: a string or model value, and a value of any other type. */
     NAME("!name"), OTHER("!other"), LENGTH("!length"), DOMAIN("!domain"),
-    /** The result of a function or a sequence, or membership in a set. */
+    /** The result of applying a function, indexing a sequence, or testing membership in a set. */
     AT("[]");
 
     private final String suffix;

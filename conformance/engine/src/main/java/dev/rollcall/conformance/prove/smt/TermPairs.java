@@ -75,7 +75,10 @@ final class TermPairs {
     return logic.sets.piecewise((SetTerm) ite(condition, a.domain(), b.domain()), arg -> condition, a, b);
   }
 
-  /** Returns whether to treat both terms as sequences. Functions with the same domain are not, to keep that domain. */
+  /**
+   * Returns whether to treat both terms as sequences. Two functions with the same domain remain functions, because the
+   * conversion would lose their domain.
+   */
   private static boolean areSequences(Term a, Term b) {
     return SequenceOps.isSequence(a) && SequenceOps.isSequence(b)
         && !(a instanceof FunctionTerm x && b instanceof FunctionTerm y && x.domain().isSame(y.domain()));

@@ -87,7 +87,7 @@ public sealed interface Type {
     }
   }
 
-  /** An element of either of two constant sets. Their sorts are merged as soon as such elements are compared. */
+  /** The type of a value that belongs to one of two constant sets. Comparing such values merges the sets' Z3 sorts. */
   record Mixed(Atom first, Atom second) implements Type {
     @Override
     public String toString() {
@@ -104,8 +104,10 @@ public sealed interface Type {
   }
 
   /**
-   * @param sets the values of the constant sets. TLC represents a function over such a set as a record or tuple, but a
-   *     record or tuple type would fix the set's elements
+   * Returns the type of a TLC value.
+   *
+   * @param sets the values of the constant sets. A record or tuple whose domain is one of these sets gets a function
+   *     type, since a record or tuple type would restrict the set to its configured elements
    * @throws Untranslatable if the value has no supported type
    */
   static Type of(Value value, List<Value.Set> sets) {
@@ -187,7 +189,7 @@ public sealed interface Type {
     return change.apply(changed);
   }
 
-  /** Returns this type without function domains, which may differ from one value to the next. */
+  /** Returns this type with the domains of its function types erased, since they may differ between values. */
   default Type general() {
     return keepingDomains(domain -> false);
   }
@@ -242,7 +244,7 @@ public sealed interface Type {
             || a.optional.contains(name) || b.optional.contains(name)).toList());
   }
 
-  /** Joins two function types. Tuples and sequences count as functions. */
+  /** Returns the least common supertype of two function types. Tuples and sequences count as functions. */
   private static Type functions(Type a, Type b) {
     if (a instanceof Tuple x && b instanceof Tuple y && x.parts.size() == y.parts.size()) {
       return new Tuple(IntStream.range(0, x.parts.size()).mapToObj(i -> x.parts.get(i).or(y.parts.get(i))).toList());

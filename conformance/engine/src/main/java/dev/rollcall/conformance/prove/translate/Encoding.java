@@ -43,7 +43,7 @@ public final class Encoding implements AutoCloseable {
   public final Theory theory;
   private final Spec spec;
   private final Set<ProofGoal> unproved;
-  /** Whether an invariant declares the type of each variable, and none is a union. */
+  /** Whether the invariants declare a type for every variable, and no type is mixed, such as "integer or None". */
   private final boolean hasPlainTypes;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<ProofGoal> assumed = new ArrayList<>();
@@ -54,7 +54,8 @@ public final class Encoding implements AutoCloseable {
    * @param stronger a formula that implies the goal and is easier for Z3, or null
    * @param unknown the location and reason of each untranslatable part; if there are any, the goal is not proved
    * @param counts whether the goal uses Cardinality or quantifies over sets
-   * @param isOptional whether the goal may fall back to TLC if it is not proved; existing proofs rely on this
+   * @param isOptional whether the goal, if unproved, is left for TLC to check instead of failing the proof; existing
+   *     proofs rely on this fallback
    */
   public record Obligation(ProofGoal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown,
       boolean counts, boolean isOptional) {}
@@ -67,7 +68,7 @@ public final class Encoding implements AutoCloseable {
     this(spec, sorts, universe, Set.of());
   }
 
-  /** @param unproved goals that are left to TLC in every step, and so are not assumed */
+  /** @param unproved the goals that are left for TLC to check, and so are omitted from the induction hypothesis */
   public Encoding(Spec spec, Map<String, String> sorts, Map<String, List<String>> universe, Set<ProofGoal> unproved) {
     this.spec = spec;
     this.unproved = Set.copyOf(unproved);
@@ -240,12 +241,18 @@ public final class Encoding implements AutoCloseable {
     return obligation.formula.equals(logic.yes) || !step.isInitial() && hypotheses.contains(obligation.formula);
   }
 
-  /** Returns the premises for a step. Call this after creating the step's obligations, which may add literals. */
+  /**
+   * Returns the premises for a step. Create the step's proof obligations first: they may introduce strings and model
+   * values that the premises must cover.
+   */
   public List<BoolExpr> premises(Step step) {
     return premises(step.isInitial(), step.conditions());
   }
 
-  /** Returns the facts about the constants, the conditions and, except for an initial state, the invariants. */
+  /**
+   * Returns the premises of a step: the assumptions about the constants, the given guards and, unless the step is the
+   * initial predicate, the invariants.
+   */
   public List<BoolExpr> premises(boolean isInitial, List<BoolExpr> conditions) {
     List<BoolExpr> all = new ArrayList<>(theory.facts());
     if (!isInitial) {

@@ -16,15 +16,16 @@ import java.util.stream.Stream;
  * for every constant that it defines. Not thread-safe.
  */
 public final class Hypotheses {
-  /** The hypothesis for a constant whose type is stated in an ASSUME. */
+  /** For a constant whose type is stated in an ASSUME: the proof has no further assumption to report. */
   public static final Hypothesis NONE = new Hypothesis("", "", "");
-  /** The hypothesis for a constant whose value is stated in an ASSUME. */
+  /** For a constant whose value is fixed by an ASSUME: the proof neither generalizes over it nor assumes more. */
   static final Hypothesis FIXED = new Hypothesis(null, "", "");
 
   private final Map<Symbol, Hypothesis> all = new HashMap<>();
 
   /**
-   * The wording of an assumption about a constant.
+   * How an assumption about a constant is worded in a proof's summary, such as "proved for any Max, where Max is in
+   * Nat".
    *
    * @param range the text after the constant's name in the "for any" list; null if the constant has a single value
    * @param singular the text after the constant's name in the "where" clause; empty if no clause is needed
@@ -46,7 +47,7 @@ public final class Hypotheses {
 
     static Hypothesis of(Type type) {
       String finite = type.contains(Type.SetOf.class::isInstance) ? " with finite sets" : "";
-      // A tuple type fixes the length of a configured sequence, so it is shown right next to the constant.
+      // A tuple type limits the proof to sequences of the configured length, so print it next to the constant's name.
       return type.contains(Type.Tuple.class::isInstance) ? new Hypothesis(" \\in " + type + finite, "", "")
           : in(type + finite);
     }
@@ -56,13 +57,16 @@ public final class Hypotheses {
     all.put(constant, hypothesis);
   }
 
-  /** Returns the constants that the proof generalizes over, for the "for any" list of the verdict. */
+  /** Returns the constants that the proof generalizes over, as listed in its summary: "proved for any Max, Nodes". */
   public List<String> constants(Spec spec) {
     return spec.constantsInUse().stream().filter(constant -> of(constant).range != null)
         .map(constant -> constant.name() + of(constant).range).toList();
   }
 
-  /** Returns the verdict's "where" clauses. Constants used only in an ASSUME count, since they may restrict others. */
+  /**
+   * Returns the assumptions that the proof's summary lists, as in "where Max is in Nat". Includes constants that occur
+   * only in an ASSUME, since they may restrict other constants.
+   */
   public List<String> clauses(Spec spec) {
     List<Symbol> used = spec.constantsInUse();
     Map<Hypothesis, List<String>> names = new LinkedHashMap<>();

@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Proves the obligations of one step from its premises. The laws of finite sets are tried last: most formulas do not
- * need them, and with them Z3 exhausts its limit on a false formula. For that reason, a formula with a small
- * counterexample is abandoned early. Create the step's obligations before this solver. Not thread-safe.
+ * Proves the obligations of one step from its premises. The finite-set axioms are added only as a last resort: most
+ * formulas do not need them, and with them Z3 exhausts its resource limit on a false formula. For the same reason, the
+ * solver gives up early on a formula that has a small counterexample. Create the step's obligations before creating
+ * this solver. Not thread-safe.
  */
 public final class StepSolver implements AutoCloseable {
   /** Z3's resource limit (rlimit) for one formula: a few CPU seconds, independent of machine load. */
@@ -28,7 +29,7 @@ public final class StepSolver implements AutoCloseable {
   private static final int QUICK_WORK = 200_000;
   /** The bounds on the total number of set elements in the search for a small counterexample. */
   private static final List<Integer> SMALL_SIZES = List.of(3, 4);
-  /** The value of Z3's case_split option that follows the goal. The default is erratic with the finite-set laws. */
+  /** Selects goal-directed splitting in Z3's case_split option. The default performs erratically with set axioms. */
   private static final int GOAL_DIRECTED = 3;
 
   private final Encoding encoding;
@@ -44,7 +45,9 @@ public final class StepSolver implements AutoCloseable {
     MODELS,
     /** E-matching on existing terms, which finds proofs but no counterexamples. */
     TERMS,
-    /** E-matching with nested quantifiers merged, since a quantifier over an interval may have no trigger alone. */
+    /**
+     * E-matching after merging nested quantifiers, since a quantifier over an interval may lack a trigger of its own.
+     */
     NESTED_TERMS,
     /** Both model-based instantiation and E-matching. */
     BOTH
@@ -118,7 +121,10 @@ public final class StepSolver implements AutoCloseable {
     return Stream.concat(premises.stream(), Stream.of(formula)).toList();
   }
 
-  /** Uses an assumption literal instead of push, because the resource limit does not cover the work done in push. */
+  /**
+   * Checks whether the formula can be false. Uses an assumption literal instead of push and pop, because Z3's resource
+   * limit does not apply to the work done in push.
+   */
   private Status canBeFalse(BoolExpr formula) {
     Logic logic = encoding.logic;
     BoolExpr isAsked = (BoolExpr) logic.symbols.fresh("asked", encoding.z3.mkBoolSort());

@@ -123,7 +123,10 @@ public final class StepTranslator {
     return steps;
   }
 
-  /** Like {@link #of}, but skips untranslatable branches, which occur while the inferred types are too narrow. */
+  /**
+   * Like {@link #of}, but skips the branches of an action that cannot be translated. These occur during type inference,
+   * while the types of the variables are still too narrow.
+   */
   List<Step> translatableOf(List<Substitution> formulas, Set<Symbol> variables) {
     skipsUntranslatable = true;
     return of(formulas, variables);
@@ -151,7 +154,7 @@ public final class StepTranslator {
     return conjoined(formulas, step, (formula, at) -> steps(formula.expression(), formula.scope(), at));
   }
 
-  /** Extends a step by each conjunct in turn, and returns all resulting branches. */
+  /** Applies each conjunct in turn to a partly built step. Returns several steps if a conjunct has alternatives. */
   private static <T> List<Step> conjoined(List<T> conjuncts, Step step, BiFunction<T, Step, List<Step>> branches) {
     List<Step> steps = List.of(step);
     for (T conjunct : conjuncts) {
@@ -198,7 +201,7 @@ public final class StepTranslator {
       if (use.args().isEmpty()) {
         return steps(alias.expression(), alias.scope(), step);
       }
-      // An operator argument is resolved in the scope that passed it, and applied to arguments from this scope.
+      // An operator passed as an argument is resolved where it was passed. Its own arguments use the current scope.
       symbol = ((Use) alias.expression()).symbol();
       home = alias.scope();
     }
@@ -242,7 +245,10 @@ public final class StepTranslator {
     return formula instanceof Apply apply && apply.operator().equals("Assert");
   }
 
-  /** Returns whether a formula only dispatches to other definitions, which then count as the actions. */
+  /**
+   * Returns whether a formula selects among other definitions through disjunctions or existential quantifiers, as Next
+   * does. Steps are then named after those definitions.
+   */
   private boolean isDispatch(Expression formula) {
     if (formula instanceof Use use) {
       return use.symbol().kind() == Kind.DEFINITION;
@@ -302,7 +308,10 @@ public final class StepTranslator {
     return when(truth(formula, scope, step), step);
   }
 
-  /** Gives None an unspecified number in {@code Nat \cup {None}}, so that {@code busy => x > 0} is translatable. */
+  /**
+   * When None is assigned to a variable x of a type such as {@code Nat \cup {None}}, gives x an unspecified integer
+   * alternative too, so that a formula such as {@code busy => x > 0} remains translatable.
+   */
   private Term widened(Symbol variable, Term value) {
     return before != null && before.get(variable) instanceof Term.Union union && value.isName()
         ? new Term.Union(logic.yes, value, logic.unspecified(logic.typeOf(union.other()))) : value;

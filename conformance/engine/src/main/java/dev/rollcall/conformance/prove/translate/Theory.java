@@ -53,7 +53,8 @@ public final class Theory {
       }
     });
     assumptions.forEach(this::defineTyped);
-    // The set in an ASSUME may be untranslatable, or depend on a constant that was not defined yet.
+    // Make a second pass for constants that are still undefined: the set that an ASSUME gives as their type may be
+    // untranslatable, or may depend on a constant that was not defined yet.
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
@@ -104,7 +105,7 @@ public final class Theory {
     }
   }
 
-  /** Returns whether the value is a model value named after the constant, or an element of a constant set. */
+  /** Returns whether a constant's value is its own name, as in None = None, or is an element of a constant set. */
   private boolean isNamedElement(Symbol constant, Value value) {
     return value instanceof Value.Str literal && (literal.value().equals(constant.name())
         || setOf(literal).isPresent());
@@ -137,7 +138,10 @@ public final class Theory {
     }
   }
 
-  /** Defines a family of subsets of a constant set, such as quorums. Each subset has an index in a separate sort. */
+  /**
+   * Defines a constant that is a set of subsets of a constant set, such as a set of quorums. It is encoded as a set of
+   * indices of a separate Z3 sort, and a function from each index to its subset.
+   */
   private void defineFamily(Symbol constant, Value.Set family) {
     sets.keySet().stream().filter(set -> family.elements().stream().allMatch(
         member -> ((Value.Set) spec.constants().get(set)).elements().containsAll(((Value.Set) member).elements())))
@@ -196,7 +200,7 @@ public final class Theory {
     }
   }
 
-  /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
+  /** Returns the type of a constant's configured value; empty if an ASSUME already declares the constant's type. */
   public static Optional<Type> configuredType(Symbol constant, Spec spec) {
     return hasAssumedType(constant, spec) ? Optional.empty()
         : configuredType(spec.constants().get(constant), spec)
@@ -247,7 +251,7 @@ public final class Theory {
         try {
           types.put(variable, typeIn((Apply) conjunct));
         } catch (Untranslatable e) {
-          // The variable's type is inferred instead, and the untranslatable conjunct is left to TLC.
+          // Skip an untranslatable type declaration. The variable's type is inferred, and TLC checks the declaration.
         }
       }
     }

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * because a proof must then hold for both of its values. Not thread-safe.
  */
 public final class Translator {
-  /** The reason reported for a cardinality that is constrained only by the laws of finite sets. */
+  /** The message for a Cardinality that is over-approximated by axioms instead of being computed exactly. */
   public static final String COUNTS = "counts a set that is too large to list";
   private static final Set<String> MIXED = Set.of(":>", "@@", "IsFiniteSet");
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
@@ -61,7 +61,7 @@ public final class Translator {
   private final Map<Place, String> unknown = new LinkedHashMap<>();
   /** The location and reason of each over-approximated expression. Its Z3 symbol contains its index in this list. */
   private final List<Map.Entry<Place, String>> abstractions = new ArrayList<>();
-  /** The definitions without parameters that are known to be true for the current step. */
+  /** The parameterless TLA+ definitions, such as the action being taken, that the current step is known to satisfy. */
   private Set<Symbol> assumed = Set.of();
 
   Translator(Logic logic) {
@@ -144,7 +144,7 @@ public final class Translator {
     if (meaning instanceof BoundTerm known) {
       return known.value();
     } else if (meaning instanceof Substitution alias) {
-      // An operator argument is resolved in the scope that passed it, and applied to the caller's arguments.
+      // An operator passed as an argument is resolved where it was passed. Its own arguments use the caller's scope.
       return args.isEmpty() ? value(alias.expression(), alias.scope(), state)
           : applied(((Use) alias.expression()).symbol(), args, alias.scope(), callers, state);
     } else if (symbol.kind() == Symbol.Kind.VARIABLE && state != null) {

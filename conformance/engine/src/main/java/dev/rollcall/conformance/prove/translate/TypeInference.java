@@ -21,14 +21,17 @@ import java.util.function.Function;
  * Whether a variable's sets are finite is inferred in the same way. Not thread-safe.
  */
 final class TypeInference {
-  /** The rounds allowed beyond one per variable. Each round propagates a type to another variable or widens one. */
+  /**
+   * Type inference may take one round per variable, plus this many. Each round propagates a type to another variable or
+   * widens a type.
+   */
   private static final int SPARE_ROUNDS = 10;
 
   private final Logic logic;
   private final Set<Symbol> variables;
   private final Map<Symbol, Type> declared;
   private final Map<Symbol, Type> types = new LinkedHashMap<>();
-  /** The function domains of initial values. Only these are certain not to depend on a variable. */
+  /** The domains of the functions in the initial states. Only these domains are certain not to depend on a variable. */
   private final List<SetTerm> initialDomains = new ArrayList<>();
 
   TypeInference(Logic logic, Set<Symbol> variables, Map<Symbol, Type> declared) {
@@ -49,7 +52,8 @@ final class TypeInference {
     widen(initial, true);
     if (variables.stream().anyMatch(variable -> !declared.containsKey(variable)
         && types.get(variable).contains(Type.Basic.LITERAL::equals))) {
-      // Starts from an initial state: IF x = None THEN 0 ELSE x + 1 is well-typed for None, but not for any string.
+      // Use the initial values themselves first, not just their types. IF x = None THEN 0 ELSE x + 1 is well-typed if x
+      // is known to be None, but not if x is an arbitrary string or model value.
       logic.scoped(() -> widen(steps.apply(initial.get(0).values()), false));
     }
     for (int round = 0; variables.stream().anyMatch(this::mayGrow); round++) {
@@ -74,7 +78,7 @@ final class TypeInference {
     return state;
   }
 
-  /** Returns the variables whose types have grown to include their values after the steps. */
+  /** Widens each variable's type to include its values after the steps. Returns the variables whose types changed. */
   private List<Symbol> widen(List<Step> steps, boolean areInitial) {
     Map<Symbol, Type> former = Map.copyOf(types);
     for (Symbol variable : variables.stream().filter(this::mayGrow).toList()) {
@@ -97,7 +101,8 @@ final class TypeInference {
 
   private Type widened(Symbol variable, Type type, Term value, boolean isInitial) {
     try {
-      // A domain that depends on the argument of an outer function differs between two samples, and is dropped.
+      // Compute the type twice, with different dummy arguments, and join the results. This erases the domain of an
+      // inner function if that domain depends on the outer function's argument.
       return type.or(logic.typeOf(value).or(logic.typeOf(value)).keepingDomains(
           domain -> isInitial ? initialDomains.add(domain) : initialDomains.stream().anyMatch(domain::isSame)));
     } catch (Untranslatable e) {

@@ -84,7 +84,7 @@ final class BlockWorker implements TLCWorkerRMI {
     thread.shutdownNow();
   }
 
-  /** Not supported: the server received the worker's name when it joined. */
+  /** Unsupported and not needed: the server identifies a worker by the name that the worker sent when joining. */
   @Override
   public URI getURI() {
     throw new UnsupportedOperationException();
@@ -118,7 +118,7 @@ final class BlockWorker implements TLCWorkerRMI {
     private final PropertyChecker properties = new PropertyChecker(tool);
     private final long start = System.currentTimeMillis();
     private final long[] taken = new long[actions.rows()];
-    // Sorted by fingerprint, which makes the server's lookups fastest.
+    // The successor states found, sorted by fingerprint because the server looks them up fastest in that order.
     private final Map<Long, Step> found = new TreeMap<>();
     private long generated;
     // The current step, kept for reporting evaluation errors.

@@ -55,7 +55,7 @@ public interface ServerApi extends InternRMI {
       return new Job(run.rootModule(), texts, configuration, deadlock, run.fingerprint());
     }
 
-    /** Writes the files, and returns the run that checks them. */
+    /** Writes the model's modules and configuration to a directory, and returns a TLC run that checks them. */
     TlcRun unpack(Path directory) throws IOException {
       for (Map.Entry<String, byte[]> module : modules.entrySet()) {
         Path file = directory.resolve(module.getKey());

@@ -127,7 +127,7 @@ final class StateServer extends TLCServer {
       // The highest level reported so far only approximates the search depth.
       depth = trace.getLevelForReporting();
     } catch (IOException e) {
-      // Report the progress without the depth.
+      // The search depth is unavailable, so report the progress without it.
     }
     return new Progress(generated, fingerprints.size(), getNewStates(), depth, seconds);
   }

@@ -150,7 +150,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
           if (finding.compareAndSet(null, found)) {
             recorder.record(found instanceof CheckFailure known ? known.code : EC.GENERAL, found.getMessage());
           }
-          // An exception without a state makes TLC end the run without printing a trace.
+          // A WorkerException that carries no TLC state makes TLC end the run without printing an error trace.
           throw new WorkerException("ended by " + name);
         }
         throw lost(SpecErrors.message(e.getCause()));
@@ -193,11 +193,14 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
           run.listener().lost(name, reason, workers.size());
         }
       }
-      // Omit the cause, or TLC might treat the failure as retryable.
+      // Do not attach the original exception as the cause, or TLC might retry the failed call.
       return new RemoteException(name + ": " + reason);
     }
 
-    /** Always true: on false, TLC would drop the worker but not its thread. Failed calls detect lost workers. */
+    /**
+     * Always returns true. Given false, TLC would drop the worker but leave its server thread running. A lost worker is
+     * detected by a failed remote call instead.
+     */
     @Override
     public boolean isAlive() {
       return true;

@@ -47,9 +47,12 @@ import tlc2.value.impl.Enumerable;
 final class ActionSplitter {
   private final FastTool tool;
   private final OpDefNode next;
-  /** Whether the configuration overrides a non-action with an action, which invalidates the parser's levels. */
+  /**
+   * Whether the configuration overrides a non-action with an action. The TLA+ levels (constant, state, action) that the
+   * parser computed are then wrong.
+   */
   private final boolean raisesLevel;
-  /** Present if splitting should also yield the actions that a false guard in the next-state relation disables. */
+  /** If present, splitting also yields the actions that are disabled by a false guard in the next-state relation. */
   private final Optional<GuardReader> guardReader;
   private final Deque<OpDefNode> callStack = new ArrayDeque<>();
 
@@ -60,7 +63,10 @@ final class ActionSplitter {
     this.raisesLevel = isRaisedAbove(LevelConstants.VariableLevel);
   }
 
-  /** Returns whether an override raises a symbol from at most the given TLA+ level to a higher one. */
+  /**
+   * Returns whether the configuration replaces a symbol of at most the given TLA+ level (constant, state, action) with
+   * a definition above that level.
+   */
   private boolean isRaisedAbove(int level) {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     return Stream.<LevelNode>concat(Arrays.stream(root.getOpDefs()), Arrays.stream(root.getConstantDecls()))
@@ -77,10 +83,10 @@ final class ActionSplitter {
         && BuiltInOPs.getOpCode(definition.getName()) == 0 ? definition : null;
   }
 
-  /** A condition in the next-state relation that guards an action, and the value that enables the action. */
+  /** A condition in the next-state relation, and the truth value that it must have for an action to be enabled. */
   record Guard(Scoped condition, boolean expected) {}
 
-  /** A candidate action, with its enclosing guards that have not been evaluated. */
+  /** A candidate action, with the still unevaluated conditions that guard it in the next-state relation. */
   record Offer(Action action, List<Guard> guards) {
     Offer guardedBy(Guard guard) {
       return new Offer(action, Stream.concat(Stream.of(guard), guards.stream()).toList());
@@ -88,12 +94,12 @@ final class ActionSplitter {
   }
 
   interface Splitter {
-    /** Finds the actions of a part in a state, with their parameters in their contexts. */
+    /** Splits a subformula into its actions in a state. Each action's TLC context binds its parameters. */
     void split(Context context, TLCState state, Consumer<Offer> found);
   }
 
   /**
-   * A subformula of the next-state relation.
+   * A subformula of the next-state relation that can be split into individual actions.
    *
    * @param leaves all actions that splitting can yield, in any state
    * @param isFixed whether splitting depends only on constants, and so yields the same actions in every state
@@ -145,7 +151,7 @@ final class ActionSplitter {
     return !isRaisedAbove(LevelConstants.ConstantLevel);
   }
 
-  /** Compiles a TLC action into a part that can be split in each state. */
+  /** Compiles a TLC action into a form that can be split into named actions in each state. */
   Part of(Action action) {
     return raisesLevel ? leaf(action.pred, action.getOpDef())
         : part(action.pred, action.getOpDef(), UnaryOperator.identity());
@@ -155,7 +161,7 @@ final class ActionSplitter {
    * Compiles a subformula of the next-state relation.
    *
    * @param name the innermost enclosing definition
-   * @param around conjoins a formula with the other conjuncts of its step
+   * @param around adds the conjuncts that surround the subformula to each action found in it
    */
   private Part part(SemanticNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     if (formula instanceof LetInNode let) {
@@ -217,7 +223,10 @@ final class ActionSplitter {
     return named == null ? called : named;
   }
 
-  /** Splits the one conjunct that contains named actions, and conjoins the other conjuncts with each action. */
+  /**
+   * Splits a conjunction into actions: splits the one conjunct that contains named actions, and adds the remaining
+   * conjuncts to each of those actions.
+   */
   private Part conjunction(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     Part leaf = leaf(around.apply(formula), name);
     ExprOrOpArgNode[] conjuncts = formula.getArgs();
@@ -227,7 +236,8 @@ final class ActionSplitter {
     List<Integer> naming =
         IntStream.range(0, conjuncts.length).boxed().filter(i -> countNamedActions(conjuncts[i], name) > 0).toList();
     if (naming.size() > 1) {
-      // Prefer the conjunct with several actions: a single one beside it, such as a clock tick, is part of each.
+      // Split the conjunct that has several actions. A conjunct with only one, such as a clock tick, becomes part of
+      // each resulting action.
       naming = naming.stream().filter(i -> countNamedActions(conjuncts[i], name) > 1).toList();
     }
     if (naming.size() != 1) {
@@ -248,7 +258,7 @@ final class ActionSplitter {
     for (int i = guards - 1; i >= 0; i--) {
       split = when(conjuncts[i], true, split);
     }
-    // Wrap the part: a bare Leaf would keep the name that TLC gave to the conjunction.
+    // Wrap even a single action in a disjunction. Unwrapped, it would keep TLC's name for the whole conjunction.
     return guards == 0 ? either(List.of(split)) : withFallback(split, around.apply(formula));
   }
 
@@ -258,7 +268,7 @@ final class ActionSplitter {
         .filter(leaf -> isNamed(leaf.name())).count();
   }
 
-  /** Returns whether a definition names an action. The next-state relation itself does not count. */
+  /** Returns whether an action can take its name from this definition: true for any but the next-state relation. */
   boolean isNamed(OpDefNode name) {
     return name != null && name != next;
   }
@@ -291,7 +301,10 @@ final class ActionSplitter {
         });
   }
 
-  /** Treats a quantifier's filter, intersection or difference as a guard. Returns false for any other set. */
+  /**
+   * Splits a quantifier over a filtered set, an intersection or a difference: enumerates the underlying set, and treats
+   * the membership condition as a guard. Returns false if the quantifier ranges over any other kind of set.
+   */
   private boolean splitFiltered(OpApplNode exists, Part body, Context context, TLCState state, Consumer<Offer> found) {
     ExprOrOpArgNode bound = exists.getBdedQuantBounds()[0];
     Scoped set = guardReader.orElseThrow().unwrapped(new Scoped(bound, context), state);
@@ -335,7 +348,10 @@ final class ActionSplitter {
     });
   }
 
-  /** Binds a call's arguments. An undefined one, like {@code Head(inbox)}, stays lazy: the callee may guard it. */
+  /**
+   * Binds the arguments of an operator call. An undefined argument, like {@code Head(inbox)} of an empty inbox, stays
+   * unevaluated, because the operator may use it only behind a guard.
+   */
   private Part call(ExprOrOpArgNode[] args, FormalParamNode[] params, Part body) {
     return new Part(body, Arrays.stream(args).allMatch(ActionSplitter::isConstant), (context, state, found) -> {
       Context inner = context;
@@ -355,8 +371,8 @@ final class ActionSplitter {
   }
 
   /**
-   * Returns a part that falls back to the unsplit formula if splitting fails with an evaluation error. The failing
-   * expression is either guarded by a primed conjunct, so TLC finds no step, or wrong, so TLC reports the error.
+   * Wraps a subformula so that TLC evaluates it unsplit if splitting hits an evaluation error. TLC then either finds no
+   * step, because a conjunct with primed variables guards the failing expression, or reports a real error in the spec.
    */
   private Part withFallback(Part part, SemanticNode formula) {
     return new Part(part, true, (context, state, found) -> {
@@ -364,7 +380,8 @@ final class ActionSplitter {
       try {
         part.split(context, state, actions::add);
       } catch (RuntimeException e) {
-        // If guards are skipped, a quantifier's set may be undefined, and then it yields no actions.
+        // When disabled actions are listed too, a quantifier behind a false guard may have an undefined set. It then
+        // yields no actions, and needs no fallback.
         if (guardReader.isEmpty()) {
           new Leaf(formula, part.leaves().get(0).name()).split(context, state, found);
           return;

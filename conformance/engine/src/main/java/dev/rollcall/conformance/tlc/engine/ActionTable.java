@@ -47,9 +47,9 @@ public final class ActionTable {
 
   private final FastTool tool;
   private final List<Action> actions;
-  /** The splittable form of each element of {@link #actions}. */
+  /** For each element of {@link #actions}, a compiled form that splits it into named actions in a given state. */
   private final List<Part> parts;
-  /** All actions, if they are the same in each state. */
+  /** The list of actions if it is the same in every state; otherwise empty. */
   private final Optional<List<LabelledAction>> fixed;
   private final Map<String, Integer> rows = new LinkedHashMap<>();
   private final List<ActionInfo> infos = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class ActionTable {
   private final List<UniqueString> variables;
   private final VariableMap.Names names;
   private final ValueConverter values = new ValueConverter();
-  /** Created lazily by {@link #offered()}. */
+  /** Enumerates the candidate steps of a state, enabled or not. Created lazily by {@link #offered()}. */
   private OfferedSteps offered;
 
   public ActionTable(FastTool tool) {
@@ -75,7 +75,8 @@ public final class ActionTable {
     this.parts = actions.stream().map(splitter::of).toList();
     List<Leaf> leaves = parts.stream().flatMap(part -> part.leaves().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
-    // If the relation is a single action, its name counts. TLC repeats that action per element of a constant set.
+    // If the next-state relation is a single action, the relation's name is a valid action name. TLC may list that
+    // action several times, once per element of a constant set.
     boolean isOneAction = leaves.stream().allMatch(leaf -> leaf.formula() == leaves.get(0).formula());
     for (Leaf leaf : leaves) {
       String name = nameOf(leaf.name());
@@ -214,7 +215,7 @@ public final class ActionTable {
         .<SymbolNode>flatMap(Arrays::stream).toList();
     Map<String, Value> params = new LinkedHashMap<>();
     formals.forEach(formal -> put(params, formal, action));
-    // Skip the variables of quantifiers that enclose the action.
+    // Keep only the variables bound inside the action, not those of the quantifiers around it.
     List<SymbolNode> inner = new ArrayList<>(bound.stream().takeWhile(name -> !formals.contains(name)).toList());
     // An inner variable shadows an outer one of the same name.
     Set<String> seen = new HashSet<>(params.keySet());

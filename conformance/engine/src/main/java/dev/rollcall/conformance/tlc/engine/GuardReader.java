@@ -36,9 +36,11 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 import util.UniqueString;
 
-/** Finds the conjuncts of an action that are false in a state, through all definitions that it uses. Not thread-safe. */
+/** Finds the conjuncts of an action that are false in a state, through all definitions it uses. Not thread-safe. */
 final class GuardReader {
-  /** The limit on expanding nested definitions and connectives, which stops at recursive definitions. */
+  /**
+   * The maximum depth to which definitions and connectives are expanded, so that expanding a recursive definition ends.
+   */
   private static final int MAX_DEPTH = 12;
 
   private final FastTool tool;
@@ -56,7 +58,7 @@ final class GuardReader {
     return of(new Scoped(action.pred, action.con), state);
   }
 
-  /** Returns a formula's false conjuncts. An evaluation error yields none, since an earlier guard is then false. */
+  /** Returns a formula's false conjuncts, or none if evaluation fails, which means that an earlier guard is false. */
   private List<FalseConjunct> of(Scoped at, TLCState state) {
     try {
       return evaluated(at, state);
@@ -86,7 +88,7 @@ final class GuardReader {
     };
   }
 
-  /** Returns the false conjuncts of the alternative that has the fewest. */
+  /** Returns the false conjuncts of the disjunct in which the fewest conjuncts are false. */
   private List<FalseConjunct> fewestFalse(List<Scoped> alternatives, TLCState state) {
     return alternatives.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
@@ -110,8 +112,8 @@ final class GuardReader {
   }
 
   /**
-   * Returns the variables that a false guard reads, found by unbinding each in turn. Returns none if the context has a
-   * lazy value, because TLC caches its result.
+   * Returns the variables that a false guard reads, found by evaluating it with each variable unset in turn. Returns
+   * none if the guard's context has a lazy value, whose cached result would hide the reads.
    */
   private Set<String> variablesRead(Scoped guard, TLCState state) {
     if (guard.names.lookupName(name -> guard.names.lookup(name) instanceof LazyValue) != null) {
@@ -201,7 +203,8 @@ final class GuardReader {
           .map(name -> name.getName().toString());
     }
     Scoped index = new Scoped(use.getArgs()[1], inner.names);
-    // Show an index by its parameter name only if every caller passed it under that name.
+    // Print the index as a parameter name, as in f[p], only if every enclosing call uses that name for it. Otherwise
+    // print its value.
     boolean isNamed = resolved(index, state).formula instanceof OpApplNode name
         && name.getOperator() instanceof FormalParamNode && source.of(name).equals(source.of(index.formula));
     return path(new Scoped(use.getArgs()[0], inner.names), state).flatMap(whole -> value(index, state)
@@ -226,7 +229,9 @@ final class GuardReader {
     }
   }
 
-  /** Like {@link #unwrapped}, but also replaces a parameter with its argument. */
+  /**
+   * Expands the top of a formula like {@link #unwrapped}, and also replaces an operator parameter with its argument.
+   */
   private Scoped resolved(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
     return inner.formula instanceof OpApplNode use && inner.names.lookup(use.getOperator()) instanceof LazyValue given

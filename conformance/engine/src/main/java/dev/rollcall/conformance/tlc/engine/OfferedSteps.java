@@ -38,11 +38,12 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
 /**
- * Enumerates the offered steps of a state, and evaluates their guards. A named step is offered, whether enabled or not,
- * if its parameters are in the sets of the enclosing quantifiers. Every other condition is a guard. Thread-safe.
+ * Enumerates the candidate ("offered") steps of a state, enabled or not, and evaluates their guards. There is one for
+ * each named action and each combination of parameter values from its enclosing quantifiers. All other conditions count
+ * as guards. Thread-safe.
  */
 final class OfferedSteps {
-  /** The limit on expanding nested connectives, which stops at recursive definitions. */
+  /** The maximum depth to which nested connectives are expanded, so that expanding a recursive definition ends. */
   private static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
 
@@ -57,10 +58,13 @@ final class OfferedSteps {
   private final Map<Location, String> texts = new HashMap<>();
   private Optional<InState> fixed = Optional.empty();
 
-  /** The candidate steps of one state. An action that is split at a disjunction has several entries per label. */
+  /** The candidate steps of one state, by action label. A label has one entry for each disjunct of its action. */
   record InState(List<ActionLabel> labels, Map<ActionLabel, List<Offer>> offers) {}
 
-  /** @param hasRow tests whether the coverage table lists an action; it omits those that constants always disable */
+  /**
+   * @param hasRow tests whether an action is in the coverage table, which omits actions that the values of the
+   *     constants always disable
+   */
   OfferedSteps(FastTool tool, Function<Action, ActionLabel> labels, Predicate<String> hasRow) {
     this.tool = tool;
     this.source = new SourceText(tool.getResolver());
@@ -74,7 +78,7 @@ final class OfferedSteps {
     this.isFixed = parts.stream().allMatch(splitter.areConstantsFixed() ? Part::isFixed : Part::isLeaf);
   }
 
-  /** Returns the candidate steps of a state. All states share the result if it depends only on constants. */
+  /** Returns the steps of a state, enabled or not. If they depend only on constants, they are computed only once. */
   synchronized InState in(TLCState state) {
     if (fixed.isPresent()) {
       return fixed.get();
@@ -99,10 +103,11 @@ final class OfferedSteps {
   }
 
   /**
-   * Extends {@code known} with each combination of values that satisfies a formula's existential quantifiers. If two
-   * variables share a name, the first wins. The formula is evaluated on a known transition, so sets may be primed.
+   * Extends the bindings in {@code known} with each combination of values that satisfies a formula's existential
+   * quantifiers. If two variables share a name, the first binding is kept. Both states of the transition are given, so
+   * a quantifier's set may use primed variables.
    *
-   * @param to {@link TLCState#Empty} to ignore guards and effects
+   * @param to the next state, or {@link TLCState#Empty} to list all combinations regardless of guards and assignments
    */
   Stream<Map<String, Value>> choices(Scoped at, Map<String, Value> known, TLCState from, TLCState to, int depth) {
     boolean isOffer = to == TLCState.Empty;
@@ -114,7 +119,8 @@ final class OfferedSteps {
       BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
           (formula, before) -> choices(new Scoped(formula, inner.names()), before, from, to, depth + 1);
       OpApplNode use = (OpApplNode) inner.formula();
-      // Quantifiers in guards are not choices. If guards are ignored, only the depth limit ends a recursion.
+      // Do not descend into a guard: its quantifiers choose nothing about the next state. When guards are ignored, a
+      // recursive definition has no base case, so the depth must be limited.
       boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
           || (!GuardReader.isConjunction(use) && ActionSplitter.isStateLevel(use));
       SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
@@ -137,12 +143,16 @@ final class OfferedSteps {
         default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
       }).toList();
     } catch (RuntimeException e) {
-      // No choices: the formula follows a false guard, needs the next state, or leads to a different successor.
+      // An evaluation error yields no bindings: the formula comes after a false guard, needs the next state, or
+      // describes a different successor state.
     }
     return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
   }
 
-  /** Returns whether an action-level existential quantifier binds the name, in a formula or its definitions. */
+  /**
+   * Returns whether the name is bound by an existential quantifier that refers to the next state, either in the formula
+   * or in a definition that it uses.
+   */
   boolean binds(SemanticNode node, Context names, String name, Set<SemanticNode> seen) {
     if (node == null || !seen.add(node)) {
       return false;
@@ -162,7 +172,7 @@ final class OfferedSteps {
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
   synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state, Predicate<String> isWanted) {
-    // Fast path: usually all requested guards hold, so the others need not be evaluated.
+    // Fast path: if all guards that the caller asked about hold, as is usual, the other guards need no evaluation.
     GuardEvaluation wanted = new GuardEvaluation(state, isWanted);
     if (!wanted.findsFalse(offers)) {
       return wanted.guards;
@@ -175,8 +185,8 @@ final class OfferedSteps {
   /**
    * The result of evaluating a formula's guards in a state.
    *
-   * @param holds whether all guards of some alternative are true
-   * @param sole the guards that are the only false guard of some alternative
+   * @param holds whether all guards of at least one disjunct are true
+   * @param sole each guard that is the only false guard of its disjunct
    */
   private record GuardResult(boolean holds, List<String> sole) {
     static final GuardResult HOLDS = new GuardResult(true, List.of());
@@ -233,7 +243,7 @@ final class OfferedSteps {
           yield evaluated(() -> branches.get(reader.isTrue(args[0], inner.names(), state) ? 0 : 1));
         }
         case ToolGlobals.OPCODE_be -> {
-          // Collects the guards of the body even if the set is empty.
+          // Visit the quantifier's body once, so that its guards are collected even if it ranges over an empty set.
           of(new Scoped(args[0], inner.names()), depth - 1);
           yield evaluated(() -> GuardResult
               .any(reader.choices(use, inner.names(), state).stream().map(way -> of(way, depth - 1)).toList()));

@@ -78,7 +78,7 @@ public final class OutcomeReader {
     if (violation.isPresent()) {
       return Optional.of(violated(violation.get()));
     }
-    // Success overrides errors: TLC expects and recovers from some while it processes temporal properties.
+    // If TLC reports success, ignore its error messages: it recovers from some while processing temporal properties.
     if (messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS)) {
       return Optional.of(new Outcome.Passed());
     }
@@ -129,7 +129,10 @@ public final class OutcomeReader {
         alone.getImpliedTemporals().length, Arrays.asList(alone.getInvNames()));
   }
 
-  /** Returns the index of the first violated formula with this name, else of the first with this name, else -1. */
+  /**
+   * Returns the index of the first violated formula with this name. Falls back to the first formula with this name, and
+   * then to -1.
+   */
   private static int firstOf(String[] names, String name, IntPredicate violated) {
     int byName = -1;
     for (int i = 0; i < names.length; i++) {
@@ -197,8 +200,9 @@ public final class OutcomeReader {
   }
 
   /**
-   * Returns the call stack of the invariant that fails with this error in the last state. TLC repeats the step to get
-   * the stack, but skips the invariants of known states, so it reports no location, or that of another error.
+   * Returns the call stack of the invariant whose evaluation fails with this error in the last state. TLC's own stack
+   * is missing or belongs to another error: TLC obtains it by repeating the step, but then skips the invariants because
+   * it has already seen the state.
    */
   private Optional<String> stackOfInvariant(List<TLCState> states, String error) {
     if (states.size() < 2) {
@@ -232,7 +236,10 @@ public final class OutcomeReader {
     return traces.follow(recorder.states(), violates);
   }
 
-  /** Returns the error trace with its violating state, which TLC omits if a sibling step fails to evaluate. */
+  /**
+   * Returns the error trace including its violating state. TLC omits that state if another step from the same
+   * predecessor fails to evaluate.
+   */
   private List<TLCState> violating(BiPredicate<TLCState, TLCState> violates) {
     List<TLCState> states = new ArrayList<>(recorder.states());
     errorState.get()
@@ -263,7 +270,9 @@ public final class OutcomeReader {
       this.actions = actions;
     }
 
-    /** Returns a finite counterexample; {@code violates} chooses among several possible last steps. */
+    /**
+     * Rebuilds TLC's error trace from real steps of the spec. If several last steps fit, {@code violates} selects one.
+     */
     List<TLCState> follow(List<TLCState> shown, BiPredicate<TLCState, TLCState> violates) {
       List<TLCState> states = new ArrayList<>();
       for (int i = 0; i < shown.size(); i++) {
@@ -288,7 +297,7 @@ public final class OutcomeReader {
       return steps;
     }
 
-    /** Returns the enabled steps, or empty on an evaluation error, which may be the error that the trace shows. */
+    /** Returns the enabled steps, or empty if evaluating them fails, as it may in the trace of an evaluation error. */
     private Optional<List<String>> enabled(TLCState state) {
       try {
         return Optional.of(actions.enabled(state));

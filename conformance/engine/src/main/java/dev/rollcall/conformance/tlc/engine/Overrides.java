@@ -37,7 +37,10 @@ final class Overrides {
   private final ModuleNode root;
   /** Overrides, keyed by the root module's symbol or, for a module-scoped override, by the definition's body. */
   private final IdentityHashMap<SemanticNode, Replacement> replacements = new IdentityHashMap<>();
-  /** The names of operator constants that are applied to a primed argument. Instances keep names by default. */
+  /**
+   * The operator constants that are applied to a primed argument. They are identified by name, because INSTANCE by
+   * default substitutes the symbol of the same name.
+   */
   private final Set<String> actions = new HashSet<>();
 
   sealed interface Replacement {}
@@ -83,7 +86,7 @@ final class Overrides {
     Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).forEach(part -> findActions(part, seen));
   }
 
-  /** Finds a symbol's override. Each of the configuration's lines has a name, any arguments, and a value. */
+  /** Finds a symbol's override. TLC stores each assignment of the configuration as a list: name, arguments, value. */
   private Optional<Replacement> find(SymbolNode node, String prefix, Map<?, ?> names, Vect<?> lines) {
     String name = node.getName().toString();
     if (names != null && names.get(name) instanceof String other) {
@@ -107,8 +110,9 @@ final class Overrides {
   }
 
   /**
-   * Returns the override of a symbol. A constant's override counts only if it depends on the state, or may determine
-   * the next state through its arguments. A proof for all values of the constant covers every other override.
+   * Returns the configuration's override of a symbol. The override of a CONSTANT is ignored, because a proof holds for
+   * all values of the constant. The exceptions are overrides that depend on the state, or that may determine the next
+   * state through their arguments.
    */
   Optional<Replacement> of(SymbolNode node) {
     Replacement replacement = configured(node);
@@ -120,7 +124,7 @@ final class Overrides {
       if (name.other().getArity() != node.getArity()) {
         return Optional.of(new Unsupported(override + ", which has another number of parameters"));
       } else if (ofBody(name.other()) != null) {
-        // TLC handles chained overrides inconsistently: it ignores the second one in only some places.
+        // Reject an override whose replacement is itself overridden: TLC applies the second override inconsistently.
         return Optional.of(new Unsupported(override + ", which is overridden itself"));
       }
     }
@@ -146,13 +150,16 @@ final class Overrides {
     });
   }
 
-  /** Returns the body of a definition and, if it comes from an instance, the bodies within it. */
+  /** Returns the body of a definition, followed by the body inside each INSTANCE substitution that wraps it. */
   private static Stream<ExprNode> bodies(SymbolNode node) {
     return Stream.iterate(node instanceof OpDefNode definition ? definition.getBody() : null, body -> body != null,
         body -> body instanceof SubstInNode instance ? instance.getBody() : null);
   }
 
-  /** Returns whether a node depends on the state once overrides are applied, which the parser's levels ignore. */
+  /**
+   * Returns whether a syntax node depends on the state after the configuration's overrides are applied. The TLA+ level
+   * that the parser computes ignores overrides.
+   */
   private boolean dependsOnState(SemanticNode node, Set<SemanticNode> seen) {
     if (node == null || !seen.add(node)) {
       return false;

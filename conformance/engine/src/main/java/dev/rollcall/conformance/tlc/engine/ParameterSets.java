@@ -34,7 +34,9 @@ final class ParameterSets {
     }
   }
 
-  /** Maps each parameter of an action to its set, unless the set is unknown or differs between call sites. */
+  /**
+   * Maps each action parameter to the set that it ranges over, unless that is unknown or differs between call sites.
+   */
   Map<String, String> of(OpDefNode action) {
     Map<String, String> found = new LinkedHashMap<>();
     if (action != null && action.getParams() != null) {

@@ -8,8 +8,9 @@ public final class QueueThreads {
   private QueueThreads() {}
 
   /**
-   * Ends the queue and waits for its threads, which are in the group of the calling thread. TLC notifies them only
-   * once. A thread that is not waiting at that moment, because it has just started or is writing, would wait forever.
+   * Shuts down TLC's state queue and waits for its I/O threads, which are in the caller's thread group. The shutdown
+   * signal is repeated, because TLC sends it only once: a thread that has just started or is writing would miss it and
+   * wait forever.
    */
   public static void end(IStateQueue queue) {
     queue.finishAll();

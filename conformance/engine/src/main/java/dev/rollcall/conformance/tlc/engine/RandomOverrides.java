@@ -43,7 +43,8 @@ final class RandomOverrides {
     }
     SemanticNode operator = node instanceof OpApplNode use ? use.getOperator()
         : node instanceof OpArgNode argument ? argument.getOp() : null;
-    // Where TLCEval has a class of its own, as in release 1.8.0, it evaluates a constant only once.
+    // If TLC implements TLCEval in a separate class, as release 1.8.0 does, a constant argument of TLCEval is evaluated
+    // only once, and so does not count as random.
     boolean isCached = operator instanceof OpDefNode definition && isStandard(definition, "TLCEval")
         && FastTool.class.getResource("/tlc2/module/TLCEval.class") != null;
     return !isCached && (isRandom(operator, seen)

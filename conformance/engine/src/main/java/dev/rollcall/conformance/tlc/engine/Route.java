@@ -11,12 +11,12 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/** Restricts a search to the behaviours that take a given sequence of steps. A route may revisit a state. */
+/** Restricts TLC's search to the behaviours that take a given sequence of steps, which may revisit a state. */
 final class Route {
   private final ITool tool;
   private final ActionTable actions;
   private final List<String> steps;
-  /** Maps a state's fingerprint to the route's steps from that state. Filled before the search expands any state. */
+  /** Maps a state's fingerprint to the prescribed steps that leave that state. Filled before the search starts. */
   private final Map<Long, Set<String>> exits = new ConcurrentHashMap<>();
 
   Route(ITool tool, ActionTable actions, List<String> steps) {
@@ -25,7 +25,7 @@ final class Route {
     this.steps = steps;
   }
 
-  /** Follows the steps from an initial state, as far as the spec allows them. */
+  /** Follows the prescribed step sequence from an initial state, as far as the spec allows it. */
   void beginAt(TLCState initial) {
     Map<Long, TLCState> reached = Map.of(initial.fingerPrint(), initial);
     for (String step : steps) {

@@ -23,12 +23,12 @@ import tlc2.value.IValue;
 final class RunSets {
   static final String MODULE = "RollcallSets";
   private static final String SET = "RollcallSet";
-  /** The number of lines before the first definition in the wrapper module. */
+  /** The number of lines before the first definition in the generated module that holds the set expressions. */
   private static final int LINES_BEFORE = 2;
 
   private RunSets() {}
 
-  /** Writes the wrapper module and returns its directory. */
+  /** Writes a module that extends the spec with one definition per set expression, and returns its directory. */
   static Path write(TlcRun run, Path scratch) {
     StringBuilder text = new StringBuilder("---- MODULE " + MODULE + " ----\nEXTENDS " + run.rootModule() + "\n");
     for (int i = 0; i < run.sets().size(); i++) {

@@ -149,7 +149,7 @@ final class SearchObserver {
 
     @Override
     public Object addElement(TLCState state, Action tlcAction, TLCState successor) {
-      // TLC calls found(), which clears this flag, only for successors within the constraints.
+      // Assume that a CONSTRAINT excludes the successor state. If none does, TLC calls found(), which clears the flag.
       isExcluded = true;
       isNew = false;
       Object result = tlcWorker.addElement(state, tlcAction, successor);

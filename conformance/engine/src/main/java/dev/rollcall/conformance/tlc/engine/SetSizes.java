@@ -18,7 +18,7 @@ import tlc2.value.impl.Value;
 final class SetSizes {
   private SetSizes() {}
 
-  /** Returns whether both sets contain only the empty function, or both are empty. */
+  /** Returns whether two function sets are trivially equal: both contain only the empty function, or both are empty. */
   static boolean areTriviallyEqual(SetOfFcnsValue one, SetOfFcnsValue other) {
     return (isEmpty(one.domain) && isEmpty(other.domain)) || (isEmpty(one) && isEmpty(other));
   }

@@ -26,7 +26,7 @@ import tlc2.value.impl.Value;
 final class SharedValues {
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Normalizes the parameters of these actions and of all properties. */
+  /** Normalizes (sorts) the parameter values of these actions and of all properties. */
   void normalize(List<Action> actions, ITool tool) {
     Stream<Action> properties = Stream.of(tool.getInvariants(), tool.getImpliedActions(), tool.getImpliedTemporals(),
         tool.getTemporals()).filter(Objects::nonNull).flatMap(Arrays::stream);
@@ -49,7 +49,8 @@ final class SharedValues {
   }
 
   private static void normalize(Value value) {
-    // A set such as SUBSET S may be too large to expand. Normalizing its parts suffices: TLC expands it under a lock.
+    // A set such as SUBSET S may be too large to enumerate. Normalizing its operands is enough for thread safety,
+    // because TLC holds a lock when it enumerates such a set.
     boolean isSafeUnexpanded =
         value instanceof Enumerable && !(value instanceof SetEnumValue || value instanceof SetPredValue);
     try {
@@ -59,7 +60,8 @@ final class SharedValues {
         value.fingerPrint(0);
       }
     } catch (RuntimeException e) {
-      // An infinite or undefined value is never sorted. TLC reports the error if the spec needs the elements.
+      // Ignore an infinite or undefined value: TLC never sorts it, and reports the error if the spec needs its
+      // elements.
       return;
     }
   }

@@ -66,7 +66,8 @@ public final class SpecFiles implements FilenameToStream {
     if (fileName.equals(CONFIGURATION + ".cfg")) {
       return new TLAFile(configuration.toString(), this);
     }
-    // Hide class files, so that overrides come from this run's class loader and link against its copy of TLC.
+    // Do not resolve class files here: Java operator overrides must come from this run's class loader, so that they
+    // link against its copy of TLC.
     for (Path directory : fileName.endsWith(".class") ? List.<Path>of() : directories) {
       Path file = directory.resolve(fileName);
       if (Files.isRegularFile(file)) {

@@ -51,14 +51,15 @@ final class StepEvaluator {
 
   /** Writes the module and its configuration, and returns the run that loads them. */
   TlcRun write(TlcRun run, Path scratch) {
-    // Named instances cannot clash with the definitions of the spec.
+    // Import the standard modules as named instances, so that their definitions cannot clash with the spec's.
     List<String> module = new ArrayList<>(
         List.of("RollcallIntegers == INSTANCE Integers", "RollcallTLC == INSTANCE TLC"));
     try {
       ConfigFile original = ConfigFile.read(run.configFile());
       List<String> config = new ArrayList<>(original.checkingNothing().lines()
           .filter(line -> line.matches("(CONSTANTS?|SPECIFICATION|INIT|NEXT) .*")).toList());
-      // TLC refuses to load an invariant that is false for the constants alone, so those are evaluated by name.
+      // TLC refuses to load an INVARIANT that is constantly false, so leave the invariants out of the configuration and
+      // evaluate their definitions directly.
       original.properties().stream().filter(original::isInvariant).forEach(invariants::add);
       original.properties().stream().filter(name -> !original.isInvariant(name))
           .forEach(name -> config.add("PROPERTY " + name));
@@ -69,7 +70,7 @@ final class StepEvaluator {
       step.constants().forEach((constant, value) -> {
         String name = "RollcallConstant" + module.size();
         module.add(definition(name, constant, value));
-        // M!C stands for the definition C of module M.
+        // The name M!C denotes definition C of module M, and needs TLC's syntax for a module-scoped override.
         config.add("CONSTANT " + (constant.name() + " <- ").replaceFirst("(.*)!(.*)", "$2[$1] ") + name);
       });
       step.states().forEach(state -> state.vars()
@@ -120,7 +121,7 @@ final class StepEvaluator {
     return values.stream().map(this::text).collect(Collectors.joining(", "));
   }
 
-  /** Evaluates all formulas. The tool must have loaded the run that {@link #write} returned. */
+  /** Evaluates all formulas. TLC must have loaded the run that {@link #write} returned. */
   List<Formula> evaluate(FastTool tool) {
     ExprNode[] assumptions = tool.getAssumptions();
     for (ExprNode assumption : assumptions) {

@@ -60,7 +60,7 @@ public final class TlcHooks {
     throw new IllegalStateException("TLC aborted with exit code " + code);
   }
 
-  /** Replaces the {@code Executors} method with a pool whose threads time out, because TLC leaks some pools. */
+  /** Replaces TLC's calls of this {@code Executors} method. Idle threads exit, because TLC leaks some pools. */
   public static ExecutorService newFixedThreadPool(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
@@ -69,7 +69,7 @@ public final class TlcHooks {
     return pool;
   }
 
-  /** Replaces the {@code Executors} method with an executor whose thread times out. */
+  /** Replaces TLC's calls of this {@code Executors} method. The executor's thread exits when it is idle. */
   public static ExecutorService newSingleThreadExecutor() {
     return newFixedThreadPool(1);
   }
@@ -108,7 +108,7 @@ public final class TlcHooks {
     }
   }
 
-  /** Receives each message of TLC's message printer, bypassing its recorder, whose type depends on the version. */
+  /** Receives each message that TLC prints. TLC's own message recorder is bypassed, as its type varies by version. */
   public static void record(Object tlcRecorder, int code, Object[] parameters) {
     recorder.record(code, parameters);
   }
@@ -131,7 +131,7 @@ public final class TlcHooks {
   /** Ignores the stuttering steps that TLC adds, which are not steps of the next-state relation. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, boolean isNew, Visualization how) {}
 
-  /** Ignores stuttering steps in newer TLC versions. */
+  /** The overload that newer TLC versions call for stuttering steps, which are ignored. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, short flags, Visualization how) {}
 
   /** Replaces a worker's successor computation, so that listeners can observe each transition. */
@@ -200,7 +200,10 @@ public final class TlcHooks {
         .anyMatch(formula -> formula.getLevel() == 0 && !formula.eval(null, null, null));
   }
 
-  /** Multiplies disjunct counts. Before release 1.8.0, TLC overflows to 0 and drops the formula as unsatisfiable. */
+  /**
+   * Multiplies the numbers of disjuncts of two temporal formulas, and throws on overflow. Before release 1.8.0, TLC
+   * lets the product overflow to 0 and drops the formula as unsatisfiable.
+   */
   public static int countDisjuncts(int these, int those) {
     if ((long) these * those > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
@@ -210,7 +213,7 @@ public final class TlcHooks {
     return these * those;
   }
 
-  /** Binds a parameter of a temporal formula, and normalizes its value because all workers share it. */
+  /** Binds a parameter of a temporal formula. Normalizes (sorts) the value now, as all TLC workers will share it. */
   public static Context cons(Context context, SymbolNode name, Object value) {
     return shared(context.cons(name, value));
   }

@@ -25,7 +25,7 @@ final class TlcStateHandle implements StateHandle {
   private long fingerprint;
   private boolean hasFingerprint;
 
-  /** @param source the predecessor state, whose converted values are reused if unchanged; may be null */
+  /** @param source the predecessor state, or null; unchanged variables reuse its already converted values */
   TlcStateHandle(TLCState state, TlcStateHandle source, ITool tool, ActionTable actions) {
     this.state = state;
     this.source = source;
@@ -57,7 +57,7 @@ final class TlcStateHandle implements StateHandle {
   public synchronized VariableMap values() {
     if (values == null) {
       values = source == null ? ValueConverter.state(state, actions) : changed(source.values());
-      // Otherwise a retained state would keep all its predecessors in memory.
+      // Drop the reference to the predecessor, or a retained state would keep all its predecessors in memory.
       source = null;
     }
     return values;

@@ -127,7 +127,7 @@ final class TreeReader {
     try {
       return !tool.isValid(formula);
     } catch (RuntimeException e) {
-      // Accept the AXIOM: being beyond TLC's evaluator is the usual reason for writing one.
+      // Accept an AXIOM that TLC cannot evaluate, since that is the usual reason for writing one.
       return false;
     }
   }
@@ -211,7 +211,10 @@ final class TreeReader {
     }
   }
 
-  /** Converts an override's value. One with model values becomes a constant, whose value determines its sets. */
+  /**
+   * Converts an override's value to an expression. A value that contains model values becomes a CONSTANT, so that the
+   * sets of model values can be derived from it.
+   */
   private Expression expression(String name, Value value, Place at) {
     if (!hasModelValues(value)) {
       return value instanceof Value.Set set ? new Apply("$SetEnumerate",
@@ -281,7 +284,10 @@ final class TreeReader {
         at);
   }
 
-  /** Converts an operator argument. Standard operators are wrapped, because their bodies are only placeholders. */
+  /**
+   * Converts an operator that is passed as an argument. An operator of a standard module is wrapped in a lambda,
+   * because its TLA+ body is only a placeholder.
+   */
   private Expression argument(SymbolNode operator, Place at) {
     List<Symbol> params = newParams(operator);
     Expression body = applied(operator, uses(params, at), at);

@@ -111,7 +111,10 @@ final class ValueConverter {
     SET, SEQUENCE, RECORD, FUNCTION
   }
 
-  /** The interning key of a compound value: its parts, compared by identity. All keys precede all results. */
+  /**
+   * The interning key of a compound value: its components, compared by identity. For a function, these are all its
+   * arguments followed by all its results.
+   */
   @SuppressWarnings("EnumOrdinal") // Used only in a hash that is never stored.
   private static final class Parts {
     private final Form form;

@@ -58,7 +58,7 @@ class CanonicalHashTest {
   }
 
   @Test
-  void only_symmetric_transitions_have_the_same_hash() {
+  void two_transitions_have_the_same_hash_only_if_they_are_equal_up_to_symmetry() {
     assertThat(transition(A, A, B)).isEqualTo(transition(B, B, A)).isNotEqualTo(transition(A, B, B))
         .isNotEqualTo(transition(A, A, A));
   }
@@ -72,7 +72,7 @@ class CanonicalHashTest {
   }
 
   @Test
-  void digests_add_with_carry_and_round_trip_through_text() {
+  void graph_digests_are_added_as_128_bit_integers_and_survive_printing_and_parsing() {
     GraphDigest most = new GraphDigest(0, -1);
     assertThat(most.plus(new GraphDigest(0, 1))).isEqualTo(new GraphDigest(1, 0));
     assertThat(GraphDigest.parse(most.toString())).isEqualTo(most).hasToString("0000000000000000ffffffffffffffff");

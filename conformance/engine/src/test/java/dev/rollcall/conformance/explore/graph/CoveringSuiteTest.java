@@ -46,7 +46,7 @@ class CoveringSuiteTest {
   }
 
   @Property(tries = 100)
-  void the_suite_does_not_depend_on_the_order_of_exploration(
+  void the_generated_walks_do_not_depend_on_the_order_in_which_edges_were_added_to_the_graph(
       @ForAll long seed, @ForAll long shuffle) {
     TransitionGraph one = RandomGraphs.graph(seed, 30, 60, 0);
     TransitionGraph other = RandomGraphs.graph(seed, 30, 60, shuffle);
@@ -56,7 +56,7 @@ class CoveringSuiteTest {
   }
 
   @Test
-  void a_ring_is_covered_by_one_walk_that_takes_each_edge_once() {
+  void a_cycle_graph_is_covered_by_one_walk_that_takes_each_edge_once() {
     TransitionGraphBuilder builder = new TransitionGraphBuilder().initial(0);
     for (int state = 0; state < 10; state++) {
       builder.edge(state, (state + 1) % 10, "Next");
@@ -68,7 +68,7 @@ class CoveringSuiteTest {
   }
 
   @Test
-  void a_shared_prefix_is_repeated_once_for_each_leaf() {
+  void covering_a_tree_takes_one_walk_per_leaf_and_each_walk_repeats_the_shared_prefix() {
     TransitionGraphBuilder builder = new TransitionGraphBuilder().initial(0).edge(0, 1, "In");
     for (int leaf = 10; leaf < 15; leaf++) {
       builder.edge(1, leaf, "Out");

@@ -97,7 +97,7 @@ class CoversTest {
   }
 
   @Test
-  void a_proof_covers_a_model_that_differs_only_in_values_fairness_and_unproved_properties() throws IOException {
+  void a_proof_applies_to_a_model_that_differs_only_in_constant_values_or_fairness_or_unproved_properties() throws IOException {
     assertThat(mismatch("General", """
         SPECIFICATION FairSpec
         CONSTANTS Clients = {a, b, c} None = None First = c Teams = {} Sizes = {3} Most = 0 Open = FALSE Label = "z"
@@ -130,13 +130,13 @@ class CoversTest {
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)
-  void a_definition_or_constant_type_that_differs_from_the_proof_is_reported(String old, String forged, String reason)
+  void a_definition_or_constant_type_that_differs_between_a_model_and_its_proof_is_reported(String old, String forged, String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);
   }
 
   @Test
-  void tlc_evaluates_the_assumptions_of_the_proof_that_the_model_lacks() throws IOException {
+  void assumptions_that_only_the_proof_declares_are_evaluated_by_tlc_with_the_constants_of_the_model() throws IOException {
     assertThat(mismatch("Narrow", CONFIG)).isEmpty();
     String small = CONFIG.replace("Most = 2", "Most = 1");
     assertThat(mismatch("Narrow", small).orElseThrow()).contains("module Narrow", "is false for the constants");

@@ -11,9 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CrossCheckBoundTest {
-  /** TLC evaluates the last state again to explain why it was stopped, and fails on this form of action. */
+  /**
+   * When TLC is stopped, it evaluates the last state again to build its error report. That evaluation fails if an
+   * action quantifies over a state variable.
+   */
   @Test
-  void reaching_the_bound_is_not_an_error_when_an_action_quantifies_over_a_variable(@TempDir Path temp)
+  void the_cross_check_stops_cleanly_at_its_limit_if_an_action_quantifies_over_a_state_variable(@TempDir Path temp)
       throws IOException {
     Path module = Files.writeString(temp.resolve("Grow.tla"), """
         ---- MODULE Grow ----

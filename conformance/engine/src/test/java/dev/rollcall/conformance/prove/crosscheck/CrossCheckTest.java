@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Most proofs here are forged: they claim everything, as a prover with a wrong translation would. */
+/** Most tests use a fake proof result that marks every property as proved, to simulate an unsound translation. */
 class CrossCheckTest {
   private static final Manifest.Proof ENTRY = new Manifest.Proof("Count", "Count", "Count.cfg", ModelSet.QUICK);
   private static final Proof FORGED = new Proof(List.of(),
@@ -62,7 +62,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void the_cross_check_of_an_infinite_model_stops_exactly_at_the_bound() throws IOException {
+  void the_tlc_cross_check_of_an_infinite_model_stops_exactly_at_the_transition_limit() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x < 100", SAFE);
     Proof proof = CrossCheck.of(FORGED, run, 100);
     assertThat(proof.holds()).isTrue();
@@ -72,14 +72,14 @@ class CrossCheckTest {
   }
 
   @Test
-  void initial_states_count_towards_the_bound_of_the_cross_check() throws IOException {
+  void initial_states_count_towards_the_transition_limit_of_the_tlc_cross_check() throws IOException {
     CrossCheck check = CrossChecker.run(run("Init == x \\in 0..999999\nNext == x' = x\nSafe == x < 200", SAFE), 100);
     assertThat(check.result()).isEqualTo(Result.BOUNDED);
     assertThat(check.states()).isEqualTo(100);
   }
 
   @Test
-  void an_error_in_the_last_step_before_the_bound_fails_the_cross_check() throws IOException {
+  void an_error_in_the_last_step_before_the_transition_limit_fails_the_tlc_cross_check() throws IOException {
     assertThat(CrossChecker.run(run(COUNTER + "Safe == Assert(x < 99, \"high\")", SAFE), 100).failed()).isTrue();
   }
 

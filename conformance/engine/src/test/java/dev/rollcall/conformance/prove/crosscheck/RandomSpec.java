@@ -110,7 +110,8 @@ final class RandomSpec {
     text.append("J(j) == INSTANCE Lib WITH v <- j, ").append(substitutes()).append('\n');
     for (Name name : DEFINITIONS) {
       names.add(new Name("I!" + name.text, name.params, name.kind));
-      // Skips overridden definitions: TLC passes the instance's argument to the override, and fails.
+      // Do not call an overridden definition through a parameterized INSTANCE: TLC would pass the instance's argument
+      // to the overriding definition too, and fail.
       if (overrides.indexOf(name.text + " <- [Lib]") < 0) {
         names.add(new Name("J(n + 1)!" + name.text, name.params, name.kind));
       }
@@ -175,7 +176,7 @@ final class RandomSpec {
     return ways[random.nextInt(ways.length)].get();
   }
 
-  /** Generates text with the given name in scope. */
+  /** Generates TLA+ text that may refer to the given name, which is in scope only during this call. */
   private String with(Name name, Supplier<String> text) {
     names.add(name);
     String written = text.get();
@@ -183,7 +184,7 @@ final class RandomSpec {
     return written;
   }
 
-  /** Fills a format string with a new bound name, and with text generated in that name's scope. */
+  /** Formats a TLA+ binding construct from a new variable name and a generated body that may use the variable. */
   private String binding(String format, Kind kind, Function<String, String> text) {
     String name = "e" + ++bound;
     return format.formatted(name, with(new Name(name, kind), () -> text.apply(name)));
@@ -303,7 +304,7 @@ final class RandomSpec {
     return either(() -> nested(depth), () -> of(Kind.LINKS, depth) + one(" \\cup ", " \\ ") + of(Kind.LINKS, depth));
   }
 
-  /** Generates two nested binders whose value depends on whether their variables are equal. */
+  /** Generates two nested set comprehensions whose body depends on whether their bound variables are equal. */
   private String nested(int depth) {
     return binding("UNION {%2$s : %1$s \\in " + escaped(Kind.NODES, depth - 1) + "}", Kind.NODE,
         p -> binding("UNION {%2$s : %1$s \\in " + one("Nodes", escaped(Kind.NODES, depth - 1)) + "}", Kind.NODE, q -> {
@@ -315,7 +316,10 @@ final class RandomSpec {
         }));
   }
 
-  /** Generates a function from nodes to integers. One form binds the old value in a LET around an inner EXCEPT. */
+  /**
+   * Generates a function from nodes to integers. One variant saves the old value of an EXCEPT in a LET, and uses it
+   * inside a nested EXCEPT.
+   */
   private String counts(int depth) {
     return either(
         () -> binding("[%s \\in Nodes |-> %s]", Kind.NODE, p -> of(Kind.NUMBER, depth)),

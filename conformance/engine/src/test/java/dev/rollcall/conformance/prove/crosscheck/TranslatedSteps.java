@@ -126,12 +126,15 @@ public final class TranslatedSteps {
     return result;
   }
 
-  /** Returns TLC's name for a step. TLC treats the next-state relation of an instance as a single action. */
+  /** Returns TLC's action name for a step. TLC treats a next-state relation from an INSTANCE as a single action. */
   private String action(Step step) {
     return actions.size() == 1 ? actions.get(0) : step.name();
   }
 
-  /** Checks that the encoding allows TLC's steps, until all branches are covered or the sample limit is reached. */
+  /**
+   * Checks that the Z3 encoding allows the steps that TLC took for an action. Sampling continues until each branch of
+   * the action has matched a step, or the sample limit is reached.
+   */
   private void findEach(TranslationCheck check, String action, List<Sample> all, Result result) {
     List<Step> untaken =
         new ArrayList<>(check.encoding.steps.stream().filter(step -> action(step).equals(action)).toList());

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps of the prover's encoding are those that TLC takes. */
+/** Tests that the prover's Z3 encoding of a spec allows the same steps as TLC. */
 class TranslatedStepsTest {
   private static final Path SPECS = Path.of("src/test/resources");
   private static final long SEED = Long.getLong("seed", 1);
@@ -19,7 +19,7 @@ class TranslatedStepsTest {
   @TempDir
   Path directory;
 
-  /** @param types the type invariant of the variables, which the module lacks */
+  /** @param types a TLA+ type invariant to add, because the module does not define one */
   private Result compare(String folder, String module, String types, String constants) throws IOException {
     Path root = directory.resolve("Typed.tla");
     Files.writeString(root, "---- MODULE Typed ----\nEXTENDS " + module + "\nTypes ==\n" + types + "====\n");

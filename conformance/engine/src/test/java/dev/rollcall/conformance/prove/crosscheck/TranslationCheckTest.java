@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A wrong translation is simulated by the right translation of another module. */
+/** The tests simulate a faulty Z3 translation by translating a different module from the one that TLC runs. */
 class TranslationCheckTest {
   private static final Manifest.Proof ENTRY = new Manifest.Proof("Count", "Count", "Count.cfg", ModelSet.QUICK);
   private static final String MODULE = """
@@ -80,12 +80,12 @@ class TranslationCheckTest {
   }
 
   @Test
-  void a_state_with_a_value_of_the_wrong_type_is_reported_as_excluded() {
+  void the_translation_check_reports_a_tlc_state_that_the_encoding_excludes_because_of_its_type() {
     assertThat(check(MODULE, Value.of("None"), Value.of(0)).dropped()).startsWith("a reachable state");
   }
 
   @Test
-  void an_undecided_sample_is_not_counted_as_checked() {
+  void a_sampled_tlc_step_that_the_translation_check_cannot_decide_is_not_counted_as_checked() {
     assertThat(check(MODULE, Value.of(40), Value.of(0))).isEqualTo(new Translation(2, 0, ""));
     assertThat(check(MODULE, Value.of(40), new Value.Unserializable("Nat"))).isEqualTo(new Translation(1, 1, ""));
     Value large = Value.setOf(LongStream.range(0, 1000).mapToObj(Value::of).toList());
@@ -105,9 +105,12 @@ class TranslationCheckTest {
         .translation()).isEqualTo(new Translation(1, 2, ""));
   }
 
-  /** TLC runs the correct module, while a mutated one is translated. Only one of the 41 steps is a Reset. */
+  /**
+   * TLC runs the correct module, while the prover translates a copy in which the action Reset is never enabled. The
+   * sampling must find that action, although it accounts for only one of the model's 41 steps.
+   */
   @Test
-  void an_action_missing_from_the_translation_fails_the_proof_although_no_property_is_violated() {
+  void a_proof_fails_if_its_z3_translation_omits_an_action_even_though_no_property_is_violated() {
     Proof claimed = new Proof(List.of(), List.of(new Property("Safe", Status.PROVED, "")), List.of(), 1, 0);
     Spec wrong = Tlc.read(run(MODULE.replace("x = Max", "x > Max")));
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The proofs here are forged: they claim Safe for any constants, as a prover with a wrong translation would. */
+/** The tests use a fake proof of the invariant Safe for all constant values, to simulate an unsound translation. */
 class VariationsTest {
   private static final Manifest.Proof ENTRY = new Manifest.Proof("Join", "Join", "Join.cfg", ModelSet.QUICK);
   private static final Proof FORGED =
@@ -66,7 +66,7 @@ class VariationsTest {
       Cardinality(up) < 3 Alike == IF Cardinality(Nodes) = 2 THEN Permutations(Nodes) ELSE Assert(FALSE, "two") \
           ; Nodes = {n1, n2} C = C SYMMETRY Alike ; Nodes = {n1, n2, n3}
       """)
-  void a_violation_with_neighbouring_constants_fails_the_proof(String safe, String config, String instance)
+  void a_proof_fails_if_tlc_finds_a_violation_with_constant_values_close_to_the_configured_ones(String safe, String config, String instance)
       throws IOException {
     Proof proof = check("Safe == " + safe, config);
 
@@ -85,7 +85,7 @@ class VariationsTest {
       up = up /\\ C >= 0 Rest == 1 - Cardinality(Nodes) ; Nodes = {n1} C <- Rest ; a natural number
       \\A n \\in up : <<1, 1>>[n] = 1                   ; Nodes = {1, 2} C = C   ; TLC reports an error
       """)
-  void constants_that_the_proof_does_not_cover_are_skipped_with_the_reason(String safe, String config, String reason)
+  void the_cross_check_skips_constant_values_that_the_proof_does_not_cover_and_reports_why(String safe, String config, String reason)
       throws IOException {
     Proof proof = check("Safe == " + safe, config);
 
@@ -95,7 +95,7 @@ class VariationsTest {
   }
 
   @Test
-  void the_counterexample_has_the_constants_and_steps_of_the_failing_variation() throws IOException {
+  void a_counterexample_found_with_changed_constant_values_reports_those_values_and_its_steps() throws IOException {
     CrossCheck check = check("Safe == Cardinality(up) < 3", "Nodes = {n1, n2} C = C").crossCheck();
 
     assertThat(check.write(ENTRY, temp).orElseThrow()).contains("violated after 3 steps", "counterexample: ");
@@ -109,7 +109,7 @@ class VariationsTest {
   }
 
   @Test
-  void the_output_of_a_proof_lists_the_constant_variations_that_were_checked() throws IOException {
+  void the_proof_output_lists_the_other_constant_values_that_tlc_checked() throws IOException {
     TlcRun run = run("Safe == up \\subseteq Nodes", "Nodes = {n1, n2} C = C");
 
     assertThat(Proofs.prove(run, 1, (done, all) -> {}).crossCheck().details()).containsExactly(

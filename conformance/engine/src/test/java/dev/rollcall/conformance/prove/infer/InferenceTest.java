@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The search for lemmas, on small modules. */
 class InferenceTest {
   private static final Duration AMPLE = Duration.ofHours(1);
-  /** A baton is at the desk, on its way to a runner, or with a runner. */
+  /** A token-passing spec: the token (a baton) is at a central desk, in transit to a runner, or held by a runner. */
   private static final String BATON = """
       CONSTANT Runners
       VARIABLES atDesk, sent, holds
@@ -60,14 +60,14 @@ class InferenceTest {
   }
 
   @Test
-  void the_simplest_mutually_dependent_lemmas_are_found_regardless_of_the_configuration() throws IOException {
+  void inference_finds_the_same_simplest_mutually_inductive_lemmas_for_different_constant_values() throws IOException {
     List<String> lemmas = verifiedLemmas(BATON, RUNNERS);
     assertThat(lemmas).containsExactly(
         "Lemma1 == atDesk => sent = {}",
         "Lemma2 == \\A r \\in Runners : atDesk => ~holds[r]",
         "Lemma3 == \\A r \\in Runners : holds[r] => sent = {}",
         "Lemma4 == \\A r, s \\in Runners : r \\in sent /\\ s \\in sent => r = s");
-    // With one runner, many more candidates hold in all reachable states.
+    // The result is the same with one runner, although far more candidate lemmas are then invariant than with two.
     assertThat(infer(BATON, "CONSTANT Runners = {r1}").definitions()).isEqualTo(lemmas);
   }
 
@@ -78,7 +78,7 @@ class InferenceTest {
   }
 
   @Test
-  void a_lemma_expresses_an_existential_quantifier_through_an_operator_of_the_module() throws IOException {
+  void an_inferred_lemma_can_call_an_operator_of_the_spec_that_contains_an_existential_quantifier() throws IOException {
     assertThat(verifiedLemmas(
         """
             CONSTANTS Users, Signers
@@ -159,7 +159,7 @@ class InferenceTest {
   }
 
   @Test
-  void no_lemmas_are_found_for_a_property_that_is_false_for_other_constants() throws IOException {
+  void no_lemmas_are_found_for_a_property_that_holds_for_the_configured_constants_but_not_in_general() throws IOException {
     Inference inference = infer(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), "CONSTANT Runners = {r1}");
     assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
     assertThat(inference.holds()).isFalse();

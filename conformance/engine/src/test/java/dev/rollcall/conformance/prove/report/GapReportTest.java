@@ -53,7 +53,7 @@ class GapReportTest {
   }
 
   @Test
-  void a_state_that_tlc_has_not_evaluated_is_not_labelled_as_initial() throws IOException {
+  void the_report_does_not_label_a_counterexample_state_as_initial_if_tlc_has_not_evaluated_it() throws IOException {
     assertThat(write("Init", List.of(BEFORE)))
         .startsWith(
             "Lock is not proved: in an initial state, Safe may not hold (LockProperties.tla, line 33)\nthe state:")

@@ -70,7 +70,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void tlc_uses_the_counterexample_values_for_operator_and_overridden_constants() throws IOException {
+  void tlc_checks_a_counterexample_with_the_values_that_z3_chose_for_operator_and_overridden_constants() throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, NodeOf(_), Cost(_, _), Step
         ASSUME \\A n \\in Nodes : NodeOf(n) \\in Nodes
@@ -102,7 +102,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_violating_step_written_inline_in_next_is_confirmed_and_named_next() throws IOException {
+  void a_violating_step_without_an_action_name_is_confirmed_and_named_after_the_next_state_relation() throws IOException {
     assertThat(gap(Verdict.CONFIRMED, """
         VARIABLE x
         Type == x \\in Int
@@ -114,7 +114,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_that_violates_an_invariant_left_to_tlc_is_spurious() throws IOException {
+  void a_counterexample_is_spurious_if_it_violates_an_invariant_that_only_tlc_checks() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         VARIABLES x, y
         Type == x \\in Nat /\\ y \\in Nat
@@ -127,7 +127,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_with_a_false_untranslatable_guard_is_spurious() throws IOException {
+  void a_counterexample_is_spurious_if_tlc_finds_that_a_guard_which_z3_could_not_translate_is_false() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         VARIABLE x
         Type == x \\in Int
@@ -151,7 +151,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_in_which_one_choose_expression_has_two_values_is_spurious() throws IOException {
+  void a_counterexample_is_spurious_if_it_gives_two_different_values_to_the_same_choose_expression() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         CONSTANT Nodes
         VARIABLE x
@@ -164,7 +164,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_that_assigns_a_different_choose_value_than_tlc_is_spurious() throws IOException {
+  void a_counterexample_is_spurious_if_z3_and_tlc_pick_different_values_for_a_choose_expression() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         VARIABLES x, y
         Type == x \\in Int /\\ y \\in Int
@@ -221,7 +221,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_keeps_large_integers_in_sets_and_functions() throws IOException {
+  void a_counterexample_read_from_z3_includes_the_large_integers_in_its_sets_and_functions() throws IOException {
     Gap gap = gap(Verdict.CONFIRMED, """
         CONSTANT N
         ASSUME N = 12
@@ -236,7 +236,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_with_unions_nested_sets_and_untyped_variables_is_confirmed() throws IOException {
+  void tlc_confirms_a_counterexample_with_mixed_types_and_nested_sets_and_a_variable_of_undeclared_type() throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, Quorums, None
         ASSUME Quorums \\subseteq SUBSET Nodes

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A false law would rarely show in a proof, because the prover drops a claim that has a small counterexample before it
- * tries most laws. So the laws are checked directly.
+ * Tests the cardinality axioms directly. Tests of proofs would rarely expose an unsound axiom, because the prover gives
+ * up on a formula with a small counterexample before it uses most of the axioms.
  */
 class SetSortTest {
   @Test
-  void every_cardinality_law_holds_for_all_subsets_of_three_elements() {
+  void every_cardinality_axiom_holds_for_all_subsets_of_a_set_of_three_elements() {
     try (Context z3 = Solvers.context()) {
       Logic logic = new Logic(z3, Map.of(), Map.of("Nodes", List.of("n1", "n2", "n3")));
       List<Term> nodes = logic.elements(logic.atoms("Nodes")).orElseThrow();

@@ -17,7 +17,7 @@ class SolversTest {
   private static List<Integer> identifiers(boolean collects) throws InterruptedException {
     try (Context z3 = Solvers.context()) {
       List<Integer> first = IntStream.range(0, 1000).mapToObj(i -> z3.mkInt(i).getId()).toList();
-      // The second collection ends only after the references of the first are queued.
+      // Run the garbage collector twice: once the second round ends, all references cleared by the first are enqueued.
       for (int i = 0; collects && i < 2; i++) {
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
         PhantomReference<Object> marker = new PhantomReference<>(new Object(), queue);
@@ -29,7 +29,7 @@ class SolversTest {
   }
 
   @Test
-  void a_garbage_collection_does_not_change_the_identifiers_of_later_expressions() throws InterruptedException {
+  void java_garbage_collection_does_not_affect_the_ids_that_z3_assigns_to_new_expressions() throws InterruptedException {
     assertThat(identifiers(true)).isEqualTo(identifiers(false));
   }
 

@@ -177,7 +177,7 @@ class ExpressionsTest {
     return steps;
   }
 
-  /** A solver that holds the constants and states of a step, but not the expression's value. */
+  /** A Z3 solver that is given the constants and states of a TLC step, but not TLC's value of the tested expression. */
   private static final class Translation {
     private final Evaluated step;
     private final Translator translator;
@@ -217,7 +217,10 @@ class ExpressionsTest {
       return logic.scoped(() -> compare(expression, text, value));
     }
 
-    /** Compares using the laws of finite sets. They are incomplete, so only a contradiction with TLC is an error. */
+    /**
+     * Compares the translated expression with TLC's value, using the finite-set axioms. The axioms are incomplete, so
+     * failing to prove equality is not an error; only proving a difference is.
+     */
     private Verdict withLaws(BoolExpr isSame, String text, Value value) {
       List<BoolExpr> facts = logic.subsets
           .facts(Stream.concat(Stream.of(solver.getAssertions()), Stream.of(isSame)).toList(), SetSort.Laws.SUMS);

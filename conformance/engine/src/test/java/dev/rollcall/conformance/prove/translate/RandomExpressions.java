@@ -17,7 +17,7 @@ final class RandomExpressions {
   private sealed interface Kind {
     enum Basic implements Kind {
       BOOL, NUMBER, NODE, WORD,
-      /** A number or None. */
+      /** The type of an expression whose value is an integer or the model value None. */
       MAYBE
     }
 
@@ -27,7 +27,7 @@ final class RandomExpressions {
 
     record Pair(Kind first, Kind second) implements Kind {}
 
-    /** A record with the fields {@code at} and {@code ok}. */
+    /** The type of generated TLA+ records, whose two fields are named {@code at} and {@code ok}. */
     record Entry() implements Kind {}
   }
 
@@ -102,7 +102,7 @@ final class RandomExpressions {
         : "[" + of(ENTRY, depth - 1) + " EXCEPT !.at = @ - " + of(NUMBER, depth - 1) + "]";
   }
 
-  /** Generates text with a new bound name of the given type in scope. */
+  /** Generates TLA+ text that may refer to a new bound variable of the given type. */
   private String with(Kind kind, Scoped scoped) {
     Name name = new Name("e_" + ++bound, kind);
     names.add(name);
@@ -185,7 +185,7 @@ final class RandomExpressions {
         () -> "Twice(LAMBDA " + with(NUMBER, name -> name + " : " + of(NUMBER, depth)) + ", " + of(NUMBER, depth) + ")",
         () -> {
           String arg = of(NUMBER, depth);
-          // An expression that is substituted for a module's variable must not be primed.
+          // Use the parameterized INSTANCE only for an unprimed argument, because the argument replaces a variable.
           return arg.contains("'") ? "Double(" + arg + ")" : "Of(" + arg + ")!" + one(List.of("Sum", "Local", "Next1"));
         });
   }
