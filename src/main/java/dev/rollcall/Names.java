@@ -1,6 +1,6 @@
 package dev.rollcall;
 
-/** Checks names that become part of store keys, which is why few characters are allowed. */
+/** Validates names. They become part of store keys, so the character set is restricted. */
 final class Names {
   private static final int MAX_LENGTH = 128;
 

@@ -16,9 +16,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted set of nodes in one array. It takes four bytes a node, or twelve with incarnations; a tree takes forty. Each
- * member keeps the whole view, so with ten thousand members this set is most of a member's memory. Immutable; subsets
- * share the array.
+ * A sorted set of nodes, stored in one array. It uses 4 bytes per node, or 12 with incarnations; a tree would use 40.
+ * Size matters because each member keeps the whole view: with 10,000 members, this set takes most of a member's memory.
+ * Immutable; subsets share the array.
  */
 final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
   static final NodeSet EMPTY = new NodeSet(new NodeId[0], 0, 0, new long[0]);
@@ -56,7 +56,7 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
     return kept == 0 ? EMPTY : new NodeSet(kept == sorted.length ? sorted : Arrays.copyOf(sorted, kept), 0, kept);
   }
 
-  /** Returns a set of these nodes that knows their incarnations. */
+  /** Returns a set that stores these nodes with their incarnations. */
   static NodeSet of(Collection<NodeId> nodes, ToLongFunction<NodeId> incarnation) {
     NodeSet set = of(nodes);
     long[] incarnations = new long[set.to];
@@ -127,7 +127,7 @@ final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
     }
   }
 
-  /** Returns the nodes of both sets whose incarnations differ. Takes linear time. */
+  /** Returns the nodes that are in both sets, but with different incarnations. Takes linear time. */
   NodeSet restartedSince(NodeSet other) {
     if (incarnations == null || other.incarnations == null) {
       return EMPTY;

@@ -62,7 +62,7 @@ class ElectorateTest {
   }
 
   @Test
-  void a_joining_or_voted_out_node_counts_itself_towards_a_quorum_but_other_nodes_do_not_count_it() {
+  void a_node_that_is_joining_or_voted_out_counts_only_towards_its_own_quorum() {
     Electorate electorate = electorate(3, 1);
     assertThat(electorate.council(JOINER)).containsExactly(JOINER, node(0), node(1));
     assertThat(electorate.council(node(0))).containsExactly(node(0), node(1));
@@ -72,7 +72,7 @@ class ElectorateTest {
   }
 
   @Test
-  void a_joining_node_alone_is_a_quorum_if_no_active_node_is_alive() {
+  void a_joining_node_forms_a_quorum_by_itself_if_no_active_node_is_alive() {
     assertThat(electorate(0, 0).isQuorum(JOINER, n -> false)).isTrue();
     assertThat(electorate(1, 1).isQuorum(JOINER, n -> false)).isTrue();
   }
@@ -135,10 +135,7 @@ class ElectorateTest {
         .toList();
   }
 
-  /**
-   * Returns the voting state of a cluster of Active nodes, in which node 0 has cast a failure vote against each of the
-   * last {@code doomed} nodes.
-   */
+  /** Builds the voting state of a cluster of Active nodes. Node 0 has voted out the last {@code doomed} nodes. */
   private static Electorate electorate(int active, int doomed) {
     SortedMap<NodeId, SortedSet<NodeId>> suspicions = new TreeMap<>();
     nodes(active - doomed, active).forEach(target -> suspicions.put(target, new TreeSet<>(Set.of(node(0)))));

@@ -33,7 +33,7 @@ class MemberSettingsTest {
   }
 
   @Test
-  void the_drain_timeout_forget_after_and_refresh_interval_settings_have_no_upper_limit() {
+  void the_drain_timeout_and_the_refresh_interval_and_the_delay_before_forgetting_a_node_have_no_maximum() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     UnaryOperator<MemberSettings> all =
         s -> s.withDrainTimeout(endless).withForgetAfter(endless).withRefreshInterval(endless);

@@ -55,7 +55,7 @@ class NodeStateTest {
   }
 
   @Test
-  void each_node_state_defines_whether_the_node_may_vote_is_a_cluster_member_and_is_alive() {
+  void the_node_state_determines_voting_rights_and_membership_and_whether_the_node_is_alive() {
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isVoter)).containsExactly(JOINING, ACTIVE);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isMember)).containsExactly(ACTIVE, LEAVING);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isAlive)).containsExactly(JOINING, ACTIVE, LEAVING);

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how long each watched heartbeat has been unchanged, on the observer's own monotonic clock. A gap in polling
- * restarts the measurement, so time in which the observer did not poll never counts. Immutable.
+ * Tracks how long each monitored heartbeat has been unchanged, on the observer's own monotonic clock. A gap in polling
+ * restarts the measurement, so unobserved time never counts. Immutable.
  *
- * <p>A node's timeout exceeds its lease duration on any clock, so a heartbeat that stayed unchanged for the timeout
- * belongs to an expired lease. TLA+: {@code silent}.
+ * <p>A node's timeout exceeds its lease duration on any clock. So if its heartbeat stays unchanged for the whole
+ * timeout, its lease has expired. TLA+: {@code silent}.
  */
 public final class HeartbeatHistory {
   /** The empty history, for a process that is not polling heartbeats. */
@@ -39,14 +39,14 @@ public final class HeartbeatHistory {
   }
 
   /**
-   * Returns this history updated with the heartbeats that a poll has read.
+   * Returns this history updated with the heartbeats from one poll.
    *
-   * <p>The time for which a heartbeat is unchanged is measured conservatively. It starts at the end of the first poll
-   * that saw the heartbeat, which may have been written during that poll. It ends at the start of the latest poll, when
-   * the heartbeat was certainly still there.
+   * <p>A heartbeat's age is measured conservatively. The interval starts at the end of the first poll that saw the
+   * heartbeat, because the write may have happened during that poll. The interval ends at the start of the latest poll,
+   * when the heartbeat was certainly still unchanged.
    *
-   * @param beganNanos the process's monotonic clock, read before the store was read
-   * @param endedNanos the same clock, read after the store was read
+   * @param beganNanos the process's monotonic time before the store was read
+   * @param endedNanos the process's monotonic time after the store was read
    * @param gap the maximum time between polls; a longer pause restarts all measurements
    */
   public HeartbeatHistory poll(long beganNanos, long endedNanos, Duration gap,

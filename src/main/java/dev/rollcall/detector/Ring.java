@@ -7,9 +7,9 @@ import java.util.NavigableSet;
 import java.util.Set;
 
 /**
- * Selects the nodes whose heartbeats a member monitors: a fixed number of those that follow it on the ring of node ids.
- * Nodes that need no further failure vote from the member are not counted, so monitoring gradually advances through any
- * number of consecutive dead nodes. Stateless.
+ * Selects the nodes that a member monitors: a fixed number of its successors on the ring of node ids. A node stops
+ * counting towards that number once it needs no further failure vote from the member. Monitoring therefore advances
+ * through any run of dead nodes. Stateless.
  *
  * <p>TLA+: not modelled; in the spec, a node may monitor every other node.
  */
@@ -17,16 +17,16 @@ public final class Ring {
   private Ring() {}
 
   /**
-   * Returns the nodes whose heartbeats {@code self} monitors, in ring order: the next {@code count} nodes that still
-   * need its failure vote, plus the nodes along the way that it already suspects. A suspected node stays monitored
-   * until it is marked Failed or sends another heartbeat.
+   * Returns the nodes that {@code self} monitors, in ring order. These are the next {@code count} nodes that still need
+   * its failure vote, plus any suspected nodes along the way. A suspected node stays monitored until it is marked
+   * Failed or sends another heartbeat.
    *
-   * <p>Suspected nodes are not counted, because {@code self} has already voted against them. Otherwise two survivors,
-   * each followed on the ring by many dead nodes, would monitor disjoint nodes forever, and no dead node would get a
+   * <p>Suspected nodes do not count towards the limit, because {@code self} has already voted against them. If they
+   * counted, two survivors could each monitor a different run of dead nodes forever, and no dead node would get a
    * second vote.
    *
-   * @param alive the nodes that send heartbeats: all of them, or enough of those after {@code self} to reach the count
-   * @param doomed the nodes with enough votes to be marked Failed, which are not counted either
+   * @param alive the nodes that send heartbeats; a subset suffices if it has enough successors of {@code self}
+   * @param doomed the nodes with enough votes to be marked Failed; they do not count towards the limit either
    * @param suspected the nodes against which {@code self} has a valid vote
    */
   public static List<NodeId> watched(

@@ -34,10 +34,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks the entries of a cluster, each in one transaction with everything that it depends on. Normal leftovers are not
- * defects: suspicions that no longer count, receipts and arrival counts of nodes that left, actors that are due to
- * move, elections whose leader is gone, and counters of departed processes that have no actors or elections. Not
- * thread-safe; valid for as long as its transaction.
+ * Checks a cluster's stored entries. An entry and its dependencies are read in one transaction. Not thread-safe; scoped
+ * to that transaction.
+ *
+ * <p>Normal operation leaves some stale data, which is not a defect: stale failure votes, receipts and notification
+ * counters of departed nodes, actors that await migration, elections with a departed leader, and unused load counters
+ * of departed processes.
  */
 final class EntryCheck {
   /** The maximum number of actors or elections counted per host. A longer scan might outlast its transaction. */
@@ -46,8 +48,8 @@ final class EntryCheck {
   private static final int COUNT_BATCH_SIZE = 10_000;
 
   /**
-   * The kinds of keys that may be removed if malformed. No release can rely on such a key, because members scan all
-   * keys of these kinds and report the malformed ones.
+   * Malformed keys of these kinds are safe to remove. Members scan these key ranges and report every malformed key, so
+   * no Rollcall version can use such a key for valid data.
    */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
       StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
@@ -67,7 +69,9 @@ final class EntryCheck {
     this.elections = new Placements(reads, keys.elections());
   }
 
-  /** Returns the keys to prefetch for checking this entry. The list may be incomplete, and may include absent keys. */
+  /**
+   * Returns the keys to prefetch before checking this entry. The list is a hint: it may omit keys or name absent ones.
+   */
   static List<Bytes> related(Keys cluster, KeyValue entry) {
     Optional<StoredKey> stored = StoredKey.of(cluster, entry.key());
     if (stored.isEmpty()) {
@@ -98,7 +102,7 @@ final class EntryCheck {
     }
   }
 
-  /** Returns the defects of the entry, and of missing keys that the entry needs. */
+  /** Returns the entry's defects. Also returns a defect for each required key that is missing. */
   List<Defect> defects(KeyValue entry) {
     Optional<StoredKey> stored = StoredKey.of(keys, entry.key());
     if (stored.isEmpty()) {
@@ -108,8 +112,8 @@ final class EntryCheck {
     try {
       keyCheck.run();
     } catch (DamagedValueException e) {
-      // Report only damage to this entry. A damaged entry that it depends on is reported separately, and must be
-      // repaired before this entry can be checked.
+      // Report only damage to this entry. A damaged dependency is reported separately, and this entry cannot be checked
+      // until the dependency is repaired.
       if (e.key().equals(entry.key())) {
         keyCheck.damaged(e.problem());
       }
@@ -141,7 +145,7 @@ final class EntryCheck {
     }
   }
 
-  /** The check of one entry, and its findings so far. */
+  /** Checks one entry and collects its defects. */
   private final class KeyCheck {
     private final KeyValue entry;
     private final StoredKey key;
@@ -314,7 +318,7 @@ final class EntryCheck {
       return !registry.isActive(key.host()) && count(keys.actors().placed(key.host())).equals(OptionalLong.of(0));
     }
 
-    /** Reports a defect if an incarnation number is not yet assigned, because a new process could get it later. */
+    /** Reports an unassigned incarnation number as a defect, because a new process could get that number later. */
     private void checkAssigned(String what, long incarnation) {
       if (incarnation > registry.incarnation()) {
         report(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "

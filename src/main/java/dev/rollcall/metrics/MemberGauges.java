@@ -21,10 +21,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The gauges of one node in one registry, evaluated on demand. Booleans are reported as 1 and 0.
+ * The gauges of one node in one meter registry, evaluated on demand. Booleans are reported as 1 and 0.
  *
- * <p>A registry has one gauge for each name and tags. So if a process starts a new member of a node before it closes
- * the old one, both share the gauges, which show the member that was started last.
+ * <p>A registry identifies a gauge by its name and tags. Two open members with the same node id therefore share their
+ * gauges, which report the newer member.
  */
 final class MemberGauges {
   /**
@@ -71,7 +71,8 @@ final class MemberGauges {
   }
 
   /**
-   * Switches the gauges back to the previous running member with the same node id, or removes them if there is none.
+   * Stops reporting this member. The gauges fall back to another open member with the same node id, or else are
+   * removed.
    */
   static void hide(MeterRegistry registry, Tags tags, ClusterMember member) {
     synchronized (SHOWN) {

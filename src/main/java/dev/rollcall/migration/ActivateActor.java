@@ -12,7 +12,7 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process starts to run an actor that has no host or is already placed on this process. Idempotent.
+ * A process activates an actor. The actor must have no host, or already be placed on this process. Idempotent.
  *
  * <p>TLA+: {@code ActivateActor}.
  */

@@ -41,7 +41,7 @@ public final class ActorAttempt extends Attempt {
     this.epoch = epoch;
   }
 
-  /** Makes this attempt read and write membership state and placements through the given transaction's accessors. */
+  /** Binds this attempt to the membership state and the placements of one transaction. */
   void bind(WritableRegistry registry, WritablePlacements ofStep) {
     bind(registry);
     placements = ofStep;

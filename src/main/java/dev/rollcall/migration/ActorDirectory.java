@@ -53,8 +53,7 @@ public final class ActorDirectory {
   }
 
   /**
-   * Like {@link #locate(Collection, Consumer)}, but omits actors that their host has released for migration or has not
-   * yet activated.
+   * Like {@link #locate(Collection, Consumer)}, but omits actors that await activation or were released for migration.
    */
   public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
@@ -113,9 +112,9 @@ public final class ActorDirectory {
   }
 
   /**
-   * Returns the loads of the given nodes, omitting those that are not eligible as rebalancing targets.
+   * Returns the loads of the given nodes, omitting nodes that are not eligible as rebalancing targets.
    *
-   * @param onHeldBack called if a node is omitted only temporarily, until it starts actors successfully
+   * @param onHeldBack called if a node is temporarily ineligible because its actors are starting or failing to start
    * @param damage called for each damaged key, which is skipped
    */
   public SortedMap<NodeId, NodeLoad> loads(

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies a process of actors that were moved to it, by watching one key per node. A watch may be lost, so the process
- * should also poll periodically. Not thread-safe; its results are.
+ * Notifies a process of incoming actors by watching its node's notification key. A watch may be lost, so the process
+ * should also poll periodically. Not thread-safe, but poll results may be shared between threads.
  *
  * <p>TLA+: none. Safety does not depend on watches; {@code ActivateActor} may happen at any time.
  */
@@ -43,20 +43,20 @@ public final class Arrivals implements AutoCloseable {
     this(context, Damage::raise);
   }
 
-  /** @param damage called for each malformed key in the list of actors that were moved to this process */
+  /** @param damage called for each malformed key in this process's list of incoming actors */
   public Arrivals(NodeContext context, Consumer<DamagedValueException> damage) {
     this.context = context;
     this.damage = damage;
   }
 
   /**
-   * Reads the actors that were moved to this process and await activation, and sets a watch for further ones. If a poll
-   * returns {@code limit} actors, there may be more already: poll again after the last one.
+   * Reads this process's incoming actors, which await activation, and sets a watch for new ones. If the result has
+   * {@code limit} actors, poll again for the next page.
    *
-   * @param incarnation the incarnation of the process that polls
+   * @param incarnation the incarnation of the polling process
    * @param after return only actors after this one; null for all
    * @param limit the maximum number of actors to read, at least 1
-   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; nothing is watched then
+   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; no watch is set
    * @throws DamagedValueException if a value cannot be read, and no damage handler was given
    */
   public Seen poll(long incarnation, @Nullable ActorId after, int limit) {
@@ -80,9 +80,10 @@ public final class Arrivals implements AutoCloseable {
   }
 
   /**
-   * After a failed activation, checks that an actor listed as moved to this process is really placed here. Thread-safe.
+   * Checks that an incoming actor is really placed on this process. Called after a failed activation. Thread-safe.
    *
-   * @throws DamagedValueException if the actor is listed but not placed here, or if its placement cannot be read
+   * @throws DamagedValueException if the actor is listed as incoming but is not placed here, or if its placement cannot
+   *     be read
    */
   public static void requirePlacedHere(NodeContext context, long incarnation, ActorId actor) {
     ActorHost host = new ActorHost(context.self(), incarnation);

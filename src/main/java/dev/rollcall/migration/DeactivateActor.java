@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A process clears the host of an actor that it has stopped. It must stop the actor first, because another process may
- * run the actor as soon as the transaction commits. Idempotent: the action succeeds if the placement was already
- * vacated in the same epoch, even if it has since been deleted.
+ * A process removes itself as the host of an actor. It must stop the actor first, because another process may run the
+ * actor as soon as the transaction commits. Idempotent: a retry for the same epoch succeeds, even if the placement has
+ * since been deleted.
  *
  * <p>TLA+: {@code DeactivateActor}.
  */
@@ -26,8 +26,8 @@ public final class DeactivateActor extends ActorAction {
   }
 
   /**
-   * @param step the granularity to which deactivation times are rounded up. The time is part of an index key, so
-   *     rounding lets a frequently released lock or election reuse one key
+   * @param step deactivation times are rounded up to a multiple of this duration. The time is part of an index key, so
+   *     rounding lets a busy lock or election reuse one key
    */
   public DeactivateActor(Duration step) {
     super("DeactivateActor",
@@ -55,7 +55,7 @@ public final class DeactivateActor extends ActorAction {
   }
 
   /**
-   * A Leaving node may not deactivate its actors, because only actors that still have a host are migrated. TLA+:
+   * A Leaving node may not deactivate its actors: they would have no host, and so would never be migrated. TLA+:
    * {@code Holds}.
    */
   private static boolean isOrWasPlacedHere(ActorAttempt attempt) {

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Removes the load counters of departed processes that have no actors, so that counters do not accumulate. Stateless.
+ * Deletes a departed process's load counter once the process has no actors. Otherwise the counters would accumulate.
+ * Stateless.
  *
  * <p>TLA+: none; the counters are not modelled.
  */
@@ -21,7 +22,7 @@ public final class DepartedHosts {
   private DepartedHosts() {}
 
   /**
-   * Removes one batch of counters of departed processes without actors.
+   * Deletes one batch of load counters. A counter is deleted if its process has departed and has no actors.
    *
    * @param damage called for each damaged key, which is skipped
    * @return the departed processes that still have actors

@@ -30,27 +30,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of actors that are due for migration, and the data for choosing their new nodes. Read in one conflict-free
- * transaction that skips damaged entries. Immutable.
+ * A batch of actors that await migration, with the node loads needed to choose their new hosts. The batch is read in
+ * one conflict-free transaction, which skips damaged entries. Immutable.
  *
- * @param candidates the actors by host, then by id; actors that could not be started come last
- * @param damaged other actors of the batch, which cannot be moved until their keys are repaired
- * @param isLast whether this is the last batch in that order
- * @param count how many actors are due in total
- * @param loads the eligible hosts whose load is known; empty if no actor is due
+ * @param candidates the actors, sorted by host and then by id. An actor comes last if it failed to start
+ * @param damaged the actors that cannot be moved until their keys are repaired
+ * @param isLast whether this is the last batch
+ * @param count the total number of actors that await migration
+ * @param loads the known loads of the eligible hosts; empty if no actor awaits migration
  * @param emptied departed processes that have no actors left
  */
 public record DueActors(
     List<MigrationCandidate> candidates, List<MigrationCandidate> damaged, boolean isLast, long count,
     SortedMap<NodeId, NodeLoad> loads, List<ActorHost> emptied) {
-  /** Sorts actors that failed to start last, because their migration may be delayed by a backoff. */
+  /** An actor sorts last if it failed to start, because a backoff may delay its migration. */
   private static final Comparator<ActorHost> HOSTS =
       Comparator.comparing(ActorHost::isReleased).thenComparing(Comparator.naturalOrder());
 
   static final Comparator<MigrationCandidate> ORDER =
       Comparator.comparing(MigrationCandidate::from, HOSTS).thenComparing(MigrationCandidate::actor);
 
-  /** The result if no actor is placed anywhere, in which case node records need not be read. */
+  /** The result when no actor has a host. Returning it early avoids reading the node records. */
   private static final DueActors NOTHING = new DueActors(List.of(), List.of(), true, 0, new TreeMap<>(), List.of());
 
   public DueActors {
@@ -141,7 +141,7 @@ public record DueActors(
     return gone;
   }
 
-  /** Returns the moves chosen by a placement strategy, except those whose target node is not in {@code loads}. */
+  /** Returns the placement strategy's moves, but only those to nodes in {@code loads}. */
   public static SortedMap<ActorId, NodeId> moves(
       List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads, Map<ActorId, NodeId> chosen) {
     SortedMap<ActorId, NodeId> moves = new TreeMap<>();
@@ -159,7 +159,7 @@ public record DueActors(
     return candidates.size() + damaged.size();
   }
 
-  /** Returns whether there are no actors to migrate and no load counters of departed processes to delete. */
+  /** Returns whether there is nothing to do: no actor to migrate, and no unused load counter to delete. */
   public boolean isNone() {
     return read() == 0 && emptied.isEmpty();
   }
@@ -169,7 +169,7 @@ public record DueActors(
         .max(ORDER).orElseThrow();
   }
 
-  /** Lists for prefetching the ranges that {@link #candidates} will read if the load counters are accurate. */
+  /** Lists the ranges to prefetch for {@link #candidates}. Uses the load counters to predict them. */
   private static void declareCandidates(Placements placements, SortedMap<ActorHost, Long> gone,
       @Nullable MigrationCandidate after, int batch, ReadSet reads) {
     long found = 0;
@@ -182,7 +182,7 @@ public record DueActors(
     }
   }
 
-  /** @param emptied collects the departed processes that turn out to have no actors despite a nonzero load counter */
+  /** @param emptied collects departed processes that have a nonzero load counter but no actors */
   private static List<MigrationCandidate> candidates(
       Placements placements, SortedMap<ActorHost, Long> gone, @Nullable MigrationCandidate after, int batch,
       List<ActorHost> emptied) {
@@ -202,13 +202,12 @@ public record DueActors(
   }
 
   /**
-   * Tracks actors that are indexed under a departed process but cannot be migrated, because their placement is damaged
-   * or names another process. Unless skipped, one such actor would block its whole batch. Each is checked again
-   * whenever it is read. Not thread-safe.
+   * Tracks actors that migration must skip, because each would block its whole batch. The index lists such an actor
+   * under a departed process, but its placement is damaged or names another process. Every read of the actor rechecks
+   * its placement. Not thread-safe.
    */
   static final class Damaged {
     private final NodeContext context;
-    /** Called for each damaged entry, whenever it is read. */
     private final Consumer<DamagedValueException> damage;
     private final Map<MigrationCandidate, String> problems = new TreeMap<>(ORDER);
 
@@ -229,7 +228,7 @@ public record DueActors(
       }
     }
 
-    /** Reads the placements of all candidates, and returns whether any is damaged. */
+    /** Reads the placements of the given actors, and returns whether any placement is damaged. */
     boolean find(Collection<MigrationCandidate> candidates) {
       try (Transaction transaction = context.begin()) {
         Placements placements = new Placements(transaction.snapshot(), context.keys());

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Atomically deletes the placements of actors without a host. It also raises the epoch floor (the highest epoch of any
- * deleted placement), so an actor that is activated again gets an epoch above all its earlier ones.
- * {@link VacantActors} decides when to run this action, which is safe at any time. Idempotent.
+ * Atomically deletes the placements of actors that have no host. It also raises the epoch floor, which is the highest
+ * epoch of any deleted placement. New placements start above the floor, so a reactivated actor never reuses an epoch.
+ * The action is idempotent and safe at any time; {@link VacantActors} decides when to run it.
  *
  * <p>TLA+: {@code ForgetActors}.
  */
@@ -26,8 +26,8 @@ public final class ForgetActors extends ActorAction {
   }
 
   /**
-   * @param actors at least 1 and at most {@value MigrateActors#MAX_ACTORS}
-   * @throws IllegalArgumentException if there are none or too many
+   * @param actors at least 1 and at most {@value MigrateActors#MAX_ACTORS} actors
+   * @throws IllegalArgumentException if the number of actors is out of range
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Collection<ActorId> actors) {
     Map<ActorId, NodeId> targets = new TreeMap<>();

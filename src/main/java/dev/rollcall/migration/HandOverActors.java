@@ -25,8 +25,8 @@ public final class HandOverActors extends ActorAction {
   /**
    * Attempts the handover once. Epochs are not checked, so the process must not reactivate the actors during the call.
    *
-   * @param moves at least 1 and at most {@value MigrateActors#MAX_ACTORS} actors, each with its target node
-   * @throws IllegalArgumentException if there are none or too many
+   * @param moves the target node of each actor, for 1 to {@value MigrateActors#MAX_ACTORS} actors
+   * @throws IllegalArgumentException if the number of actors is out of range
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
     return attempt(context, process, moves, 0);

@@ -21,11 +21,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of actors that a process must hand over, and the data for choosing their new nodes. Read in one conflict-free
- * transaction. Immutable.
+ * A batch of actors to hand over, with the node loads needed to choose their new hosts. The batch is read in one
+ * conflict-free transaction. Immutable.
  *
  * @param candidates the actors, in order
- * @param loads the other eligible hosts whose load is known
+ * @param loads the known loads of the other eligible hosts
  */
 public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
   public HandoverBatch {
@@ -75,7 +75,7 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
     return candidates.get(candidates.size() - 1).actor();
   }
 
-  /** Returns the moves chosen by a placement strategy, except those whose target node may not receive actors. */
+  /** Returns the placement strategy's moves, but only those to eligible hosts. */
   public Map<ActorId, NodeId> moves(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

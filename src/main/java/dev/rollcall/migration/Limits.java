@@ -18,12 +18,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The maximum number of actors per node, as set by a {@link PlacementStrategy}. A strategy decides on loads that may be
- * stale, so the transaction that writes its choice checks the limits again. Immutable.
+ * The maximum number of actors per node, as set by a {@link PlacementStrategy}. A strategy may see stale loads, so the
+ * placement transaction checks the limits again. Immutable.
  *
- * <p>TLA+: none; a limit only refuses steps that the specification allows.
+ * <p>TLA+: none; limits only restrict the behaviours of the specification.
  *
- * @param maxActors the limit of each node that has one
+ * @param maxActors the limit per node; unlimited nodes are absent
  */
 public record Limits(Map<NodeId, Long> maxActors) {
   public static final Limits NONE = new Limits(Map.of());
@@ -48,8 +48,8 @@ public record Limits(Map<NodeId, Long> maxActors) {
   }
 
   /**
-   * Drops the actor assignments that come after their target node has reached its actor limit. Otherwise the whole
-   * batch would be refused on every retry.
+   * Drops the assignments that would exceed a node's actor limit. Otherwise the whole batch would be refused on every
+   * retry.
    */
   public Map<ActorId, NodeId> fit(
       List<MigrationCandidate> candidates, Collection<NodeLoad> nodes, Map<ActorId, NodeId> chosen) {

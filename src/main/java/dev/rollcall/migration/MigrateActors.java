@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * The primary atomically moves actors from departed hosts to members. Each target node is notified through
- * {@link Arrivals} and performs {@link ActivateActor}. This action gives the primary no right to run an actor, so after
- * an unknown commit outcome it can safely reread the placements and plan again.
+ * {@link Arrivals} and performs {@link ActivateActor}. After an unknown commit outcome, the primary rereads the
+ * placements and plans again. This is safe because the action itself does not let the primary run any actor.
  *
  * <p>TLA+: {@code MigrateActors}.
  */
@@ -32,8 +32,8 @@ public final class MigrateActors extends ActorAction {
   }
 
   /**
-   * @param moves at least 1 and at most {@value #MAX_ACTORS} actors, each with its target node
-   * @throws IllegalArgumentException if there are none or too many
+   * @param moves the target node of each actor, for 1 to {@value #MAX_ACTORS} actors
+   * @throws IllegalArgumentException if the number of actors is out of range
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
     return attempt(context, process, moves, 0);
@@ -52,10 +52,7 @@ public final class MigrateActors extends ActorAction {
     attempt.move();
   }
 
-  /**
-   * Need not check that the process is its node's current incarnation, because a superseded process is also removed
-   * from the primary record.
-   */
+  /** No separate check for a superseded process is needed: the primary record never names such a process. */
   private static boolean isHolderInOwnTerm(ActorAttempt attempt) {
     ProcessState process = attempt.process();
     return process.believesPrimary()

@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 /**
  * The result of one step of the migration queue. Immutable.
  *
- * @param results one result for each actor of the batch, in the order in which they were read
- * @param left how many actors are still due, as far as known; empty if the store could not be read
- * @param refusal why nothing was moved, if something should have been. After {@code CONFLICT} and {@code NOT_DUE} the
- *     next step may succeed. After {@code NOT_PRIMARY} another process has to migrate
+ * @param results one result per actor of the batch, in read order
+ * @param left the estimated number of actors that still await migration; empty if the store could not be read
+ * @param refusal why the batch was refused, if it was. After {@code CONFLICT} or {@code NOT_DUE}, the next step may
+ *     succeed. After {@code NOT_PRIMARY}, another process must take over the migration
  */
 public record MigrationProgress(List<MigrationResult> results, OptionalLong left, Optional<Refusal> refusal) {
   public MigrationProgress {

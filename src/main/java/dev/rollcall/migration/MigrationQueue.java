@@ -27,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves actors away from departed processes, in batches. {@link #read} finds a batch, the caller asks a
- * {@link PlacementStrategy} for new nodes, and {@link #move} moves the actors. All state is in the store: a primary may
- * stop at any point, and its successor continues. So a step may be repeated or skipped. Two processes that both believe
- * they are primary may take the same step; the store lets only one of them move an actor. Not thread-safe, and starts
- * nothing by itself.
+ * {@link PlacementStrategy} for new nodes, and {@link #move} moves the actors. Not thread-safe; does nothing in the
+ * background.
+ *
+ * <p>All state is in the store, so steps can safely be repeated or skipped, and a new primary can resume at any point.
+ * If an old and a new primary try to move the same actor, only one succeeds.
  *
  * <p>TLA+: none; each batch is a {@code MigrateActors}.
  */
@@ -44,17 +45,15 @@ public final class MigrationQueue {
   private final Consumer<DamagedValueException> damage;
   private final DueActors.Damaged damaged;
 
-  /**
-   * The actor after which the next read starts, to skip actors that could not be placed; null to read from the start.
-   */
+  /** A cursor for skipping unplaceable actors. The next read starts after it, or at the beginning if it is null. */
   private @Nullable MigrationCandidate after;
 
   /**
-   * @param context the context of the process that migrates while it is primary
+   * @param context the context of this process, which migrates actors while it is primary
    * @param batch the maximum number of actors to move at once, from 1 to {@link MigrateActors#MAX_ACTORS}
-   * @param damage called each time for damaged keys that are skipped. The queue continues without them, and the results
-   *     name their actors
-   * @throws IllegalArgumentException if the batch size is out of this range
+   * @param damage called whenever a damaged key is skipped. Migration continues, and its results list the affected
+   *     actors
+   * @throws IllegalArgumentException if the batch size is out of range
    */
   public MigrationQueue(
       NodeContext context, MigrateActors action, int batch, Consumer<DamagedValueException> damage) {
@@ -72,7 +71,9 @@ public final class MigrationQueue {
     return read(true);
   }
 
-  /** @param expectsActors whether to prefetch all node records; otherwise they cost an extra round trip if needed */
+  /**
+   * @param expectsActors whether to prefetch all node records, which saves a round trip if there are actors to migrate
+   */
   public DueActors read(boolean expectsActors) {
     DueActors due = DueActors.read(after, batch, damaged, expectsActors);
     if (due.read() == 0 && after != null) {
@@ -93,10 +94,10 @@ public final class MigrationQueue {
   /**
    * Moves a batch in one transaction. On a conflict nothing is moved, and the caller should read again.
    *
-   * @param process the process that is primary
+   * @param process the state of the primary
    * @param due the result of the last {@link #read}
    * @param chosen the target node of each actor to move; ineligible targets are ignored
-   * @throws DamagedValueException if a value cannot be read that is not the placement of a single actor
+   * @throws DamagedValueException if a value other than an actor's placement is damaged
    */
   public MigrationProgress move(ProcessState process, DueActors due, Map<ActorId, NodeId> chosen) {
     return move(process, due, chosen, Limits.NONE);
@@ -157,13 +158,12 @@ public final class MigrationQueue {
   }
 
   /**
-   * The outcome of migrating a batch. An unknown commit outcome is resolved by rereading the placements: an actor
-   * counts as moved if any transaction has advanced it to the new epoch, or if its placement has since been deleted.
-   * Immutable.
+   * The outcome of migrating a batch. After an unknown commit outcome, the placements are reread. An actor then counts
+   * as moved if its placement has reached the new epoch, through any transaction, or has been deleted. Immutable.
    *
    * @param moved the new placements of the moved actors
-   * @param refusal why no actor was moved; empty if at least one was
-   * @param reason a human-readable explanation of why the other actors were not moved
+   * @param refusal why no actor was moved; empty if any actor was moved
+   * @param reason a human-readable explanation for the actors that were not moved
    */
   private record BatchOutcome(Map<ActorId, Placement> moved, Optional<Refusal> refusal, String reason) {
     static final BatchOutcome NOTHING = new BatchOutcome(Map.of(), Optional.empty(), "there was nothing to move");

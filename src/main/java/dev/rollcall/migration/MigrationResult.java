@@ -3,7 +3,7 @@ package dev.rollcall.migration;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.Placement;
 
-/** The outcome for one actor that had to move. Immutable. */
+/** The migration outcome for one actor. Immutable. */
 public sealed interface MigrationResult {
 
   MigrationCandidate candidate();

@@ -11,9 +11,9 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process assigns an actor without a host to a member, possibly itself. That member is notified through
- * {@link Arrivals} and performs {@link ActivateActor}. This action gives the assigning process no right to run the
- * actor, so it needs no lease. After an unknown commit outcome, read the placement again.
+ * A process assigns an unhosted actor to a member, possibly to itself. That member is notified through {@link Arrivals}
+ * and performs {@link ActivateActor}. The assignment needs no lease, because it does not let the process run the actor.
+ * After an unknown commit outcome, read the placement again.
  *
  * <p>TLA+: {@code PlaceActor}.
  */

@@ -23,12 +23,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A batch of actors that should be running, and the data for choosing nodes for those without a host. Read in one
- * conflict-free transaction. Immutable.
+ * A batch of actors that should be running, with the node loads needed to place the unhosted ones. The batch is read in
+ * one conflict-free transaction. Immutable.
  *
- * @param placements the placements of all these actors, without damaged ones
- * @param candidates the actors without a host, in order
- * @param loads the eligible hosts whose load is known; empty if no actor needs a node
+ * @param placements the actors' placements, except damaged ones
+ * @param candidates the actors that have no host, in order
+ * @param loads the known loads of the eligible hosts; empty if no actor needs a host
  */
 public record PlacementBatch(
     SortedMap<ActorId, PlacementRecord> placements, List<MigrationCandidate> candidates,
@@ -76,7 +76,7 @@ public record PlacementBatch(
     }
   }
 
-  /** Returns the assignments chosen by a placement strategy, except those to nodes that may not receive actors. */
+  /** Returns the placement strategy's assignments, but only those to eligible hosts. */
   public Map<ActorId, NodeId> targets(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

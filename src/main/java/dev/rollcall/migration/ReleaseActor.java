@@ -9,9 +9,9 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import java.util.Map;
 
 /**
- * A process that cannot run an actor, and has stopped it, releases it for migration. The actor is placed on a reserved
- * incarnation that no process has, so it is migrated like the actors of a departed process. Idempotent: the action
- * succeeds if the actor was already released in the same epoch.
+ * A process releases an actor for migration because it cannot run the actor. It must stop the actor first. The
+ * placement gets a reserved incarnation number, so the actor is migrated as if its host had departed. Idempotent: a
+ * retry for the same epoch succeeds.
  *
  * <p>TLA+: {@code ReleaseActor}.
  */

@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches actor or election steps into one transaction. Each step has its own guards and outcome and sees the effects
- * of earlier steps, so the transaction is a sequence of specification actions. Not thread-safe; used for one attempt.
+ * Batches actor or election steps into one transaction. Each step has its own guards and outcome, and sees the effects
+ * of earlier steps. The transaction is therefore equivalent to a sequence of TLA+ actions. Not thread-safe; used for
+ * one attempt.
  */
 public final class StepGroup {
   private static final int MAX_STEPS = 500;
@@ -37,10 +38,10 @@ public final class StepGroup {
   private final List<QueueVisit> visits = new ArrayList<>(0);
 
   /**
-   * An action and its arguments, which {@link ActorAttempt} describes.
+   * An action and its arguments; see {@link ActorAttempt}.
    *
-   * @param otherwise the fallback action after {@link Refusal#PLACED_ELSEWHERE}, or null
-   * @param visit the access to an election's wait queue, which may reject the step; null for actors
+   * @param otherwise the action to try if the first is refused with {@link Refusal#PLACED_ELSEWHERE}, or null
+   * @param visit the operation on the election's wait queue, which may reject the step; null for actors
    */
   public record Step(ActorAction action, Map<ActorId, NodeId> targets, long epoch, @Nullable ActorAction otherwise,
       @Nullable QueueVisit visit) {
@@ -56,8 +57,8 @@ public final class StepGroup {
   /**
    * The result of one step.
    *
-   * @param thrown the step's exception, or null. If it is due to damaged data, the outcome is a refusal; after any
-   *     other exception, the outcome is unknown
+   * @param thrown the step's exception, or null. Damaged data makes the outcome a refusal. Any other exception makes
+   *     the outcome unknown
    */
   public record Result(ActorOutcome outcome, @Nullable Throwable thrown) {}
 
@@ -72,8 +73,8 @@ public final class StepGroup {
   }
 
   /**
-   * Returns the maximum number of steps per transaction: 1 if the journal is enabled, because a transaction can write
-   * only one journal event.
+   * Returns the maximum number of steps per transaction. With the journal enabled the maximum is 1, because a
+   * transaction can write only one journal event.
    */
   public static int capacity(NodeContext context) {
     return context.journal() == Journal.OFF ? MAX_STEPS : 1;
@@ -82,9 +83,9 @@ public final class StepGroup {
   /**
    * Tries each step once, and never throws.
    *
-   * @param steps at most {@link #capacity}
-   * @return the results in step order, or empty if a group of several steps hit a conflict or damaged data. Nothing was
-   *     written then, and the caller retries the {@link #halves} to isolate the cause
+   * @param steps at most {@link #capacity} steps
+   * @return the results in step order. Empty if a multi-step batch hit a conflict or damaged data, and so wrote
+   *     nothing. The caller then retries the batch in {@link #halves} to isolate the cause
    */
   public static Optional<List<Result>> perform(NodeContext context, ProcessState process, List<Step> steps) {
     if (steps.isEmpty()) {
@@ -146,8 +147,8 @@ public final class StepGroup {
     boolean isUnknown = commit.filter(CommitOutcome.Unknown.class::isInstance).isPresent();
     List<ActorOutcome> outcomes = new ArrayList<>(tries.size());
     for (StepAttempt each : tries) {
-      // A step's refusal is reliable only if the batch committed. Otherwise it may be due to stale reads, or to an
-      // earlier step of the batch that never took effect.
+      // Trust a step's refusal only if the batch committed. Otherwise the step may have seen stale data, or the
+      // uncommitted writes of an earlier step.
       Refusal refusal = isCommitted || (isUnknown && each.refusal == null) ? each.refusal
           : commit.isPresent() ? Refusal.CONFLICT : Refusal.STORE_UNAVAILABLE;
       if (each.isAdmitted) {

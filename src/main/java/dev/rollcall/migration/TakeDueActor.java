@@ -14,8 +14,9 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A candidate takes over an election whose leader has departed, or has enough failure votes and thus an expired lease.
- * Only for elections. After an unknown outcome, try {@link ActivateActor} first to learn whether the process leads.
+ * A candidate takes over leadership of an election. The old leader must have departed, or enough failure votes must
+ * prove that its lease has expired. This action does not apply to actors. After an unknown commit outcome, try
+ * {@link ActivateActor} first to learn whether the takeover succeeded.
  *
  * <p>TLA+: {@code TakeDueActor}.
  */

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Deletes, in batches, the placements of actors that have had no host for a long time, so that they do not accumulate.
- * The vacancy time comes from the last host's wall clock; a wrong clock only makes the deletion earlier or later. As
- * thread-safe as its store.
+ * Deletes an actor's placement once the actor has had no host for a long time, so that placements do not accumulate.
+ * Deletes in batches. The period starts at a timestamp from the last host's wall clock; clock skew only makes the
+ * deletion earlier or later. Thread-safe if the store is.
  *
  * <p>TLA+: none; each batch is a {@code ForgetActors}.
  */
@@ -36,11 +36,11 @@ public final class VacantActors {
   }
 
   /**
-   * Deletes the next batch of placements of actors without a host. A later call retries failed deletions.
+   * Deletes the placements of the next batch of unhosted actors. A later call retries failed deletions.
    *
-   * @param after how long ago an actor must have lost its host. Activating and deactivating the actor in the meantime
-   *     does not necessarily restart this period
-   * @return whether to call again at once, because there may be more placements to delete
+   * @param after the minimum time since an actor lost its host. A temporary reactivation does not always restart this
+   *     period
+   * @return true if more placements may need deleting, so the caller should call again at once
    */
   public boolean forget(ProcessState process, Duration after) {
     long now = context.wallClock().millis();
@@ -61,8 +61,8 @@ public final class VacantActors {
         return false;
       }
       if (outcome instanceof ActorOutcome.Refused) {
-        // The batch was refused. Actors whose placement is unchanged stay in the cleanup index for a retry. A
-        // reactivated actor can be dropped, because its next deactivation indexes it again.
+        // The deletion was refused, so keep unchanged actors in the cleanup index for a retry. Reactivated actors may
+        // leave the index, because their next deactivation adds them again.
         vacated.values().removeAll(unchanged(placements, vacant));
       }
     }

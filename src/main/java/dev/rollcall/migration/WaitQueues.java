@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One transaction's view of the wait queues. Queues are advisory, so reads add no conflicts. Not thread-safe. */
 public final class WaitQueues {
-  /** The number of entries read from the front of a queue, which makes the cost independent of the queue's length. */
+  /** Only this many entries are read from the front of a queue, so the cost does not grow with its length. */
   static final int FRONT = 16;
   private static final int CLEANUP_BATCH = 1_000;
 
@@ -51,8 +51,8 @@ public final class WaitQueues {
   private record Front(List<Waiter> waiters, boolean isFull) {}
 
   /**
-   * Prefetches, in one round trip, the keys that are known only once the placements and queue heads have been read. The
-   * caller must already have fetched those placements and queue heads.
+   * The caller must already have fetched the placements and queue heads. This constructor prefetches the keys that
+   * depend on them, in one round trip.
    */
   WaitQueues(NodeContext context, ProcessState process, Transaction transaction, List<QueueVisit> visits) {
     this.context = context;
@@ -86,10 +86,10 @@ public final class WaitQueues {
   }
 
   /**
-   * Removes one batch of queue entries or wake-up notifications of departed processes. Normal queue operations remove
-   * most such entries sooner.
+   * Cleans up after departed processes: deletes one batch of their queue entries or wake-up notifications. Normal queue
+   * operations delete most of these sooner.
    *
-   * @return the part of the key range that remains to be scanned; empty if there is none
+   * @return the key range still to be scanned; empty if the scan is complete
    */
   public static Optional<KeyRange> removeEnded(NodeContext context, KeyRange range) {
     try (Transaction transaction = context.begin()) {

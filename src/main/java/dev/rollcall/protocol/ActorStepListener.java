@@ -3,7 +3,7 @@ package dev.rollcall.protocol;
 import dev.rollcall.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** Is notified of each attempted actor or election action, on the attempting thread. Must not block or throw. */
+/** A listener for attempted actor and election actions. It runs on the action's thread, and must not block or throw. */
 @FunctionalInterface
 public interface ActorStepListener {
   ActorStepListener NONE = (action, refusal, isKnown, actors, beganNanos) -> {};

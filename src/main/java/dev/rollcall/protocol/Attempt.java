@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of an action: the data that its guards may read and its effect may change. Not thread-safe. An instance
- * is used for one transaction, or for a speculative transaction and its retry.
+ * The data that an action's guards and effect may access during one attempt. An instance serves one transaction, or a
+ * speculative transaction and its retry. Not thread-safe.
  */
 public class Attempt {
   private final NodeContext context;
@@ -27,12 +27,12 @@ public class Attempt {
   Refusal refusal;
   /** The state of the process if the transaction is committed. */
   ProcessState after;
-  /** The receipt (a token that proves the commit) that the transaction writes, or null if the action needs none. */
+  /** The token that the transaction writes as proof of its commit, or null if the action needs no proof. */
   @Nullable
   Receipt receipt;
 
   /**
-   * Reads the clocks before the transaction begins, so that a lease never outlasts what other nodes assume.
+   * Reads the clocks before the transaction begins, so that a lease expires no later than other nodes expect.
    *
    * @param target the action's target node, or null if the action takes no target
    */
@@ -44,7 +44,7 @@ public class Attempt {
     this.now = context.reading();
   }
 
-  /** Makes this attempt read and write all membership state through the given transaction's accessor. */
+  /** Binds this attempt to the membership state of one transaction. */
   protected final void bind(WritableRegistry ofTransaction) {
     registry = ofTransaction;
   }
@@ -84,8 +84,8 @@ public class Attempt {
   }
 
   /**
-   * Returns whether the node's record belongs to this process: the incarnations match, and no clone of the process
-   * (from a VM snapshot, for example) has overwritten its heartbeat. TLA+: {@code Owns}.
+   * Returns whether this process owns the node's record. The incarnations must match, and the stored heartbeat must not
+   * come from a clone of the process, such as a VM snapshot. TLA+: {@code Owns}.
    */
   final boolean ownsRecord() {
     return hasIncarnation() && process.mayHaveSent(registry().heartbeat(self()));
@@ -112,7 +112,7 @@ public class Attempt {
     return electorate().mayStay(self(), context.reachability()::reaches);
   }
 
-  /** Clears the primary in the store, and returns the process without the primary role. */
+  /** Clears the stored primary record, and returns the process state without the primary role. */
   final ProcessState resign() {
     registry().putPrimary(registry().primary().vacated());
     return process.withoutPrimaryRole();
@@ -124,8 +124,8 @@ public class Attempt {
   }
 
   /**
-   * Increments the node's heartbeat counter, which invalidates the failure votes against the node. Also deletes those
-   * votes if the node's lease has expired; while the lease is valid, there can be none. TLA+: {@code Renew}.
+   * Increments the node's heartbeat counter, which invalidates the failure votes against the node. If the node's lease
+   * has expired, also deletes those votes. A node with a valid lease has no votes to delete. TLA+: {@code Renew}.
    *
    * @return the process state with its new lease
    */

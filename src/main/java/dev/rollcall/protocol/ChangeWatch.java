@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Detects a new view or primary soon after its commit, by watching both keys in the store. The caller must also poll
- * periodically, because a watch may be lost or fire spuriously. No change can be reverted unnoticed, because view
- * numbers and terms only increase.
+ * Detects a new view or primary promptly by watching their keys in the store. The caller must also poll periodically,
+ * because a watch may be lost or fire spuriously. There is no ABA problem, because view numbers and terms only
+ * increase.
  *
- * <p>There are at most two watches at a time; each poll replaces those of the previous poll. Not thread-safe; its
- * results are.
+ * <p>Each poll replaces the previous watches, so at most two are pending. Not thread-safe, but poll results may be
+ * shared between threads.
  *
  * <p>TLA+: none. Safety does not depend on watches; {@code SyncViews} may happen at any time.
  */
@@ -88,8 +88,7 @@ public final class ChangeWatch implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the first of the watches fires or fails. A cancelled watch also completes it,
-   * but does not count as a failure.
+   * Returns a future that completes when any watch fires or fails. Cancelling a watch completes the future normally.
    */
   public static CompletableFuture<Void> firstOf(List<CompletableFuture<Void>> watches) {
     CompletableFuture<Void> first = new CompletableFuture<>();

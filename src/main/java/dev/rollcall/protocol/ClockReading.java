@@ -3,8 +3,9 @@ package dev.rollcall.protocol;
 /**
  * The clocks of a process at one instant. They are never compared with the clocks of another process. Immutable.
  *
- * @param nanos the monotonic clock. It is read first, so that after a suspension between the two readings the wall
- *     clock is ahead
- * @param wallMillis the wall clock, in milliseconds since the epoch; it may jump, and can only shorten a lease
+ * @param nanos the monotonic clock. It is read first, so a machine suspension between the two readings puts the wall
+ *     clock ahead
+ * @param wallMillis the wall clock, in milliseconds since 1970. A jump in this clock can shorten a lease, but never
+ *     extend it
  */
 public record ClockReading(long nanos, long wallMillis) {}

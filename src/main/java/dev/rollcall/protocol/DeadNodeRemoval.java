@@ -11,9 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a permanently dead node by taking the steps of a restarted process, without joining: {@link TakeOver} once
- * the old heartbeat has timed out, and {@link NodeRecover} once the record is Failed. Removal is therefore always safe:
- * a node that still sends heartbeats is not removed, and a process that resumes later is fenced.
+ * Removes a permanently dead node. It acts like a restarted process of that node, but does not join. It runs
+ * {@link TakeOver} once the heartbeat has timed out, and {@link NodeRecover} once the record is Failed. These are
+ * normal protocol steps, so removal is always safe. A node that still sends heartbeats is not removed, and a process
+ * that resumes later is fenced.
  *
  * <p>Call {@link #advance} repeatedly until the record is gone, with pauses shorter than
  * {@code MembershipConfig.pollGap}. Not thread-safe.
@@ -33,9 +34,9 @@ public final class DeadNodeRemoval {
   private ProcessState process = ProcessState.NEW;
 
   /**
-   * @param context the context of the node to remove. Its lease must not be shorter than the lease of the node's
-   *     process: records of earlier releases do not state the lease, and a live node could be removed. Its address,
-   *     tags and reachability are not used
+   * @param context the context of the node to remove; its address, tags and reachability are unused. Its lease duration
+   *     must be at least the node's real one. Otherwise a live node could be removed, because older Rollcall versions
+   *     do not store their lease duration
    */
   public DeadNodeRemoval(NodeContext context) {
     this.context = context;
@@ -59,7 +60,7 @@ public final class DeadNodeRemoval {
     }
   }
 
-  /** Returns a polling interval well below {@code pollGap}. A pause longer than that restarts the failure timeout. */
+  /** Returns a polling interval well below {@code pollGap}, because exceeding that gap restarts the failure timeout. */
   public static Duration pause(MembershipConfig config) {
     Duration quarter = config.pollGap().dividedBy(4);
     return quarter.compareTo(MAX_PAUSE) < 0 ? quarter : MAX_PAUSE;
@@ -79,12 +80,13 @@ public final class DeadNodeRemoval {
   }
 
   /**
-   * Polls the node, and removes its record if it is dead. The next call resolves a failure or an unknown outcome.
+   * Polls the node, and removes its record if the node is dead. If a transaction fails or has an unknown outcome, call
+   * this method again.
    *
    * @return the state of the node afterwards
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the record may have been
    *     removed already
-   * @throws dev.rollcall.UnsupportedFormatException if this release does not know the format of the cluster's data
+   * @throws dev.rollcall.UnsupportedFormatException if this release does not support the format of the cluster's data
    */
   public Observation advance() {
     Observation seen = poll();

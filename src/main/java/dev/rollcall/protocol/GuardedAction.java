@@ -11,10 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action of the specification. It checks its guards and writes its effect in one transaction. A subclass has the
- * name of its TLA+ action and no state, so one instance serves all processes and threads.
+ * An action of the specification. It checks its guards and writes its effect in one transaction. Each subclass is named
+ * after its TLA+ action. Actions are stateless, so one instance serves all processes and threads.
  *
- * @param <A> the attempt that its guards read and its effect changes
+ * @param <A> the type of attempt passed to the guards and the effect
  */
 public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   private final String name;
@@ -75,7 +75,7 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
     return guards;
   }
 
-  /** Returns the refusals that this action can produce, apart from conflicts with concurrent transactions. */
+  /** Returns the reasons for which this action can be refused, other than a transaction conflict. */
   public final Set<Refusal> refusals() {
     Set<Refusal> refusals = EnumSet.of(refusalWithoutStore());
     guards.forEach(guard -> refusals.add(guard.refusal()));

@@ -9,14 +9,14 @@ import java.util.Set;
 /** Guards that several actions share. Stateless and thread-safe. */
 public final class Guards {
   /**
-   * Requires that the node's record still belongs to this process, which fences a superseded process without relying on
+   * Requires that this process still owns the node's record. This check fences a superseded process without relying on
    * clocks. TLA+: {@code Owns}.
    */
   public static final Guard<Attempt> OWNS_RECORD = new Guard<>("owns", Refusal.FENCED, Attempt::ownsRecord);
 
   /**
-   * Like {@link #OWNS_RECORD}, but ignores the heartbeat counter. Actor steps run on other threads, whose copy of the
-   * process state may predate the latest heartbeat.
+   * Like {@link #OWNS_RECORD}, but ignores the heartbeat counter. Actor steps need this because they run on other
+   * threads, where the local copy of the counter may be stale.
    */
   public static final Guard<Attempt> HAS_INCARNATION = new Guard<>("owns", Refusal.FENCED, Attempt::hasIncarnation);
 
@@ -39,7 +39,7 @@ public final class Guards {
     return new Guard<>(name, Refusal.NOT_IN_THIS_STATE, a -> states.contains(a.registry().state(a.self())));
   }
 
-  /** Returns whether this process has seen the node's current heartbeat unchanged for the silence timeout. */
+  /** Returns whether the node's current heartbeat has timed out in this process's failure detector. */
   static boolean isSilent(Attempt attempt, NodeId node) {
     return attempt.registry().heartbeat(node)
         .filter(heartbeat -> attempt.process().history().isSilent(node, heartbeat)).isPresent();

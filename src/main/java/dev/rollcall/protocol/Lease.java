@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process's time-limited right to act, measured on its own clocks. A lease starts before the heartbeat that renewed
- * it, so it expires no later than other processes assume. Immutable.
+ * A process's time-limited right to act, measured on its own clocks. A lease is measured from before its heartbeat
+ * transaction began, so it expires no later than other processes expect. Immutable.
  *
- * <p>The monotonic clock may stop while a machine is suspended, but the wall clock continues. So the lease ends as soon
- * as one of them shows that it has expired. A wall clock that is set back or runs slowly changes nothing, and one that
- * is set forward only ends this lease sooner.
+ * <p>The lease expires as soon as either the monotonic clock or the wall clock passes its end. The wall clock is needed
+ * because the monotonic clock may stop while a machine is suspended. A wrong wall clock can shorten the lease, but
+ * never extend it.
  *
  * <p>TLA+: {@code heartbeatReceived}.
  *
- * @param since the clocks at the beginning of the heartbeat that earned the lease
+ * @param since the clock reading before the heartbeat transaction
  */
 public record Lease(boolean granted, ClockReading since, Duration duration) {
   public static final Lease NONE = new Lease(false, new ClockReading(0, 0), Duration.ZERO);

@@ -64,7 +64,7 @@ public record NodeContext(
     return store.begin(config.stepTimeout());
   }
 
-  /** Returns a copy that applies actor actions to elections, which are stored like actors under separate keys. */
+  /** Returns a copy for use with elections. Elections reuse the actor actions, but are stored under separate keys. */
   public NodeContext forElections() {
     return new NodeContext(
         self, address, tags, hosting, keys.elections(), store, clock, wallClock, reachability, config, tokens, journal,

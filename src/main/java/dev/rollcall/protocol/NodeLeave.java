@@ -5,8 +5,8 @@ import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.schema.NodeRecord;
 
 /**
- * A node begins to leave. It stays in the view while it drains, but it resigns and no longer votes. A node that was
- * never Active has nothing to drain and is Left at once.
+ * A node begins to leave. It gives up any primary role and stops voting, but stays in the view while it drains. A
+ * Joining node has nothing to drain, so it enters the Left state at once.
  *
  * <p>TLA+: {@code NodeLeave}.
  */
@@ -30,8 +30,8 @@ public final class NodeLeave extends ProtocolAction {
   }
 
   /**
-   * Gives up the primary role and the lease before the commit. Once it commits, another primary may be elected, and a
-   * Joining node no longer has a record.
+   * Gives up the primary role and the lease before committing. The commit lets another primary be elected at once, and
+   * deletes the record of a Joining node.
    */
   @Override
   public ProcessState inFlight(ProcessState before) {

@@ -15,7 +15,9 @@ public class NodeRecover extends ProtocolAction {
         new Guard<>("superseded", Refusal.NOT_IN_THIS_STATE, a -> isFailed(a) || !a.ownsRecord()));
   }
 
-  /** Returns whether to delete the node's record. A record that is not Failed now belongs to another process. */
+  /**
+   * Returns whether to delete the node's record. Only a Failed record is deleted; any other belongs to another process.
+   */
   protected boolean closesRecord(Attempt attempt) {
     return isFailed(attempt);
   }

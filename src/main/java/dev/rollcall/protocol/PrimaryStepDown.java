@@ -17,7 +17,7 @@ public class PrimaryStepDown extends ProtocolAction {
         new Guard<>("quorum", Refusal.HAS_QUORUM, a -> !a.mayStay()));
   }
 
-  /** Returns whether a primary that cannot reach the store steps down, which it does once its lease has expired. */
+  /** Returns whether the primary must step down during a store outage: true once its lease has expired. */
   protected boolean stepsDownLocally(ProcessState process, ClockReading now) {
     return !process.lease().isLive(now);
   }
@@ -27,7 +27,7 @@ public class PrimaryStepDown extends ProtocolAction {
     return attempt.resign();
   }
 
-  /** Drops the primary role before the commit, after which another node may be elected at once. */
+  /** Drops the primary role before committing, because the commit lets another node be elected at once. */
   @Override
   public ProcessState inFlight(ProcessState before) {
     return before.withoutPrimaryRole();

@@ -11,14 +11,14 @@ import java.util.Set;
  * The local state of one process. Everything except the heartbeat history belongs to one incarnation. Immutable.
  *
  * @param incarnation assigned at join; 0 for a process that has not joined
- * @param view the view that it last adopted. TLA+: {@code membershipView}, {@code viewNum}
- * @param believesPrimary whether it was elected and has not stepped down; it may act as primary only under a valid
- *     lease
- * @param primaryTerm the term of that election; 0 if it is not primary
- * @param heartbeat the counter of its latest heartbeat, or {@code Long.MAX_VALUE} if any counter counts as its own
- * @param history the heartbeats that its failure detector has seen
- * @param lapses how often the lease expired before it was renewed. After a lapse, the process must treat every role
- *     that others could have taken over as lost, until the store confirms it
+ * @param view the last adopted view. TLA+: {@code membershipView}, {@code viewNum}
+ * @param believesPrimary whether the process was elected and has not stepped down. Acting as primary also requires a
+ *     valid lease
+ * @param primaryTerm the term of that election; 0 if the process is not primary
+ * @param heartbeat the counter of the last heartbeat sent, or {@code Long.MAX_VALUE} to accept any stored counter
+ * @param history the heartbeats that the failure detector has seen
+ * @param lapses how often the lease expired before it was renewed. During a lapse, other nodes may take over this
+ *     process's roles. The process must treat such roles as lost until the store confirms them
  */
 public record ProcessState(
     long incarnation, MembershipView view, boolean believesPrimary, long primaryTerm, Lease lease, long heartbeat,
@@ -29,7 +29,7 @@ public record ProcessState(
   /** A process that has just started. */
   public static final ProcessState NEW = joined(0, Lease.NONE);
 
-  /** Returns the state of a process that has just joined, with its first heartbeat, and is not yet a member. */
+  /** Returns the state right after a join: the process has sent its first heartbeat, but is not yet a member. */
   static ProcessState joined(long incarnation, Lease lease) {
     return new ProcessState(incarnation, MembershipView.NONE, false, 0, lease, 1, HeartbeatHistory.NONE, 0);
   }
@@ -40,8 +40,8 @@ public record ProcessState(
   }
 
   /**
-   * Returns whether this process may have sent the stored heartbeat. If not, the machine was cloned while the process
-   * was running, and the other copy sent it. TLA+: {@code Owns}.
+   * Returns whether this process could have sent the stored heartbeat. If not, the heartbeat came from a VM clone of
+   * this process. TLA+: {@code Owns}.
    */
   public boolean mayHaveSent(Optional<Heartbeat> stored) {
     return stored.filter(sent -> sent.incarnation() == incarnation && sent.counter() > heartbeat).isEmpty();
@@ -53,9 +53,9 @@ public record ProcessState(
   }
 
   /**
-   * Returns the nodes whose heartbeats this process considers timed out. Returns none if its own lease has expired,
-   * because whatever blocked its heartbeats may have blocked theirs too. A process that has not joined has no lease,
-   * and is exempt from that rule. TLA+: {@code silent}.
+   * Returns the nodes whose heartbeats have timed out. Returns an empty set if this process's own lease has expired,
+   * because one outage may have blocked all heartbeats. That rule does not apply before joining, when the process has
+   * no lease. TLA+: {@code silent}.
    */
   public Set<NodeId> silent(ClockReading now) {
     return isRunning() && !lease.isLive(now) ? Set.of() : history.silent();
@@ -71,11 +71,11 @@ public record ProcessState(
   }
 
   /**
-   * Returns the state that replaces {@code before} once the store has confirmed a step. Normally that is this state. If
-   * the previous lease expired before it was renewed, the heartbeats observed from other nodes are discarded, because
-   * the process may have been disconnected or suspended instead of monitoring them. TLA+: {@code LeaseEnds}.
+   * Returns the state to adopt after a step commits, normally this state. If the lease in {@code before} expired before
+   * the step renewed it, also resets the failure detector. Its observations are then unreliable, because the process
+   * may have been disconnected or suspended. TLA+: {@code LeaseEnds}.
    *
-   * @param now the clocks, read after the store's answer
+   * @param now the clocks, read after the store's reply
    */
   ProcessState following(ProcessState before, ClockReading now) {
     // Compare the leases by reference: with a low-resolution clock, a renewed lease may equal the previous one.
@@ -84,15 +84,12 @@ public record ProcessState(
         incarnation, view, believesPrimary, primaryTerm, lease, heartbeat, HeartbeatHistory.NONE, lapses + 1) : this;
   }
 
-  /** Returns the process after a heartbeat. TLA+: {@code Renew}. */
+  /** Returns the process state after a heartbeat. TLA+: {@code Renew}. */
   ProcessState renewed(Heartbeat sent, Lease lease) {
     return new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, sent.counter(), history, lapses);
   }
 
-  /**
-   * Returns a copy that assumes this process wrote the node's stored heartbeat, whatever its counter. The assumption
-   * ends with the next heartbeat.
-   */
+  /** Returns a copy that skips clone detection until the next heartbeat: it accepts any stored heartbeat counter. */
   public ProcessState withAnyHeartbeat() {
     return isRunning()
         ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses)

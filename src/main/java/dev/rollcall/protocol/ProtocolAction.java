@@ -88,8 +88,8 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   }
 
   /**
-   * Lists the keys to prefetch: those of this node and the target node, and the primary record. If a guard checks a
-   * quorum, adds all node records and failure votes.
+   * Lists the keys to prefetch: this node's keys, the target node's keys and the primary record. If a guard checks a
+   * quorum, also lists all node records and failure votes.
    */
   @Override
   public void declareReads(Attempt attempt, ReadSet reads) {
@@ -106,7 +106,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Returns whether the action usually writes. Only then is it worth trying on a cached read version first. */
+  /** Returns whether the action usually writes. Only such actions benefit from a cached read version. */
   protected boolean writes() {
     return true;
   }
@@ -140,7 +140,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Writes and returns a unique token (a receipt), whose presence later shows that this attempt committed. */
+  /** Writes and returns a receipt: a unique token that later proves that this attempt committed. */
   protected Receipt writeReceipt(Attempt attempt) {
     Receipt receipt = new Receipt(attempt.context().tokens().get());
     attempt.registry().putReceipt(attempt.self(), receipt);
@@ -152,17 +152,17 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     return false;
   }
 
-  /** Writes the effect, and returns the state of the process after the commit. */
+  /** Writes the action's changes, and returns the process state to adopt if they commit. */
   protected abstract ProcessState effect(Attempt attempt);
 
-  /** Returns the outcome if the store cannot be reached; nothing was written. */
+  /** Returns the outcome to report when the store is unreachable and nothing was written. */
   protected StepOutcome storeUnavailable(ProcessState process, ClockReading now) {
     return new StepOutcome.Refused(refusalWithoutStore(), process);
   }
 
   /**
-   * Returns the state that the process must expose while the action is in flight. That state must be safe whether or
-   * not the action commits, because a resignation takes effect in the store before the reply arrives.
+   * Returns the process state to expose while the commit is in flight. That state must be safe whether or not the
+   * action commits. For example, a resignation takes effect in the store before the reply arrives.
    */
   public ProcessState inFlight(ProcessState before) {
     return before;

@@ -13,13 +13,13 @@ public final class Reads {
   private Reads() {}
 
   /**
-   * Returns whether the process is a member of a cluster so small that all node records and heartbeats are prefetched.
+   * Returns whether the process is a member of a small cluster, where all node records and heartbeats are prefetched.
    */
   public static boolean isSmallCluster(ProcessState process) {
     return process.view().size() > 0 && process.view().size() <= SMALL_CLUSTER;
   }
 
-  /** Lists for prefetching the keys that {@link Registry#failureVotes} is expected to read. */
+  /** Lists the keys to prefetch for {@link Registry#failureVotes}. */
   public static void failureVotes(ReadSet reads, Keys keys, ProcessState process) {
     reads.range(keys.suspicions());
     if (isSmallCluster(process)) {
@@ -33,7 +33,7 @@ public final class Reads {
     }
   }
 
-  /** Lists for prefetching the keys that {@link Registry#electorate} is expected to read for a quorum check. */
+  /** Lists the keys to prefetch for a quorum check with {@link Registry#electorate}. */
   public static void electorate(ReadSet reads, Keys keys, ProcessState process) {
     failureVotes(reads, keys, process);
     reads.range(keys.nodes());

@@ -6,20 +6,20 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves an unknown commit outcome: checks whether the action was applied, and retries it if not. The action ends up
- * applied exactly once, or refused. Stateless and thread-safe.
+ * Resolves an unknown commit outcome: checks whether the action was applied, and retries it if not. The action is
+ * either applied exactly once or refused. Stateless and thread-safe.
  *
- * <p>Resolving an outcome late is as safe as a pause of the process after the action. The process did nothing in
- * between, its lease counts from before the first attempt, and its view is one that the store had. If the process was
- * superseded meanwhile, its lease has expired and its next transaction is fenced.
+ * <p>A late resolution is safe, because it is equivalent to a process pause after the action. The process takes no step
+ * in between, its lease starts before the first attempt, and its view is at worst stale. If the process was superseded
+ * meanwhile, its lease has expired and its next transaction is fenced.
  *
  * <p>TLA+: none; in the spec an action and its outcome are one step.
  */
 public final class Settlement {
   /**
-   * Tests whether an attempt committed, by comparing its receipt (a unique token) with the node's stored receipt or
-   * heartbeat. Another process of the same node can overwrite the receipt only after superseding this process. The
-   * outcome then no longer matters, because a retry is refused or starts from scratch.
+   * Tests whether an attempt committed. Compares the attempt's receipt (a unique token) with the node's stored receipt
+   * or heartbeat. Only a process that has superseded this one can overwrite the receipt. A wrong answer is then
+   * harmless, because the retry is refused or starts from scratch.
    */
   public static final BiPredicate<Attempt, Receipt> APPLIED =
       (attempt, receipt) -> attempt.registry().receipt(attempt.self()).filter(receipt::equals).isPresent()
@@ -31,7 +31,7 @@ public final class Settlement {
     this(APPLIED);
   }
 
-  /** @param applied tests whether the attempt that wrote the given receipt (a unique token) was committed */
+  /** @param applied tests whether an attempt committed, given its receipt (a unique token) */
   public Settlement(BiPredicate<Attempt, Receipt> applied) {
     this.applied = applied;
   }

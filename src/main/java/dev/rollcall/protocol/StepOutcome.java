@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** The outcome of an action. Immutable. */
 public sealed interface StepOutcome {
   /**
-   * Returns the state of the process after the action. The state is unchanged if the action was refused. After an
-   * unknown commit outcome, the state excludes any role or lease that the action would have given up.
+   * Returns the process state after the action. A refused action leaves the state unchanged. If the action gives up a
+   * role or lease, it does so even when the commit outcome is unknown.
    */
   ProcessState process();
 
@@ -25,18 +25,18 @@ public sealed interface StepOutcome {
 
   /**
    * The transaction may or may not have committed. {@link Settlement} must resolve the outcome before any other step.
-   * Otherwise, after an unresolved election for example, a heartbeat could clear the primary record, and the process
-   * would later conclude that it is primary.
+   * For example, a heartbeat after an unresolved election could clear the primary record. Resolving the election
+   * afterwards would wrongly make the process act as primary.
    *
-   * @param process the state to expose until the outcome is resolved, which is safe in either case
-   * @param before the state before the action, which holds if the action did not take effect
-   * @param ifApplied the state after the action, which holds if the action took effect
-   * @param receipt a token that is in the store if the transaction took effect; null if the action is idempotent
+   * @param process the state to expose until the outcome is resolved; safe for either outcome
+   * @param before the state to adopt if the action did not commit
+   * @param ifApplied the state to adopt if the action committed
+   * @param receipt a token that is in the store if the action committed; null if the action is idempotent
    */
   record OutcomeUnknown(ProcessState process, ProcessState before, ProcessState ifApplied, @Nullable Receipt receipt)
       implements StepOutcome {
 
-    /** Returns a copy in which a retry assumes that this process wrote the stored heartbeat, whatever its counter. */
+    /** Returns a copy whose retry skips clone detection: it accepts any stored heartbeat counter. */
     public OutcomeUnknown withAnyHeartbeat() {
       return new OutcomeUnknown(process, before.withAnyHeartbeat(), ifApplied, receipt);
     }

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs steps in a transaction and commits it. Steps that are likely to write first run speculatively on a cached read
- * version, which saves a round trip. Only a commit proves that their reads were current, so any other result, such as a
- * refusal, is discarded and the steps are retried on a fresh read version. Stateless.
+ * Runs steps in a transaction and commits it. If the steps are likely to write, the first attempt uses a cached read
+ * version, which saves a round trip. Its reads may be stale, and only a commit validates them. So a result such as a
+ * refusal is discarded, and the steps are retried on a fresh read version. Stateless.
  *
  * <p>TLA+: none; a step takes effect at its commit, whichever version it read.
  */
 public final class StepTransaction {
-  /** What the protocol steps did in a transaction, which determines whether the transaction is committed. */
+  /** Whether the steps have reads or writes to commit. */
   public enum Work {
     /** There is nothing to commit. */
     NONE,

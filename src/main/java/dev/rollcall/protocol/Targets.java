@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /**
  * Selects the nodes whose heartbeats a member monitors. Stateless and thread-safe.
  *
- * <p>TLA+: {@code Watched}. Monitoring a subset of those nodes is safe, and only leads to fewer suspicions.
+ * <p>TLA+: {@code Watched}. Monitoring fewer nodes than the spec allows is safe: it only yields fewer failure votes.
  */
 @FunctionalInterface
 public interface Targets {
@@ -27,10 +27,10 @@ public interface Targets {
   Targets RING = Targets::onRing;
 
   /**
-   * Reads the heartbeats of the targets.
+   * Reads the heartbeats of the nodes to monitor.
    *
-   * @param registry uses snapshot reads, so that no heartbeat conflicts with a poll
-   * @return the heartbeats without the member's own
+   * @param registry uses snapshot reads, so that polls never conflict with heartbeats
+   * @return the heartbeats, excluding this member's own
    */
   SortedMap<NodeId, Heartbeat> read(NodeContext context, Registry registry);
 

@@ -30,7 +30,7 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
     leads = List.copyOf(leads);
   }
 
-  /** Takes a snapshot. Reads the member's parts in the order in which work flows through them, so none is missed. */
+  /** Takes a snapshot. Reads the components from upstream to downstream, so that no operation in transit is missed. */
   static MemberActivity of(MemberContext member, ActorPolicy actors, OwnershipTable elections, boolean closed,
       boolean hasMissingActors) {
     Goal goal = closed ? new Goal.None() : member.goal();

@@ -15,7 +15,7 @@ import dev.rollcall.runtime.loop.MemberBasics;
 import java.util.Set;
 import org.slf4j.Logger;
 
-/** Builds the parts of a member that several of its tasks share. */
+/** Builds the components shared by a member's tasks. */
 final class MemberParts {
   final Dispatcher dispatcher;
   final ProbedReachability reachability;

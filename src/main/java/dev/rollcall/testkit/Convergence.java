@@ -29,8 +29,8 @@ final class Convergence {
   private final List<TestNode> nodes;
   private final List<TestObserver> observers;
   /**
-   * For each member, a future that completes once it has dequeued all earlier join and leave requests. A request that
-   * is still queued does not show in the member's state.
+   * One future per member, completed when the member has dequeued all earlier join and leave requests. Needed because a
+   * member's state does not reflect queued requests.
    */
   private final Map<RunningMember, CompletableFuture<Void>> requestsTaken = new HashMap<>();
 
@@ -47,7 +47,7 @@ final class Convergence {
     return obstacles(true);
   }
 
-  /** Returns the reasons why the membership view and the leaders have not converged, omitting "no node is live". */
+  /** Explains why the membership view and the leaders have not converged. Omits the reason "no node is live". */
   List<String> notTakenOver() {
     List<String> found = obstacles(false);
     found.remove(NO_LIVE_NODE);

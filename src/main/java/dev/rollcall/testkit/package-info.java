@@ -1,6 +1,6 @@
 /**
- * For the tests of an application: {@link dev.rollcall.testkit.TestCluster} runs real members on the embedded store and
- * injects faults. It needs no test framework, and starts no threads besides those of its members and observers.
+ * A test kit for applications. {@link dev.rollcall.testkit.TestCluster} runs real members on the embedded store and
+ * injects faults. It needs no test framework. Only its members and observers start threads.
  */
 @NullMarked
 package dev.rollcall.testkit;

@@ -49,7 +49,7 @@ class RingTest {
     return nodes;
   }
 
-  /** How long detection took, measured in failure timeouts, and the dead nodes that were never removed. */
+  /** The detection time as a number of failure timeouts, and the dead nodes that remain. */
   private record Outcome(int timeouts, Set<NodeId> left) {}
 
   /** Simulates detection rounds: survivors vote against watched dead nodes, and nodes with enough votes are removed. */
@@ -151,11 +151,11 @@ class RingTest {
   }
 
   /**
-   * A node monitors a fixed number of nodes after it on the ring. If those it already suspects counted towards that
-   * number, the two survivors would never vote against the same dead node.
+   * Each node monitors the next N nodes on the ring. Nodes that it already suspects must not count towards N. Otherwise
+   * the two survivors would never vote against the same dead node.
    */
   @Test
-  void two_surviving_nodes_remove_the_many_consecutive_dead_nodes_between_them_on_the_monitoring_ring() {
+  void two_survivors_remove_long_stretches_of_dead_nodes_from_the_monitoring_ring() {
     assertThat(outcome("AddddAdddd", config(2, 4)).left()).isEmpty();
     assertThat(outcome("A" + "d".repeat(200) + "J" + "d".repeat(200), config(2, 2)).left()).isEmpty();
   }
@@ -166,7 +166,7 @@ class RingTest {
     assertThat(outcome("Ad", config(2, 4)).left()).as("half of two is one").isEmpty();
   }
 
-  /** Shows why each node must monitor at least as many nodes as it takes votes to mark a node as failed. */
+  /** Shows that if marking a node as failed takes N votes, each node must monitor at least N nodes. */
   @Test
   void a_dead_node_is_monitored_only_by_the_nodes_just_before_it_on_the_ring_of_node_ids() {
     String ring = "AAAAAAd";

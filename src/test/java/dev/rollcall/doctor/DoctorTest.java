@@ -47,8 +47,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the doctor (the consistency checker for stored data) reports every defect, accepts the stale entries that
- * normal operation leaves behind, and removes only unneeded entries.
+ * Tests the doctor, the consistency checker for stored data. It must report every defect, tolerate stale entries from
+ * normal operation, and remove only unneeded entries.
  */
 class DoctorTest {
   static final Keys KEYS = new Keys("orders");
@@ -68,8 +68,9 @@ class DoctorTest {
   private final Doctor doctor = new Doctor(store, KEYS.cluster(), 3);
 
   /**
-   * Writes a healthy cluster: node a is primary and hosts the actors "cart" and "mail", b is Leaving, c is Failed, and
-   * the actor "rest" is still placed on a departed node. It includes receipts and an obsolete suspicion.
+   * Writes the data of a healthy cluster. Node a is primary and hosts the actors "cart" and "mail". Node b is Leaving,
+   * and node c is Failed. The actor "rest" is still placed on a departed node. The data also includes commit receipts
+   * and a stale failure vote.
    */
   private void writeHealthyCluster() {
     StoreFixture.commit(store, DoctorTest::write);
@@ -101,7 +102,7 @@ class DoctorTest {
     placements.forget(List.of(ActorId.of("old")));
     placements.count();
     ElectionCases.write(transaction);
-    // A load counter of 0 is valid: its host may still receive actors, or the primary has yet to delete it.
+    // A load counter of 0 is valid: the host may still receive actors, or the counter may await cleanup by the primary.
     transaction.add(ACTORS.host(new ActorHost(B, 2)), 0);
     transaction.add(ACTORS.host(new ActorHost(GONE, 3)), 0);
     Journal.keeping(Duration.ofDays(1)).append(transaction, KEYS, () -> new JournalEvent(
@@ -279,7 +280,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void the_doctor_tool_reports_each_defect_and_agrees_to_remove_only_entries_that_are_not_needed(Case of) {
+  void the_doctor_tool_reports_each_defect_and_removes_only_unneeded_entries(Case of) {
     writeHealthyCluster();
     StoreFixture.commit(store, of.harm);
     Defect defect = defects().get(0);
@@ -349,7 +350,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_missing_key_that_several_entries_require_is_reported_once() {
+  void a_missing_key_is_reported_once_even_if_several_entries_depend_on_it() {
     writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.clear(KEYS.format()));
     assertThat(defects()).singleElement().extracting(Defect::path).isEqualTo("cluster/orders/format");
@@ -396,7 +397,7 @@ class DoctorTest {
     assertThat(found.entries()).isEqualTo(store.snapshot().getRange(KEYS.all()).size());
   }
 
-  /** Checking 500 entries reads up to 1,500 related keys, so a large cluster would not fit into one transaction. */
+  /** A large cluster cannot be checked in one transaction: 500 entries alone need up to 1,500 further reads. */
   @Test
   void the_doctor_tool_splits_its_scan_of_a_large_cluster_into_many_transactions() {
     writeHealthyCluster();

@@ -25,7 +25,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
 import java.util.List;
 
-/** The test cases of {@link DoctorTest} that corrupt election entries. */
+/** Test cases for {@link DoctorTest} with corrupted election entries. */
 final class ElectionCases {
   private static final ActorKeys ELECTIONS = KEYS.elections().actors();
   private static final ActorId REPORTS = ActorId.of("reports");

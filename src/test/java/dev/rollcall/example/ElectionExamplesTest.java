@@ -31,7 +31,7 @@ class ElectionExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
-  void when_the_leader_closes_another_member_runs_its_job_and_an_observer_sees_the_new_leader() throws Exception {
+  void another_member_takes_over_the_job_of_a_closed_leader_and_an_observer_sees_the_new_leader() throws Exception {
     BlockingQueue<Long> terms = new SynchronousQueue<>();
     try (ClusterMember n1 = Members.join(store, "n1");
         ClusterMember n2 = Members.join(store, "n2");

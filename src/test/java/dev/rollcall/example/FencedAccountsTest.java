@@ -12,7 +12,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Checks that only the new host can write once the actor of a crashed member has moved. */
+/** Checks that after an actor moves away from a crashed member, only its new host can write. */
 class FencedAccountsTest {
   private static final ActorId ACCOUNT = ActorId.of("account-4711");
 

@@ -115,7 +115,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void a_request_waits_for_its_actor_to_start_and_is_refused_by_a_node_that_does_not_host_the_actor() throws Exception {
+  void a_request_waits_for_its_actor_to_start_but_is_refused_if_the_node_does_not_host_the_actor() throws Exception {
     List<String> items = new CopyOnWriteArrayList<>();
     CompletableFuture<PatternExamples.Cart> cart = new CompletableFuture<>();
     try (ClusterMember host = PatternExamples.shards(store, NodeId.of("n1"), 0, (actor, fence) -> cart.get())) {

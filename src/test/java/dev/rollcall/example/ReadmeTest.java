@@ -30,7 +30,7 @@ class ReadmeTest {
   }
 
   @Test
-  void the_readme_code_sample_is_short_and_the_build_runs_the_same_command_as_the_readme_shows() throws IOException {
+  void the_readme_sample_is_short_and_the_build_runs_the_documented_command() throws IOException {
     assertThat(block("java").split("\n\n", 2)[1].lines()).hasSizeLessThanOrEqualTo(10);
     assertThat(read("README.md")).contains("$ mvn -q -f src/it/three-members compile exec:exec -Dmain=FirstMember\n");
     assertThat(read("src/it/three-members/invoker.properties")).contains("exec:exec -Dmain=FirstMember\n");

@@ -101,7 +101,7 @@ class ActorMetersTest {
   }
 
   @Test
-  void lock_wait_times_are_recorded_by_result_and_hold_times_are_recorded() throws Exception {
+  void the_metrics_record_lock_hold_times_and_tag_lock_wait_times_with_their_result() throws Exception {
     ClusterLock lock = measured(builder -> builder).lock("stock");
     ClusterLock.Held held = lock.acquire();
     assertThat(lock.tryAcquire()).isEmpty();
@@ -119,7 +119,7 @@ class ActorMetersTest {
   }
 
   @Test
-  void one_gauge_counts_all_elections_that_a_member_leads_but_the_number_of_per_election_gauges_is_capped() throws Exception {
+  void per_election_gauges_are_limited_in_number_but_the_total_still_counts_every_election_led() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
     // Locks are excluded from the election gauges, because applications often use many lock names.
     assertThat(n1.lock("order-1").acquire().isHeld()).isTrue();

@@ -61,7 +61,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void meters_bound_before_the_member_starts_record_its_join() throws Exception {
+  void the_meters_record_the_join_if_they_are_bound_before_the_member_starts() throws Exception {
     meters.bindTo(registry);
     start();
     join();
@@ -71,7 +71,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void gauges_bound_after_the_join_show_the_current_state() throws Exception {
+  void the_gauges_show_the_current_state_if_they_are_bound_after_the_join() throws Exception {
     start();
     assertThat(registry.getMeters()).isEmpty();
     join();
@@ -137,7 +137,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void meters_bound_twice_to_a_registry_count_each_step_once() throws Exception {
+  void binding_the_meters_twice_to_one_registry_does_not_double_count_steps() throws Exception {
     meters.bindTo(registry);
     meters.bindTo(registry);
     start();
@@ -157,7 +157,7 @@ class MembershipMetersTest {
   }
 
   @Test
-  void a_metrics_binder_that_is_reused_after_its_member_is_closed_reports_the_new_member() throws Exception {
+  void a_reused_metrics_binder_reports_the_new_member_instead_of_the_closed_one() throws Exception {
     meters.bindTo(registry);
     ClusterMember first = start();
     join();

@@ -51,7 +51,7 @@ final class ActorCluster {
     }
   }
 
-  /** Stops the heartbeats of the node {@code silent} until the node {@code by} has marked it as failed. */
+  /** Stops the heartbeats of {@code silent}, and makes the other given node mark it as failed. */
   void fails(SteppedHost silent, SteppedHost by) {
     gone.add(silent.process);
     cluster.fallsSilent(gone.toArray(TestProcess[]::new));

@@ -15,7 +15,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an actor on a paused process cannot write after it was moved. */
+/** Checks that a paused process cannot write for an actor that has moved to another host. */
 class ActorFenceTest {
   private static final Bytes ACCOUNT = Bytes.utf8("account");
 
@@ -100,7 +100,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void the_exception_for_a_fenced_write_by_a_former_leader_names_the_current_leader() {
+  void a_former_leader_that_tries_to_write_gets_an_exception_naming_the_current_leader() {
     ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.actorHost(), 1);
     assertThatThrownBy(() -> writes(former, () -> {}))
         .hasMessage("n1 (incarnation 2) led the election a in term 1, which has ended: no member leads");

@@ -12,7 +12,7 @@ import dev.rollcall.store.memory.Fault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A host learns of actors that were moved to it. */
+/** Checks that a host is notified of incoming actors. */
 class ArrivalsTest {
   private final ActorCluster cluster = new ActorCluster();
   private final SteppedHost n1 = cluster.member("n1");
@@ -31,7 +31,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void the_new_host_is_notified_of_a_migrated_actor_and_lists_it_as_incoming_until_it_is_activated() {
+  void the_new_host_is_notified_of_a_migrated_actor_and_the_actor_stays_listed_until_activation() {
     Arrivals.Seen before = poll(null, 10);
     assertThat(before.actors()).isEmpty();
     assertThat(before.mayBeMore()).isNotDone();

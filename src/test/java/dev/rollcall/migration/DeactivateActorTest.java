@@ -104,7 +104,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void retrying_a_deactivation_that_did_not_commit_removes_the_actor_from_its_host() {
+  void an_actor_deactivation_that_did_not_commit_takes_effect_when_it_is_retried() {
     n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     assertThat(n3.holds(A)).isTrue();
     n3.deactivates(A);

@@ -34,7 +34,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void placement_cleanup_deletes_the_placements_and_stores_their_highest_epoch_as_the_epoch_floor() {
+  void placement_cleanup_deletes_the_placements_and_records_their_highest_epoch() {
     runsAndStops(n1, A, 3);
     runsAndStops(n1, B, 2);
     n1.forgets(A, B);
@@ -101,7 +101,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void a_placement_deletion_that_keeps_the_highest_deleted_epoch_does_not_conflict_with_activations() {
+  void deleting_a_placement_does_not_conflict_with_activations_if_the_highest_deleted_epoch_is_unchanged() {
     runsAndStops(n1, A, 1);
     runsAndStops(n1, B, 1);
     n1.forgets(A);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
 
-/** The cost of a transaction that moves actors does not depend on how many have to move. */
+/** Checks that the cost of one migration transaction does not depend on the size of the backlog. */
 class LargeMigrationTest {
   private static final int ACTORS = 100_000;
 
@@ -104,7 +104,7 @@ class LargeMigrationTest {
     assertThat(costOfFailing(10_000)).isEqualTo(new LargeMigrationTest().costOfFailing(0));
   }
 
-  /** Returns the bytes read and committed to mark a node with the given number of actors as failed. */
+  /** Gives a node this many actors and marks it as failed. Returns the bytes that the marking read and committed. */
   private List<Long> costOfFailing(int actors) {
     n4Hosts(actors);
     cluster.cluster.fallsSilent(n4.process);

@@ -80,7 +80,7 @@ class LimitsTest {
   }
 
   @Test
-  void a_batch_handover_within_the_actor_limit_commits_despite_concurrent_placements_on_the_target_node() {
+  void concurrent_placements_do_not_abort_a_batch_handover_if_the_target_stays_within_its_actor_limit() {
     n1.activates(A, B);
 
     ActorOutcome outcome = handOver(n1.during(() -> {
@@ -105,7 +105,7 @@ class LimitsTest {
   }
 
   @Test
-  void assignments_by_the_placement_strategy_that_exceed_the_actor_limit_of_a_node_are_dropped() {
+  void actor_assignments_are_dropped_if_they_would_exceed_the_limit_of_their_target_node() {
     List<MigrationCandidate> candidates =
         Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.actorHost())).toList();
     List<NodeLoad> nodes = List.of(new NodeLoad(target.id, 4, Tags.NONE), new NodeLoad(n2.id, 9, Tags.NONE));

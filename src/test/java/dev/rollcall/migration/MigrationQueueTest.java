@@ -182,7 +182,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void if_the_placement_strategy_picks_an_unknown_node_for_one_actor_the_other_actors_still_migrate() {
+  void other_actors_still_migrate_if_the_placement_strategy_assigns_one_actor_to_an_unknown_node() {
     n4FailsWith(A, B);
     PlacementStrategy wrong = (candidates, loads) -> Map.of(A, NodeId.of("n9"), B, n3.id);
     MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
@@ -258,7 +258,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void an_outcome_that_cannot_be_resolved_during_an_outage_is_reported_as_unknown() {
+  void a_migration_outcome_is_reported_as_unknown_if_an_outage_prevents_its_resolution() {
     n4FailsWith(A);
     PlacementStrategy lost = (candidates, loads) -> {
       n1.withFault(Fault.UNKNOWN_COMMITTED).during(() -> n1.withFault(Fault.UNAVAILABLE));

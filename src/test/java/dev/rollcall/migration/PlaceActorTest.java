@@ -31,7 +31,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void an_actor_that_a_node_places_on_itself_is_listed_as_incoming_until_it_is_activated() {
+  void a_placed_actor_is_listed_as_incoming_until_activation_even_if_the_node_chose_itself_as_host() {
     n1.places(A, n1);
     assertThat(cluster.arrivals(n1)).containsExactly(A);
     n1.activates(A);

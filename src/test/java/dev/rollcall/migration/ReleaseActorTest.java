@@ -61,7 +61,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void a_released_actor_is_migrated_only_once_if_its_node_then_leaves_or_fails() {
+  void a_released_actor_is_not_migrated_twice_when_its_node_later_leaves_or_fails() {
     n3.releases(A);
     n3.process.does(new NodeLeave());
     assertThat(cluster.placements().load(n3.actorHost())).isZero();
@@ -126,7 +126,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void no_process_is_assigned_the_incarnation_number_that_marks_an_actor_as_released_for_migration() {
+  void the_incarnation_number_reserved_for_released_actors_is_never_assigned_to_a_process() {
     assertThat(n1.actorHost().isReleased()).as("the first process of the cluster").isFalse();
     assertThat(n1.actorHost().released().isReleased()).isTrue();
   }

@@ -96,8 +96,8 @@ class StepGroupTest {
         Limits limits = Limits.NONE;
         if (random.nextBoolean()) {
           limits = new Limits(Map.of(n1.id, 1L + random.nextInt(3), n2.id, 1L + random.nextInt(3)));
-          // Refresh the cached read version, because stale load counters cause no commit conflict. A real client's
-          // version is fresh too, because it has just read the loads for the placement strategy.
+          // Refresh the cached read version, because the commit would not detect stale load counters. This matches
+          // production, where a client has just read the loads for the placement strategy.
           StoreFixture.read(clients.get(host), StoreFixture.A);
         }
         List<Step> steps = new ArrayList<>();
@@ -182,7 +182,7 @@ class StepGroupTest {
         .isEqualTo(NAMES.stream().filter(each -> !each.equals(name)).toList());
   }
 
-  /** The second step is refused only because of the first, which may not have taken effect. */
+  /** The first step causes the refusal of the second step, but may not have committed. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void if_the_commit_outcome_of_a_batch_is_unknown_its_refused_steps_are_reported_as_conflicts(boolean isApplied) {

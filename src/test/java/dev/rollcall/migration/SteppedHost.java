@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A process of an {@link ActorCluster} that tracks its actors' epochs, and asserts that refusals write nothing. */
+/** A process in an {@link ActorCluster}. Tracks its actors' epochs, and asserts that refused actions write nothing. */
 final class SteppedHost {
   final TestProcess process;
   final NodeId id;
@@ -156,7 +156,7 @@ final class SteppedHost {
     return epochs.getOrDefault(actor, 0L);
   }
 
-  /** Returns whether the actor is still placed on this host, in the epoch in which the host last activated it. */
+  /** Returns whether the actor's host and epoch are unchanged since this host last activated it. */
   boolean holds(ActorId actor) {
     return cluster.placement(actor).isAt(actorHost()) && cluster.placement(actor).epoch() == epoch(actor);
   }

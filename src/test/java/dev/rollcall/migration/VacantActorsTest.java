@@ -38,7 +38,6 @@ class VacantActorsTest {
     n1.deactivates(actor);
   }
 
-  /** Returns the index entries that record when actors lost their host. */
   private List<KeyValue> vacancyIndex() {
     return cluster.contents().getRange(cluster.keys().actors().vacatedBefore(Long.MAX_VALUE));
   }

@@ -56,7 +56,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void repeated_polls_leave_at_most_two_store_watches_pending_and_closing_the_watcher_cancels_them() {
+  void the_change_watcher_keeps_at_most_two_store_watches_pending_and_cancels_them_on_close() {
     WatchedStore counting = new WatchedStore(cluster.store);
     ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
     for (int i = 0; i < 20; i++) {

@@ -46,7 +46,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void a_primary_whose_vm_clone_has_resigned_gives_up_the_role_on_its_next_heartbeat() {
+  void a_primary_gives_up_its_role_on_its_next_heartbeat_if_its_vm_clone_has_resigned() {
     TestProcess clone = cloneOf(n1);
     clone.does(new NodeLeave());
     n2.does(new ElectPrimary());
@@ -56,7 +56,9 @@ class ClonedProcessTest {
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
   }
 
-  /** The heartbeat may use a cached read version, so even an election committed seconds earlier can be concurrent. */
+  /**
+   * The heartbeat may use a cached read version, so it can conflict with an election that committed seconds earlier.
+   */
   @Test
   void a_heartbeat_from_a_vm_clone_conflicts_if_the_original_process_is_concurrently_elected_primary() {
     n1.does(new NodeLeave());
@@ -67,7 +69,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void if_a_process_is_cloned_while_a_heartbeat_outcome_is_unknown_one_of_the_two_copies_is_fenced() {
+  void one_copy_is_fenced_if_a_process_is_cloned_while_the_outcome_of_its_heartbeat_is_unknown() {
     StepOutcome unknown = n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
@@ -83,7 +85,7 @@ class ClonedProcessTest {
 
   @ParameterizedTest
   @MethodSource("lostReplies")
-  void repeated_unknown_commit_outcomes_do_not_make_a_process_mistake_its_heartbeat_for_that_of_a_clone(Fault lost) {
+  void repeated_unknown_commit_outcomes_do_not_falsely_trigger_vm_clone_detection(Fault lost) {
     TestProcess joining = cluster.joining("n3");
     for (ProtocolAction action : List.of(new SendHeartbeat(), new NodeJoinComplete(), new SendHeartbeat())) {
       StepOutcome outcome = joining.withFault(lost).tries(action);

@@ -84,8 +84,8 @@ class ConflictRangesTest {
   }
 
   /**
-   * Records the keys that a failure detector poll reads, labelling the primary as "target". The primary is next on the
-   * ring after the polling node in the two-node cluster, but not in the three-node cluster.
+   * Records the keys read by one failure detector poll, and labels the primary as "target". The primary is the polling
+   * node's ring successor in the two-node cluster, but not in the three-node cluster.
    */
   private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
@@ -137,7 +137,7 @@ class ConflictRangesTest {
     for (int i = 1; i <= 6; i++) {
       members.add(cluster.member("n" + i));
     }
-    // Nest heartbeats three deep, each between the reads and the commit of the enclosing one.
+    // Nest three heartbeat transactions. Each inner one runs between the reads and the commit of the outer one.
     members.forEach(outer -> {
       Runnable others = () -> members.stream().filter(inner -> inner != outer).forEach(inner -> {
         inner.during(() -> members.stream().filter(third -> third != inner && third != outer)
@@ -174,7 +174,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void a_heartbeat_that_also_records_a_resignation_conflicts_with_a_concurrent_primary_record_change() {
+  void a_heartbeat_that_records_a_resignation_conflicts_if_the_primary_record_changes_concurrently() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");

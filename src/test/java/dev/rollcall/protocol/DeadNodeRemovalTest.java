@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A dead node is removed from whatever state it is in; a live one is not. */
+/** Checks that a dead node is removed in any state, and that a live node is never removed. */
 class DeadNodeRemovalTest {
   private static final int MAX_POLLS = 30;
 
@@ -118,7 +118,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void polling_a_dead_node_before_its_removal_does_not_write_to_the_store() {
+  void dead_node_removal_writes_nothing_while_it_only_polls() {
     MemorySnapshot before = cluster.contents();
     Observation observation = removal.poll();
     for (int i = 0; i < 10; i++) {
@@ -141,7 +141,7 @@ class DeadNodeRemovalTest {
     return new DeadNodeRemoval(operator.contextWith(new ScriptedStore(cluster.store, FaultScript.always(fault))));
   }
 
-  /** Polls until the failure timeout has passed, and then advances the removal once. */
+  /** Polls until the failure timeout has passed, and then makes one attempt to remove the node. */
   private Observation advances(DeadNodeRemoval removal) {
     for (int i = 0; i < 10; i++) {
       removal.poll();

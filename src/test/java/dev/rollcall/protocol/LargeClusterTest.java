@@ -87,7 +87,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void in_a_large_cluster_a_join_and_a_view_sync_each_commit_only_a_small_amount_of_data() {
+  void joins_and_view_syncs_commit_few_bytes_even_in_a_large_cluster() {
     RecordingStore join = performs(new NodeJoin(), NEXT, ProcessState.NEW);
     assertThat(join.bytesRead).isBetween(1_000_000L, 2_000_000L);
     assertThat(join.bytesCommitted).isLessThan(2_000);

@@ -16,7 +16,7 @@ class LeaseTest {
     return new ClockReading(nanos, wallMillis);
   }
 
-  /** Returns the clocks after {@code elapsed}, with the wall clock a further {@code aheadMillis} ahead. */
+  /** Returns a reading with both clocks advanced by {@code elapsed}, plus {@code aheadMillis} on the wall clock. */
   private static ClockReading later(Duration elapsed, long aheadMillis) {
     return at(BEGIN.nanos() + elapsed.toNanos(), BEGIN.wallMillis() + elapsed.toMillis() + aheadMillis);
   }

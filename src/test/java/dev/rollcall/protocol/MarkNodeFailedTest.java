@@ -81,7 +81,7 @@ class MarkNodeFailedTest {
     assertThat(cluster.view().members()).containsExactly(n4.id);
   }
 
-  /** Node b votes against d and then fails itself, which leaves d one vote short. */
+  /** Node b votes against d, but is then marked as failed. Too few votes against d remain. */
   @Test
   void the_votes_of_a_failed_node_no_longer_count() {
     SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));

@@ -36,7 +36,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void a_node_that_reaches_no_quorum_may_not_become_active() {
+  void a_joining_node_cannot_become_active_without_a_quorum() {
     cluster.partitions(n1, n2);
     n2.isRefused(new NodeJoinComplete(), Refusal.NO_QUORUM);
   }

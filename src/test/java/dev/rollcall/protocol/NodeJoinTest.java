@@ -74,7 +74,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void settings_that_all_members_must_agree_on_can_change_once_all_nodes_have_left() {
+  void cluster_wide_settings_can_change_once_all_nodes_have_left() {
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.process("n2", cluster.config.withVotes(3));
     n1.does(new NodeLeave());

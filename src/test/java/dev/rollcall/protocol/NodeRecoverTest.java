@@ -19,7 +19,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void a_node_recovering_from_being_marked_as_failed_deletes_its_record_and_resets_its_local_state() {
+  void a_failed_node_recovers_by_deleting_its_record_and_resetting_its_local_state() {
     n1IsFailed();
     n1.does(new NodeRecover());
     assertThat(n1.recordState()).isEqualTo(NodeState.LEFT);

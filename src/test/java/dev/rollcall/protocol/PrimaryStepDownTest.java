@@ -45,7 +45,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void unreachable_nodes_with_enough_failure_votes_do_not_make_the_primary_step_down() {
+  void a_primary_keeps_its_role_if_the_unreachable_nodes_have_enough_failure_votes_against_them() {
     cluster.isolates(n1);
     cluster.fallsSilent(n2, n3);
     n1.does(new DetectFailure(), n2);
@@ -101,7 +101,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void if_a_step_down_did_not_commit_the_next_heartbeat_clears_the_primary_record() {
+  void the_next_heartbeat_clears_the_primary_record_if_stepping_down_did_not_commit() {
     cluster.isolates(n1);
     n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new PrimaryStepDown());
     n2.isRefused(new ElectPrimary(), Refusal.PRIMARY_EXISTS);

@@ -44,18 +44,18 @@ class ProtocolTest {
   }
 
   /**
-   * During an outage the runtime skips every action except stepping down, and the conformance tests require that those
-   * actions change nothing without the store.
+   * The runtime relies on this: during an outage it skips all actions except stepping down. The conformance tests also
+   * require the other actions to change nothing during an outage.
    */
   @Test
-  void a_primary_stepping_down_is_the_only_action_that_works_during_a_store_outage() {
+  void stepping_down_as_primary_is_the_only_action_that_works_during_a_store_outage() {
     assertThat(Protocol.standard().actions().stream().filter(ProtocolAction::actsWithoutStore))
         .singleElement().isInstanceOf(PrimaryStepDown.class);
   }
 
-  /** Verification must exercise every refusal reason that an action lists, so an unlisted reason would go untested. */
+  /** The list must be complete, because verification requires coverage only of the listed refusal reasons. */
   @Test
-  void the_refusal_reasons_of_an_action_are_those_of_its_guards_plus_store_unavailability() {
+  void an_action_lists_each_guard_failure_and_store_unavailability_as_its_refusal_reasons() {
     assertThat(new PrimaryResign().refusals())
         .containsExactlyInAnyOrder(Refusal.FENCED, Refusal.NOT_PRIMARY, Refusal.STORE_UNAVAILABLE);
   }

@@ -30,7 +30,7 @@ public final class RecordingStore extends ForwardingStore {
   /** The commit size as FoundationDB counts it: keys, values and the bounds of conflict ranges. */
   public long bytesCommitted;
 
-  /** The total size of prefetched keys and values. Those that are then read also count in {@link #bytesRead}. */
+  /** The total size of prefetched keys and values. Reading a prefetched entry also adds to {@link #bytesRead}. */
   public long bytesPrefetched;
 
   public int largestValue;

@@ -29,7 +29,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void the_time_that_a_heartbeat_takes_to_commit_counts_against_the_renewed_lease() {
+  void the_commit_latency_of_a_heartbeat_shortens_the_renewed_lease() {
     n2.during(() -> cluster.advance(cluster.config.leaseDuration())).does(new SendHeartbeat());
     assertThat(n2.hasLiveLease()).isFalse();
   }
@@ -132,7 +132,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_replaced_primary_does_not_regain_its_role_through_a_heartbeat_with_an_unknown_commit_outcome() {
+  void a_replaced_primary_does_not_regain_its_role_if_its_heartbeat_has_an_unknown_commit_outcome() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED)) {
       SteppedCluster three = new SteppedCluster();
       TestProcess former = three.member("n1");
@@ -150,7 +150,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_node_that_does_not_know_it_was_elected_primary_resigns_with_its_next_heartbeat() {
+  void a_heartbeat_clears_the_primary_record_if_the_node_won_an_election_but_never_learned_the_outcome() {
     n1.does(new NodeLeave());
     n2.withFault(Fault.UNKNOWN_COMMITTED).tries(new ElectPrimary());
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
@@ -160,7 +160,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_renewal_slower_than_the_lease_resets_the_failure_detector_even_if_old_and_new_lease_are_equal() {
+  void a_lease_that_expires_during_renewal_resets_the_failure_detector_even_if_the_new_lease_is_identical() {
     ClockReading began = cluster.reading();
     n1.does(new SendHeartbeat());
     n1.polls();

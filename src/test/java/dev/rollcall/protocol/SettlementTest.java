@@ -29,7 +29,9 @@ class SettlementTest {
     return outcome;
   }
 
-  /** Returns the store's contents without receipts and, for an idempotent action, without the node's heartbeat. */
+  /**
+   * Returns the store's contents without commit receipts. For an idempotent action, also omits the node's heartbeat.
+   */
   private static Map<Bytes, Bytes> contents(Ready ready) {
     Map<Bytes, Bytes> contents = new TreeMap<>();
     ready.cluster().contents().forEach(entry -> contents.put(entry.key(), entry.value()));
@@ -105,7 +107,7 @@ class SettlementTest {
   }
 
   @Test
-  void if_a_committed_join_is_mistaken_as_uncommitted_its_retry_is_refused_because_the_record_exists() {
+  void retrying_a_committed_join_by_mistake_is_refused_because_the_node_record_exists() {
     Ready ready = Case.NODE_JOIN.ready();
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_COMMITTED);
     assertThat(settle(ready, unknown, new Settlement((attempt, receipt) -> false)))
@@ -131,7 +133,7 @@ class SettlementTest {
   }
 
   @Test
-  void view_syncs_and_heartbeats_generate_no_token_for_resolving_unknown_commit_outcomes() {
+  void view_syncs_and_heartbeats_do_not_generate_a_random_commit_token() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess member = cluster.member("n1");
     long tokens = cluster.tokens;

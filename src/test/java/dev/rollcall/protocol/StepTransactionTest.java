@@ -112,7 +112,7 @@ class StepTransactionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "READS"})
-  void a_step_that_is_refused_or_writes_nothing_on_a_cached_read_version_is_retried_on_a_fresh_one(Work stale) {
+  void a_step_is_retried_on_a_fresh_read_version_if_it_is_refused_or_writes_nothing_on_the_cached_one(Work stale) {
     changeElsewhere();
     copies((transaction, value) -> value.equals(ONE) ? stale : copy(transaction, value), ONE, TWO);
   }

@@ -41,7 +41,7 @@ class TakeOverTest {
   }
 
   @Test
-  void taking_over_a_node_id_after_a_restart_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
+  void a_takeover_by_a_restarted_process_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
     cluster.fallsSilent(n1);
     restarted.during(() -> n1.does(new SendHeartbeat())).conflicts(new TakeOver(), null);
     assertThat(n1.isPrimary()).isTrue();
@@ -67,7 +67,7 @@ class TakeOverTest {
   }
 
   @Test
-  void taking_over_a_node_id_after_a_restart_is_refused_if_the_node_is_already_marked_as_failed() {
+  void a_restarted_process_cannot_take_over_its_node_id_if_the_node_is_already_marked_as_failed() {
     cluster.member("n3");
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);

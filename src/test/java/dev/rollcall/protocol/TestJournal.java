@@ -47,7 +47,8 @@ final class TestJournal {
   }
 
   /**
-   * Returns the journaled part of the store: everything except the journal, receipts, format and incarnation counter.
+   * Returns the entries that a journal replay can rebuild. Omits the journal itself, commit receipts, the format
+   * version and the incarnation counter.
    */
   static Map<Bytes, Bytes> contents(MemorySnapshot snapshot, Keys keys) {
     Map<Bytes, Bytes> contents = new TreeMap<>();

@@ -30,7 +30,7 @@ public final class Await {
     within(TIMEOUT, what, holds);
   }
 
-  /** Waits with a shorter timeout, for a condition that would eventually hold even if the code were wrong. */
+  /** Waits with a shorter timeout. Use it if even faulty code would eventually satisfy the condition. */
   public static void within(Duration limit, Supplier<String> what, BooleanSupplier holds) {
     long end = System.nanoTime() + limit.toNanos();
     while (!holds.getAsBoolean()) {

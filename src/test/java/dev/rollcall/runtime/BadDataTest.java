@@ -58,7 +58,7 @@ class BadDataTest {
   }
 
   @Test
-  void a_join_fails_and_reports_both_values_if_the_required_failure_votes_differ_from_the_cluster_setting() throws Exception {
+  void a_join_with_a_mismatched_failure_vote_setting_fails_and_reports_both_values() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     MembershipConfig odd = LONG_LEASE.withSuccessors(4).withVotes(3);
     ClusterMember n2 = checks.start(plainMember(cluster, "n2").config(odd));

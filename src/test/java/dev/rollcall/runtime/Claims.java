@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks mutual exclusion for a role, actor or lock. Terms and epochs only increase, so a claim with an older number
- * after one with a newer number shows that two processes were owners at once. Not thread-safe.
+ * Checks mutual exclusion for a role, actor or lock. Terms and epochs only increase. So if a process claims an old term
+ * after a newer term was claimed, there were two owners at once. Not thread-safe.
  */
 final class Claims {
   /** How many recent terms are kept per role, actor or lock. Claims to older terms are still checked against these. */
@@ -20,12 +20,12 @@ final class Claims {
   private final Map<String, NavigableMap<Long, Claim>> claims = new HashMap<>();
   private final Set<String> reported = new HashSet<>();
 
-  /** The first observed claim to a term or epoch, made no later than {@code byNanos}. */
+  /** The first process seen holding a term or epoch. It was seen no later than {@code byNanos}. */
   private record Claim(String claimant, long byNanos) {}
 
   /**
-   * Records a claim to the term or epoch {@code number}, observed between the two instants. Returns the violations,
-   * unless one has already been reported for this subject.
+   * Records that a process claimed the term or epoch {@code number} between the two instants. Returns any violations of
+   * mutual exclusion, but only once per role, actor or lock.
    */
   List<String> add(String subject, long number, String claimant, long beforeNanos, long afterNanos) {
     List<String> violations = new ArrayList<>();

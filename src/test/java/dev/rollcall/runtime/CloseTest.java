@@ -78,7 +78,6 @@ class CloseTest {
     requests.clear();
   }
 
-  /** Waits until the future completes, normally or exceptionally. */
   private static void awaitCompletion(CompletableFuture<?> future) throws Exception {
     try {
       Await.result(future);
@@ -199,7 +198,7 @@ class CloseTest {
 
   @Test
   void close_delivers_the_final_callbacks_even_while_the_store_hangs() throws Exception {
-    // close() waits a third of the lease for the blocked thread, and at most as long for the listener.
+    // close() waits a third of the lease for the blocked thread, and up to another third for the listener.
     ClusterMember member = primaryWithAnActor(MembershipConfig.DEFAULT);
     CountDownLatch inside = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
@@ -216,7 +215,7 @@ class CloseTest {
   }
 
   @Test
-  void if_a_callback_closes_the_member_the_final_callbacks_are_delivered_after_that_callback_returns() throws Exception {
+  void closing_a_member_from_a_callback_defers_the_final_callbacks_until_that_callback_returns() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
     listener.onEvent(event -> {
       if (event.equals("activated b 1")) {

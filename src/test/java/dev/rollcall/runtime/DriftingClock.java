@@ -11,7 +11,7 @@ final class DriftingClock implements LongSupplier, InstantSource {
   private LinearClock monotonic;
   private LinearClock wall;
 
-  /** A clock that read {@code nanos} at the real time {@code sinceNanos}, and has advanced at {@code rate} since. */
+  /** A clock that starts from {@code nanos} at the real time {@code sinceNanos}, and advances at {@code rate}. */
   private record LinearClock(long sinceNanos, long nanos, double rate) {
     long at(long now) {
       return nanos + (long) ((now - sinceNanos) * rate);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member that stops reports the loss of its actors, lease and primary exactly once. */
+/** Tests that a stopping member reports each loss (actors, lease, primary) exactly once. */
 class EndOfEventsTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
@@ -28,7 +28,7 @@ class EndOfEventsTest {
   }
 
   @Test
-  void closing_a_member_invokes_the_callbacks_for_deactivated_actors_and_lost_lease_and_lost_primary() {
+  void closing_a_member_notifies_the_listener_of_the_loss_of_its_actors_and_lease_and_primary() {
     n1.driver().close();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     assertThat(n1.countedEvents()).endsWith("deactivated", "leaseLost", "primaryLost");

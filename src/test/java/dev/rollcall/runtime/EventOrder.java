@@ -21,7 +21,7 @@ final class EventOrder implements MembershipListener, ActorListener {
   private final Consumer<String> onViolation;
   private MembershipView view = MembershipView.NONE;
   private long newestView;
-  /** The nodes that joined or departed in the latest view and whose callbacks are still pending. */
+  /** The joins and departures in the latest view that the listener has not received yet. */
   private final Set<NodeId> pendingJoins = new HashSet<>();
   private final Set<NodeId> pendingDepartures = new HashSet<>();
   private PrimaryInfo primary;

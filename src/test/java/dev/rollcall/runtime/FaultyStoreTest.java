@@ -71,7 +71,7 @@ class FaultyStoreTest {
   void the_cluster_converges_after_joins_and_leaves_with_random_store_faults(long seed) throws Exception {
     String repeat = Seeds.announce("FaultyStoreTest", seed);
     SplittableRandom random = new SplittableRandom(seed);
-    // The short lease keeps backoffs short. The long timeout keeps a stalled member from being failed.
+    // The short lease keeps backoffs short. With the long timeout, a stalled member is not marked as failed.
     MembershipConfig config = SHORT_LEASE.withFailureTimeout(Duration.ofSeconds(20));
     List<ClusterMember> members = new ArrayList<>();
     for (int i = 1; i <= MEMBERS; i++) {

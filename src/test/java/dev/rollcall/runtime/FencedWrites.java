@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A log of fenced writes in commit order, which checks that no stale write follows a newer one. The log is stored under
- * versionstamped keys, so it includes late commits and those with an unknown outcome. Only {@link #append} is
- * thread-safe.
+ * Logs fenced writes in commit order, and checks that no stale write follows a newer one. The log uses versionstamped
+ * keys, so it also captures late commits and commits with an unknown outcome. Only {@link #append} is thread-safe.
  */
 final class FencedWrites {
   private static final Bytes PREFIX = Bytes.utf8("writes/");
@@ -21,7 +20,7 @@ final class FencedWrites {
   private final Map<String, Write> newest = new HashMap<>();
   private long checked;
 
-  /** A write by the process {@code writer}, fenced with the term or epoch {@code number} of a role or actor. */
+  /** A fenced write by the process {@code writer}. {@code number} is the fencing token: a term or an actor's epoch. */
   record Write(String subject, long number, String writer) {
     private Bytes encode() {
       return Bytes.utf8(subject + " " + number + " " + writer);

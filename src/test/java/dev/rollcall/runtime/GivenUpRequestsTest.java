@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member does not retain the future of a pending request that its caller has cancelled. */
+/** Tests that a member drops its reference to a request's future when the caller cancels the request. */
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 

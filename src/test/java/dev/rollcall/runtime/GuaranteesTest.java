@@ -141,7 +141,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void activating_an_actor_whose_deactivation_was_interrupted_by_a_store_outage_starts_a_new_epoch() {
+  void reactivating_an_actor_starts_a_new_epoch_if_a_store_outage_interrupted_its_deactivation() {
     actors.activate(A).join();
     runCallbacks();
     link.cut();
@@ -205,7 +205,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void a_leader_whose_heartbeat_reply_arrives_just_after_lease_expiry_reports_the_loss_and_gets_a_new_term() {
+  void a_leader_reports_a_lost_lease_and_gets_a_new_term_if_a_heartbeat_reply_arrives_just_after_expiry() {
     reports.campaign();
     pass(SOON);
     link.tells(outcome -> {
@@ -222,7 +222,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void a_leader_only_service_that_is_registered_right_after_resigning_is_opened_only_in_the_next_term() {
+  void a_leader_service_registered_right_after_a_resignation_does_not_open_until_the_next_term() {
     Queue<Runnable> work = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, Runnable::run, work::add, Runnable::run, new LeastLoaded());
     Election bills = n3.driver().election("bills");

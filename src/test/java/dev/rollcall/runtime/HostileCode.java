@@ -59,7 +59,7 @@ final class HostileCode {
   private final EventOrder order;
   /** Checks actor callbacks, which are not ordered with other events if they have their own executor. */
   private final EventOrder orderOfActors;
-  /** The ids for which a callback is running now: actor ids, or the id of the node itself. */
+  /** One id per running callback: the actor id on the actor executor, and the node id otherwise. */
   private final Set<Object> inside = ConcurrentHashMap.newKeySet();
   private volatile TortureMember member;
 

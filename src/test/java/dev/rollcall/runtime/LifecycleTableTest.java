@@ -98,7 +98,7 @@ class LifecycleTableTest {
     ManualMember.advance(time, peer, member);
   }
 
-  /** Brings the member into the state, and returns the event that ends it. */
+  /** Puts the member into the given state, and returns an action that ends that state. */
   private Runnable enter(State state) {
     Runnable end = driver::join;
     if (state != State.NEW) {
@@ -135,7 +135,9 @@ class LifecycleTableTest {
     return end;
   }
 
-  /** Makes the named API call asynchronously. This also covers blocking lock calls, which wait for these futures. */
+  /**
+   * Makes the named API call asynchronously. Blocking lock calls only wrap asynchronous ones, so they are covered too.
+   */
   private CompletableFuture<?> invoke(String call) {
     Actors actors = driver.actors();
     Election election = driver.election("reports");
@@ -167,7 +169,7 @@ class LifecycleTableTest {
     };
   }
 
-  /** As {@link RunningMember} does, relays the result to a future that closing the member cancels. */
+  /** Wraps the request's future so that it is cancelled when the member closes, as {@link RunningMember} does. */
   private CompletableFuture<?> request(Supplier<CompletableFuture<?>> request) {
     return CompletableFuture.anyOf(member.openFuture(), request.get());
   }

@@ -67,7 +67,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_that_keeps_pausing_replaces_a_dead_primary_but_marks_it_failed_after_two_failure_timeouts() {
+  void a_member_that_keeps_pausing_replaces_a_dead_primary_but_waits_twice_as_long_to_mark_it_as_failed() {
     Duration timeout = ManualMember.CONFIG.failureTimeout();
     Duration pause = LEASE.multipliedBy(11).dividedBy(20);
     long began = n2.context().clock().getAsLong();

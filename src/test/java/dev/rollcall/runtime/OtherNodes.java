@@ -36,7 +36,7 @@ public final class OtherNodes {
     return List.copyOf(changes);
   }
 
-  /** Applies a random number of membership changes, below the given bound, to five nodes. */
+  /** Applies random membership changes to five nodes. The number of changes is random and below the bound. */
   public void changeSome(int bound) {
     for (int i = random.nextInt(bound); i > 0; i--) {
       change(NodeId.of("m" + random.nextInt(5)));

@@ -141,7 +141,7 @@ class StoredDataTest {
   }
 
   @Test
-  void a_member_takes_over_the_actors_and_continues_the_lock_terms_stored_by_an_earlier_build() throws IOException {
+  void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build() throws IOException {
     MemoryStore store = open(WITH_LOCKS);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
     List<ActorId> opened = new ArrayList<>();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Callbacks on real threads cannot affect each other, and their failed assertions fail the test. */
+/** Tests that callbacks on real threads are isolated, and that a failed assertion in a callback fails the test. */
 class SupervisionTest {
   private static final MembershipConfig LONG_LEASE =
       MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
@@ -41,7 +41,7 @@ class SupervisionTest {
     return IntStream.range(0, count).mapToObj(i -> ActorId.of("shard" + i)).toList();
   }
 
-  /** Starts a member whose callbacks of the given kind (or "all") run the given code, and triggers the callbacks. */
+  /** Starts a member and triggers its callbacks. Callbacks of the given kind (or "all") run the given code. */
   private static void invokeCallbacks(TestCluster cluster, String kind, Runnable code, Runnable afterStart) {
     Consumer<String> in = name -> {
       if (kind.equals(name) || kind.equals("all")) {
@@ -81,7 +81,7 @@ class SupervisionTest {
   }
 
   @Test
-  void callbacks_begin_uninterrupted_and_with_the_context_of_the_thread_that_started_the_member() {
+  void callbacks_begin_with_a_clear_interrupt_flag_and_the_context_of_the_thread_that_started_the_member() {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     List<String> seen = new CopyOnWriteArrayList<>();
     TENANT.set("starter");
@@ -183,7 +183,7 @@ class SupervisionTest {
   }
 
   @Test
-  void a_dependent_stage_of_the_future_for_an_actor_worker_can_block_on_another_request_without_deadlock() {
+  void a_continuation_of_a_worker_lookup_can_block_on_another_request_without_deadlock() {
     CountDownLatch mayOpen = new CountDownLatch(1);
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
       Actors actors = cluster.start("n1", (builder, store) -> builder.actorFactory((shard, fence) -> {

@@ -15,7 +15,7 @@ public final class SwitchedProbes implements PeerProbes {
   private volatile boolean onlyTheProbed;
   private volatile long incarnation;
   private volatile boolean closed;
-  /** The peers whose probe results stay visible after {@link #holdAnswers}; null if no results are withheld. */
+  /** The peers exempt from {@link #holdAnswers}; null if no probe results are withheld. */
   private volatile Set<NodeId> held;
 
   /** Makes the given peers unreachable, and all others reachable. */

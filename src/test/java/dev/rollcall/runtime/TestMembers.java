@@ -19,21 +19,21 @@ import java.util.function.LongSupplier;
 
 /** Configurations, waits and queries for tests of members on real threads. */
 public final class TestMembers {
-  /** A lease that does not expire on an overloaded machine. Use it unless the test waits for a timer of the member. */
+  /** A lease long enough for an overloaded machine. Use it unless the test waits for one of the member's timers. */
   public static final MembershipConfig LONG_LEASE =
       MembershipConfig.builder().leaseDuration(Duration.ofSeconds(30)).build();
 
-  /** A lease that survives a stall of two seconds, for tests that wait for one expiry but tolerate no other. */
+  /** A lease that survives a two-second stall. Use it if a test forces an expiry but must avoid accidental ones. */
   public static final MembershipConfig MEDIUM_LEASE =
       MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build();
 
-  /** A lease for tests that still pass if it expires at any moment. */
+  /** A short lease, for tests that tolerate a lease expiry at any moment. */
   public static final MembershipConfig SHORT_LEASE =
       TestCluster.DEFAULT_CONFIG.withLeaseDuration(Duration.ofMillis(400));
 
   private TestMembers() {}
 
-  /** Returns a builder for a member with a long lease that shares the cluster's store, but is not one of its nodes. */
+  /** Returns a member builder with a long lease and the cluster's store. The cluster does not manage that member. */
   public static ClusterMember.Builder plainMember(TestCluster cluster, String id) {
     return plainMember(cluster, id, cluster.store());
   }

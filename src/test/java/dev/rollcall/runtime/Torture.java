@@ -48,7 +48,7 @@ final class Torture implements AutoCloseable {
   private static final int TROUBLE_MILLIS = 2_500;
   private static final Duration MAX_REJOIN_DELAY = Duration.ofSeconds(2);
   private static final Duration FORGET_AFTER = Duration.ofSeconds(4);
-  /** The maximum extension of a run in which some kind of fault has not occurred yet. */
+  /** How much longer a run may last if some kind of fault has not occurred yet. */
   private static final Duration MAX_EXTENSION = Duration.ofSeconds(60);
 
   private final Random random;
@@ -111,7 +111,10 @@ final class Torture implements AutoCloseable {
         () -> members.stream().filter(member -> member.member().isPrimary()).findFirst());
   }
 
-  /** Injects faults for the given time, or longer until every kind has occurred. Stops at the first violation. */
+  /**
+   * Injects faults for the given time, and longer if some kind of fault has not occurred yet. Stops at the first
+   * violation.
+   */
   void run(Duration time) {
     nodes().forEach(this::start);
     Random ofUsers = new Random(random.nextLong());
@@ -264,8 +267,8 @@ final class Torture implements AutoCloseable {
     members.forEach(member -> member.elections().resign());
     long began = System.nanoTime();
     await(() -> {
-      // Rejoin all members that are out of the cluster. One may learn only now that it was superseded by another
-      // process with its node id, which has since been closed.
+      // Rejoin all members that are out of the cluster. A member may drop out even now, on discovering that another
+      // process, since closed, took over its node id.
       members.stream().filter(TortureMember::isOut)
           .forEach(member -> member.track("join", member.member().join()));
       return recoveryCheck.missing();

@@ -34,7 +34,7 @@ class TortureControlTest {
   private static final PrimaryInfo SECOND = new PrimaryInfo(OTHER, 2, 2, Instant.EPOCH);
 
   @Test
-  void the_torture_test_detects_the_two_primaries_and_duplicate_actors_caused_by_excessive_clock_drift() {
+  void the_torture_test_detects_duplicate_primaries_and_actors_under_excessive_clock_drift() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(4);
       assertThat(torture.log().findings()).isEmpty();
@@ -48,7 +48,7 @@ class TortureControlTest {
   }
 
   @Test
-  void the_torture_test_reports_an_unknown_outcome_as_a_violation_unless_the_request_changes_an_actor() {
+  void the_torture_test_allows_unknown_outcomes_only_for_requests_that_change_an_actor() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(1);
       CompletableFuture<Void> unknown = CompletableFuture.failedFuture(new OutcomeUnknownException("not known yet"));
@@ -74,7 +74,7 @@ class TortureControlTest {
   @ParameterizedTest
   @CsvSource({"t1, 2, two unclosed holders", "t2, 2, 1 of the lock a: claimed by t1", "t2, 1, but claimed by t2",
       "t2, 2, held after it was closed"})
-  void the_torture_test_detects_a_faulty_lock_that_tells_every_caller_that_it_holds_the_lock(String second, long term, String finding) {
+  void the_torture_test_detects_a_faulty_lock_that_is_granted_to_every_caller(String second, long term, String finding) {
     TortureLog log = new TortureLog();
     try (TortureLocks locks = new TortureLocks(List.of(), log)) {
       locks.hold("t1", "a", alwaysHeld(1), () -> locks.hold(second, "a", alwaysHeld(term), () -> {}));
@@ -94,7 +94,7 @@ class TortureControlTest {
   }
 
   @Test
-  void the_checker_reports_a_claim_to_an_older_term_only_if_it_was_made_after_a_claim_to_a_newer_term() {
+  void claiming_an_old_term_is_a_violation_only_after_a_newer_term_has_been_claimed() {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 2, "t2#2", 20, 30)).isEmpty();
     assertThat(claims.add("primary", 1, "t1#1", 10, 40)).as("may have been before").isEmpty();

@@ -70,8 +70,8 @@ final class TortureElections {
   }
 
   /**
-   * Returns an empty string if exactly one member leads {@link #STEADY} and runs its job, and no other election has a
-   * leader. Otherwise, describes the unmet condition.
+   * Checks that exactly one member leads {@link #STEADY} and runs its job, and that no other election has a leader.
+   * Returns the unmet condition, or an empty string.
    */
   static String missing(Collection<TortureMember> members) {
     List<TortureMember> leaders =

@@ -26,7 +26,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** The threads of a {@link Torture} that contend for locks through random members, and their checks. Thread-safe. */
+/**
+ * The lock workload of a {@link Torture}. Its threads contend for locks through random members, and check mutual
+ * exclusion. Thread-safe.
+ */
 final class TortureLocks implements AutoCloseable {
   static final List<String> NAMES = List.of("a", "b");
   private static final int THREADS = 6;

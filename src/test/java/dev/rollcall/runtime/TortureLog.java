@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** The fault counts, latest events per node, and violations of a {@link Torture} run. Thread-safe. */
 final class TortureLog {
-  /** Events kept for each node. */
+  /** The number of events to keep per node. */
   private static final int MAX_EVENTS = 40;
   private static final int MAX_FINDINGS = 100;
 

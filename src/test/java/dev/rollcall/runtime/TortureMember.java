@@ -91,7 +91,7 @@ final class TortureMember {
     track(what, future, TortureMember::isExpected);
   }
 
-  /** Tracks a request that changes an actor's placement, which may also fail with an unknown outcome. */
+  /** Tracks a request to change an actor's placement. Such a request is allowed to fail with an unknown outcome. */
   void trackActorChange(String what, CompletableFuture<?> future) {
     track(what, future, failure -> isExpected(failure) || failure instanceof OutcomeUnknownException);
   }

@@ -112,7 +112,9 @@ final class TortureUsers implements AutoCloseable {
     }
   }
 
-  /** Makes a fenced write through any process, because a write may arrive long after the fence's owner has died. */
+  /**
+   * Makes a fenced write. The process need not own the fence, because a write may arrive long after the owner has died.
+   */
   private void write(TortureMember process, Object behind) {
     try (Transaction transaction = process.link().begin(TIMEOUT)) {
       if (behind instanceof PrimaryFence fence) {
@@ -132,7 +134,6 @@ final class TortureUsers implements AutoCloseable {
     }
   }
 
-  /** Waits for the threads to end. */
   @Override
   public void close() {
     stopped = true;

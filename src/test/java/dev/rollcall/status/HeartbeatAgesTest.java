@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the bounds on a heartbeat's age that successive polls establish. */
+/** Tests how successive polls give lower and upper bounds on a heartbeat's age. */
 class HeartbeatAgesTest {
   private static final NodeId N = NodeId.of("n");
   private static final Map<NodeId, HeartbeatStatus> NOTHING = Map.of();
@@ -30,13 +30,13 @@ class HeartbeatAgesTest {
   }
 
   @Test
-  void an_unchanged_heartbeat_is_at_least_as_old_as_the_gap_between_the_first_and_last_polls_that_saw_it() {
+  void the_age_of_an_unchanged_heartbeat_is_at_least_the_time_between_its_first_and_latest_poll() {
     HeartbeatAges ages = HeartbeatAges.NONE.poll(100, 110, at(7)).poll(200, 210, at(7)).poll(300, 310, at(7));
     assertThat(ages.age(N)).contains(new Age(Duration.ofNanos(300 - 110), Optional.empty()));
   }
 
   @Test
-  void a_newly_seen_heartbeat_is_at_most_as_old_as_the_time_since_the_previous_poll_started() {
+  void the_age_of_a_new_heartbeat_is_at_most_the_time_since_the_previous_poll_started() {
     HeartbeatAges ages = HeartbeatAges.NONE.poll(100, 110, at(7)).poll(200, 210, at(7)).poll(300, 310, at(8));
     assertThat(ages.age(N)).contains(age(0, 310 - 200));
     assertThat(ages.poll(400, 410, at(8)).age(N)).contains(age(400 - 310, 410 - 200));

@@ -115,7 +115,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_failure_vote_counts_only_if_the_heartbeat_of_the_suspect_and_the_voter_incarnation_are_current() {
+  void a_failure_vote_stops_counting_once_the_suspect_sends_a_heartbeat_or_the_voter_has_a_new_incarnation() {
     threeNodes();
     Suspicion now = new Suspicion(1, new Heartbeat(2, 20));
     Suspicion old = new Suspicion(1, new Heartbeat(2, 19));

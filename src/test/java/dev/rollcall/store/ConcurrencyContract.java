@@ -26,7 +26,7 @@ public interface ConcurrencyContract extends StoreFixture {
   int THREADS = 8;
   int TRANSACTIONS = 300;
 
-  /** Returns the number of transactions per thread. The test of a very fast store needs more to provoke races. */
+  /** Returns the number of transactions per thread. A very fast store needs a higher number to provoke races. */
   default int rounds() {
     return 100;
   }

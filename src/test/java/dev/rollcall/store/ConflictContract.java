@@ -95,7 +95,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void a_range_read_does_not_conflict_with_its_end_key() {
+  default void a_range_read_does_not_conflict_with_a_write_to_its_end_key() {
     assertThat(commitsDespite(t -> {
       t.getRange(new KeyRange(A, C));
       t.set(A, ONE);
@@ -191,7 +191,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void a_range_read_over_own_writes_still_conflicts_on_the_keys_that_the_transaction_did_not_write() {
+  default void a_range_read_still_conflicts_if_the_transaction_has_written_only_part_of_the_range() {
     assertThat(commitsDespite(t -> {
       t.set(B, TWO);
       t.getRange(KeyRange.ALL);

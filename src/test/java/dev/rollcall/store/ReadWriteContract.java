@@ -96,7 +96,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void range_reads_are_sorted_exclude_the_end_key_and_honour_limit_and_direction() {
+  default void a_range_read_returns_sorted_keys_without_the_end_key_and_honours_its_limit_and_direction() {
     try (Store store = newStore()) {
       Bytes high = Bytes.of((byte) 0x80);
       commit(store, t -> List.of(high, C, A, B).forEach(key -> t.set(key, key)));

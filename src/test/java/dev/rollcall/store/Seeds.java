@@ -3,7 +3,10 @@ package dev.rollcall.store;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 
-/** Supplies a fixed and a fresh seed to randomized tests, or only {@code -Drollcall.seed=N} to reproduce a failure. */
+/**
+ * Supplies one fixed and one random seed to randomized tests. To reproduce a failure, override both with
+ * {@code -Drollcall.seed=N}.
+ */
 public final class Seeds {
 
   private Seeds() {}

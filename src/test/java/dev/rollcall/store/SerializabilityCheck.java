@@ -14,7 +14,7 @@ final class SerializabilityCheck {
   private final List<RecordedTransaction> writers;
   private final List<RecordedTransaction> readers;
 
-  /** The store states of the serial replay; element i is the state after i writing transactions. */
+  /** The store states during the serial replay. Element i is the state after the first i write transactions. */
   private final List<SerialModel> states = new ArrayList<>();
 
   SerializabilityCheck(List<RecordedTransaction> attempts) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that prefetching and speculative transactions (those that reuse a cached read version), which both save round
- * trips, do not change any result.
+ * Tests that two latency optimizations do not change any result: prefetching, and speculative transactions, which reuse
+ * a cached read version.
  */
 public interface SpeculationContract extends StoreFixture {
   Duration TIMEOUT = Duration.ofSeconds(5);
@@ -100,7 +100,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_store_offers_no_transaction_at_a_cached_read_version_before_it_has_seen_any_version() {
+  default void a_new_store_cannot_begin_a_speculative_transaction_because_it_has_no_cached_read_version() {
     try (Store store = newStore()) {
       assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
     }

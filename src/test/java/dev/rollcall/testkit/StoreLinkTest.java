@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests the faults of a {@link StoreLink}, and that it meets the store contract when it has none. */
+/** Tests each fault of a {@link StoreLink}. Also runs the store contract tests on a healthy link. */
 class StoreLinkTest extends StoreContract {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes VALUE = Bytes.utf8("value");
@@ -90,7 +90,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_watch_on_a_key_that_changes_during_a_fault_fires_only_after_the_link_heals() {
+  void if_a_watched_key_changes_during_a_link_fault_the_watch_fires_only_after_the_link_heals() {
     for (Runnable fault : List.<Runnable>of(link::cutOff, link::hang, link::pause)) {
       CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
       fault.run();
@@ -102,7 +102,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_call_on_a_hung_store_connection_keeps_waiting_if_interrupted_and_completes_after_healing() throws Exception {
+  void a_hung_store_call_keeps_waiting_after_an_interrupt_and_completes_when_the_link_heals() throws Exception {
     link.hang();
     WaitingWrite write = new WaitingWrite();
     write.thread.interrupt();
@@ -115,7 +115,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void on_a_hung_store_connection_begin_times_out_with_an_error_and_commit_with_an_unknown_outcome() {
+  void a_timeout_on_a_hung_link_makes_begin_throw_and_makes_commit_return_an_unknown_outcome() {
     try (Transaction open = link.begin(SHORT)) {
       open.set(KEY, VALUE);
       link.hang();
@@ -128,7 +128,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Test
-  void a_store_call_from_the_thread_that_made_the_connection_hang_throws_instead_of_blocking_forever() {
+  void a_hung_link_throws_instead_of_blocking_the_thread_that_injected_the_hang() {
     link.hang();
     assertThatIllegalStateException().isThrownBy(link::begin).withMessageContaining("would wait forever");
     link.pause();

@@ -62,8 +62,8 @@ class TestClusterTest {
   }
 
   /**
-   * Waits repeatedly for the cluster to settle, until the timeout message contains all given strings. On a busy machine
-   * the message can briefly list other reasons.
+   * Asserts that the cluster fails to settle, with a timeout message that contains all given strings. Retries, because
+   * on a busy machine the message can briefly list other reasons.
    */
   private void assertUnsettledBecause(String... parts) {
     cluster.setTimeout(SHORT);
@@ -103,7 +103,7 @@ class TestClusterTest {
   }
 
   @Test
-  void once_the_test_cluster_has_settled_its_view_excludes_members_that_have_left_or_were_closed() {
+  void the_view_of_a_settled_test_cluster_excludes_departed_and_closed_members() {
     List<TestNode> nodes = cluster.start(3);
     nodes.get(0).member().leave();
     cluster.awaitSettled();
@@ -149,7 +149,7 @@ class TestClusterTest {
   }
 
   @Test
-  void the_test_cluster_does_not_settle_while_the_only_election_candidate_blocks_in_its_leader_callback() {
+  void the_test_cluster_does_not_settle_while_the_leader_callback_of_the_only_candidate_is_blocked() {
     Election election = cluster.start(1).get(0).member().election("job");
     election.openWhileLeading(() -> {
       stuckInApplication();
@@ -170,7 +170,7 @@ class TestClusterTest {
   }
 
   @Test
-  void an_interrupt_aborts_waiting_for_a_condition_but_does_not_prevent_closing_the_test_cluster() {
+  void an_interrupted_thread_stops_waiting_for_a_condition_but_can_still_close_the_test_cluster() {
     cluster.start(1);
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> cluster.await("never", () -> false)).isInstanceOf(AssertionError.class)
@@ -201,7 +201,7 @@ class TestClusterTest {
   }
 
   @Test
-  void closing_the_cluster_fails_with_the_stack_of_a_job_that_ignores_interrupts() {
+  void closing_the_cluster_throws_and_shows_the_stack_trace_of_a_job_that_ignores_interrupts() {
     CompletableFuture<Void> end = new CompletableFuture<>();
     cluster.start(1).get(0).member().election("job").whileLeading(() -> {
       entered.countDown();

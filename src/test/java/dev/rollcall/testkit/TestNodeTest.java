@@ -43,7 +43,7 @@ class TestNodeTest {
     cluster.close();
   }
 
-  /** Repeats a request until it succeeds, because a stall of the machine can outlast the short lease and fail it. */
+  /** Retries a request until it succeeds. A request can fail if the machine stalls for longer than the short lease. */
   static void retry(Supplier<CompletableFuture<?>> request) {
     Await.until("the request succeeds", () -> request.get().handle((result, failure) -> failure == null).join());
   }
@@ -77,7 +77,7 @@ class TestNodeTest {
   }
 
   @Test
-  void crashing_a_node_moves_its_actor_elsewhere_and_restarting_the_node_reruns_its_application_setup() {
+  void a_node_loses_its_actor_when_it_crashes_and_reruns_its_application_setup_when_it_restarts() {
     List<Store> stores = new CopyOnWriteArrayList<>();
     TestNode node = cluster.start("a", (builder, store) -> {
       stores.add(store);

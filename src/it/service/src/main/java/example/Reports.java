@@ -8,7 +8,10 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
 import java.util.concurrent.TimeUnit;
 
-/** The job of the election {@code reports}: adds up the checkpoints of the {@link Shard shards} in a fenced write. */
+/**
+ * A job that runs on the leader of the {@code reports} election. It sums the checkpoints of the {@link Shard shards},
+ * and stores the total with a fenced write.
+ */
 final class Reports {
   private final Store store;
   private final Election reports;

@@ -79,8 +79,8 @@ final class Shard implements ActorWorker {
   }
 
   /**
-   * Waits for the work loop and writes a final checkpoint only in a graceful handover. In the other cases the store may
-   * be unavailable, or the worker's state may be invalid.
+   * In a graceful handover, waits for the work loop to end and writes a final checkpoint. Otherwise skips both, because
+   * the store may be unavailable or the worker's state may be invalid.
    */
   @Override
   public void close(CloseReason reason) {

@@ -64,7 +64,7 @@ class ServiceTest {
     return report == null ? "0 rounds, says leader 0" : report.toUtf8();
   }
 
-  /** Returns whether the first report shows more completed work than the second, and was written by a later leader. */
+  /** Returns whether the first report has both a higher total and a later leader than the second. */
   private static boolean isLater(String report, String other) {
     String[] words = report.split(" ");
     String[] others = other.split(" ");
@@ -73,7 +73,7 @@ class ServiceTest {
 
   @Test
   @EnabledIfEnvironmentVariable(named = "FDB_CLUSTER_FILE", matches = ".+", disabledReason = "there is no FoundationDB")
-  void the_last_process_does_all_work_after_one_is_killed_and_another_is_stopped() throws Exception {
+  void the_surviving_process_takes_over_after_one_peer_is_killed_and_the_other_shuts_down() throws Exception {
     String cluster = "test-" + UUID.randomUUID();
     Map<Integer, Process> processes = new HashMap<>();
     try (Store store = FdbStore.open(FdbOptions.DEFAULT)) {
@@ -119,10 +119,10 @@ class ServiceTest {
   }
 
   /**
-   * Waits until the members at these ports are ready and do all work: they run the eight shards, one of them is
-   * primary, one writes the reports, and only one serves requests for shard-0.
+   * Waits until the members at these ports are ready and run all eight shards. There must be exactly one primary, one
+   * report writer and one server for shard-0.
    *
-   * @return the port of the one that writes the reports
+   * @return the port of the report writer
    */
   private static int awaitLeader(Set<Integer> ports) throws Exception {
     Map<String, Integer> awaited = Map.of("/live: 200", ports.size(), "/ready: 200", ports.size(),

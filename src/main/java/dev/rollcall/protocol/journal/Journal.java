@@ -16,10 +16,11 @@ import java.util.function.Supplier;
 /**
  * Appends an event for each protocol transaction; {@link #OFF} records nothing. Immutable and thread-safe.
  *
- * <p>No background task removes old events. Each transaction that adds an event removes expired ones, up to
- * {@value #MAX_REMOVED}. Concurrent transactions remove the same events, so this limit must be higher than the number
- * of concurrent transactions. Adding and removing events causes no read conflicts, and the protocol reads none of the
- * written keys. So the journal never changes whether a transaction commits.
+ * <p>There is no background cleanup: each append removes up to {@value #MAX_REMOVED} expired events. Concurrent appends
+ * all remove the same events, so cleanup keeps up only if this limit exceeds the number of concurrent appends.
+ *
+ * <p>The journal never affects whether a transaction commits: it adds no read conflicts, and the protocol never reads
+ * its keys.
  *
  * <p>TLA+: none; an event describes a step and is not part of it.
  */
@@ -29,7 +30,7 @@ public final class Journal {
 
   public static final Duration MAX_RETENTION = Duration.ofDays(10_000);
 
-  /** The number of oldest events that each append checks for expiry. */
+  /** Each append checks this many of the oldest events for expiry. */
   private static final int EXPIRY_SAMPLE = 2;
 
   private static final int MAX_REMOVED = 256;
@@ -55,8 +56,8 @@ public final class Journal {
   }
 
   /**
-   * Returns an enabled journal if the store already has journal events, otherwise {@link #OFF}. The returned journal
-   * has the maximum retention, which leaves the deletion of old events to the cluster's members.
+   * Returns an enabled journal if the store already has journal events, otherwise {@link #OFF}. The journal uses the
+   * maximum retention, so that the cluster's members decide when old events are deleted.
    */
   public static Journal keptIn(Store store, Keys keys) {
     try (Transaction transaction = store.begin()) {
@@ -65,7 +66,7 @@ public final class Journal {
     }
   }
 
-  /** Lists for prefetching the range that {@link #append} reads. It reads further only if many events have expired. */
+  /** Lists the range to prefetch for {@link #append}. The range suffices unless many events have expired. */
   public void declareReads(Keys keys, ReadSet reads) {
     if (this != OFF) {
       reads.range(keys.journalRange(), EXPIRY_SAMPLE);
@@ -73,8 +74,8 @@ public final class Journal {
   }
 
   /**
-   * Adds an event to the transaction, and removes old events. Call this once, last before the commit, because a
-   * transaction cannot read the range of its own event.
+   * Adds an event to the transaction, and removes expired events. Call this once, right before the commit: the
+   * versionstamped write makes the event's key range unreadable in this transaction.
    *
    * @param event creates the event; not called if the journal is off
    */
@@ -105,8 +106,8 @@ public final class Journal {
   }
 
   /**
-   * Returns whether an event has expired. An event whose timestamp is missing, or further in the future than the
-   * retention, counts as expired; otherwise it would block the removal of all later events.
+   * Returns whether an event has expired. Also returns true if its timestamp is missing, or lies more than one
+   * retention period in the future. Such an event would otherwise block the removal of all later events.
    */
   private boolean isExpired(OptionalLong millis, long nowMillis) {
     return millis.isEmpty() || millis.getAsLong() < nowMillis - retentionMillis

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads a journal, the oldest event first. Each page is read in its own transaction, so that a journal of any length
- * can be read although transactions are short. Reading delays no transaction and causes no conflicts. As thread-safe as
- * its store.
+ * Reads a journal, oldest event first. Each page uses its own transaction, so a long journal does not hit the
+ * transaction time limit. Reading neither delays nor conflicts with other transactions. Thread-safe if the store is.
  */
 public final class JournalReader {
   /** The default number of events in a page. */

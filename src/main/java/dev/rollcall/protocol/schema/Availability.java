@@ -4,13 +4,13 @@ import dev.rollcall.store.Bytes;
 import java.util.List;
 
 /**
- * A process's advertised ability to accept actors. It only guides the choice of hosts: no protocol step reads it. The
- * value stays in the store after the process is gone, as evidence that the cluster once had a node that hosts actors.
- * Immutable.
+ * A status that a process publishes to say whether it accepts actors. It only guides the choice of hosts: no protocol
+ * step reads it. The stored status outlives the process, to show that the cluster once had an actor host. Immutable.
  *
  * <p>TLA+: none; any Active node is a legal target.
  *
- * @param incarnation the advertising process; a later incarnation is {@link State#OPEN} until it writes its own value
+ * @param incarnation the publishing incarnation; a later one counts as {@link State#OPEN} until it publishes its own
+ *     status
  * @param isHost whether the process has {@link Hosting#ANY}
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal of a state is its code in the store, so new states must come last.
@@ -25,20 +25,21 @@ public record Availability(long incarnation, State state, boolean isHost) {
     LEAVING,
     /** The node accepts only actors that are not running elsewhere. Only older Rollcall versions write this state. */
     UNCERTAIN,
-    /** The node accepts no actors, because actors fail or hang when they start on it. */
+    /** The node accepts no actors, because its actors fail or hang during startup. */
     FAILING,
     /**
-     * Like {@link #TRIAL_OVERDUE}, but the one actor accepted as a test must not be running elsewhere. Only older
-     * Rollcall versions write this state.
+     * Like {@link #TRIAL_OVERDUE}, but the trial actor must not be running elsewhere. Only older Rollcall versions
+     * write this state.
      */
     TRIAL,
     /**
-     * The node has been failing to start actors, but accepts one to test whether it has recovered. That actor may be
-     * taken from a node where it is running.
+     * The node has been failing to start actors, but accepts one trial actor to test its recovery. A running actor may
+     * be moved to the node for this trial.
      */
     TRIAL_OVERDUE,
     /**
-     * The node accepts actors, but not for rebalancing, because an actor has just failed to start or is still starting.
+     * The node accepts actors, but is not a rebalancing target: one of its actors is still starting or has just failed
+     * to start.
      */
     STARTING;
 

@@ -38,7 +38,7 @@ public sealed interface Change {
   record OfPlacement(ActorId actor, PlacementRecord placement, boolean arriving) implements Change {}
 
   /**
-   * The placement of a vacant actor was deleted. TLA+: {@code epoch} and {@code floor}.
+   * The deletion of an unhosted actor's placement. TLA+: {@code epoch} and {@code floor}.
    *
    * @param epochFloor the new upper bound on the epochs of deleted placements
    */

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The log of recent membership changes, with one entry per view, written by the transaction that creates the view. It
- * lets a process update its view incrementally. The log may have gaps, because earlier releases write no entries and
- * only the latest {@value #MAX_ENTRIES} are retained; readers then fall back to reading all records. Stateless.
+ * The log of recent membership changes, which lets a process update its view incrementally. Each transaction that
+ * creates a view writes one entry. The log may have gaps: older Rollcall versions write no entries, and only the latest
+ * {@value #MAX_ENTRIES} entries are retained. On a gap, a process reads all node records instead. Stateless.
  */
 public final class ChangeLog {
   public static final int MAX_ENTRIES = 1_000;
@@ -35,7 +35,7 @@ public final class ChangeLog {
         .toBytes();
   }
 
-  /** Decodes the entry of the view with this number. */
+  /** Decodes the change log entry for the given view number. */
   public static MembershipChange decode(Keys keys, long viewNumber, KeyValue entry) {
     return ValueReader.read(entry.key(), entry.value(), VERSION, reader -> {
       int code = reader.readByte();

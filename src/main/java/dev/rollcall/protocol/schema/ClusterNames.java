@@ -15,9 +15,9 @@ public final class ClusterNames {
   private ClusterNames() {}
 
   /**
-   * Returns the names of the first clusters, in order. Reads one key for each cluster, for clusters of any size.
+   * Returns the cluster names in order, up to the limit. Reads only one key per cluster.
    *
-   * @throws DamagedValueException if a key with the prefix of clusters belongs to no cluster
+   * @throws DamagedValueException if a key has the cluster prefix but no valid cluster name
    */
   public static List<String> read(ReadView reads, int limit) {
     List<String> names = new ArrayList<>();

@@ -3,10 +3,11 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 
 /**
- * Counts a node's failures in quick succession, only to delay a flapping node. No protocol step reads it. Immutable.
+ * The number of times that a node has failed in quick succession. Used to delay the rejoin of a flapping node, and to
+ * tell a failure from a graceful leave. No protocol step reads it. Immutable.
  *
  * @param count at least 1
- * @param atMillis when the latest failure was noticed, by a wall clock, in milliseconds since 1970
+ * @param atMillis the wall-clock time at which the latest failure was detected, in milliseconds since 1970
  */
 public record Failures(long count, long atMillis) {
   private static final int VERSION = 1;

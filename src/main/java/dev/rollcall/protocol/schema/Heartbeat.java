@@ -5,10 +5,10 @@ import dev.rollcall.store.Bytes;
 /**
  * The heartbeat of a node. It has no timestamp: other nodes measure how long it stays unchanged. Immutable.
  *
- * <p>TLA+: {@code heartbeat}, {@code suspicions} and {@code silent} model the results of comparing counters, not their
- * values.
+ * <p>TLA+: the spec has no counter values. {@code heartbeat}, {@code suspicions} and {@code silent} model only the
+ * results of comparing them.
  *
- * @param counter rises with each heartbeat of the incarnation
+ * @param counter increases with each heartbeat of the incarnation
  */
 public record Heartbeat(long incarnation, long counter) {
   private static final int VERSION = 1;

@@ -6,7 +6,7 @@ import dev.rollcall.Tags;
 public enum Hosting {
   /** The node accepts all actors. This is the default for a record that specifies nothing. */
   ANY(""),
-  /** The node accepts actors only if no other node does, because its application has no actor callbacks. */
+  /** The node's application has no actor callbacks, so the node accepts actors only as a last resort. */
   LAST_RESORT("last"),
   NONE("none");
 
@@ -17,8 +17,8 @@ public enum Hosting {
   }
 
   /**
-   * Appends this hosting mode to the node tag that holds Rollcall's own settings. Returns the tags unchanged if that
-   * tag is absent, or if they would exceed their size limit.
+   * Appends this hosting mode to the node's settings tag. Returns the tags unchanged if there is no settings tag, or if
+   * the result would exceed the size limit.
    */
   public Tags in(Tags tags) {
     String value = SharedSettings.stated(tags) + " " + word;

@@ -8,28 +8,28 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One committed transaction of the protocol: the action, its process, and all changes. Immutable.
+ * One committed protocol transaction: the action, its process, and all changes. Immutable.
  *
- * <p>Replaying all of a cluster's events in order gives {@code registry}, {@code viewNumber}, {@code term} and
- * {@code primary} after each step. It gives {@code owner} as the incarnation in a record, and {@code suspicions} as the
- * ones that {@link Registry#voters} would count. Steps that write nothing have no event: steps of the environment, the
- * adoption of a view, and claims that a process gives up by itself.
+ * <p>Replaying a cluster's events in order reconstructs the TLA+ variables {@code registry}, {@code viewNumber},
+ * {@code term} and {@code primary} after each step. {@code owner} is the incarnation in a node record, and
+ * {@code suspicions} holds the votes that {@link Registry#voters} would count. Steps that write nothing have no event:
+ * environment steps, adopting a view, and giving up a role locally.
  *
  * <p>{@code docs/reference/formats.md} shows the encoding byte for byte.
  *
- * @param millis milliseconds since the epoch on the acting node's wall clock, for display and retention. The order of
- *     events is the order of their keys
- * @param action the name of the action, the same as in TLA+
+ * @param millis the acting node's wall-clock time in milliseconds since 1970, for display and retention. Events are
+ *     ordered by key, not by this time
+ * @param action the name of the TLA+ action
  * @param incarnationBefore the incarnation of the process before the step; 0 if it had not joined
  * @param incarnation the incarnation of the process after the step; 0 if it has left or given up its incarnation
- * @param changes the changes in the order in which they were made; at most 255
+ * @param changes the changes in write order; at most 255
  */
 public record JournalEvent(
     long millis, String action, NodeId node, long incarnationBefore, long incarnation, Optional<NodeId> target,
     List<Change> changes) {
   private static final int VERSION = 1;
 
-  /** The offset of the timestamp. It must be the same in every version, because expiry reads only the timestamp. */
+  /** The offset of the timestamp. It must never change, because the expiry check reads it in events of any version. */
   private static final int TIME = 1;
 
   /** @throws IllegalArgumentException if there are too many changes */

@@ -104,7 +104,10 @@ final class KeyTuple {
     return begin;
   }
 
-  /** Returns the end offset of the tuple element at {@code begin}, or that same offset if no element starts there. */
+  /**
+   * Returns the end offset of the tuple element at {@code begin}. Returns the start offset if there is no valid
+   * element.
+   */
   private static int endOfElement(Bytes key, int begin) {
     int code = key.get(begin);
     int end = begin + 1;

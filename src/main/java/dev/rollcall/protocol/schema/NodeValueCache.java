@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeValueCache<T> {
   private final ReadOne<T> one;
   private final Supplier<Map<NodeId, T>> readAll;
-  /** The values that were read for single nodes; null for a node without a value. */
+  /** The individually loaded values. A node maps to null if it has no stored value. */
   private final Map<NodeId, @Nullable T> individual = new TreeMap<>();
   /** The values of all nodes, or null until they are bulk-loaded. Takes precedence over individually read values. */
   private @Nullable Map<NodeId, T> all;
@@ -51,7 +51,7 @@ final class NodeValueCache<T> {
     return all;
   }
 
-  /** Caches a value that the transaction has written or read by other means. Null means that the node has none. */
+  /** Caches a value that the transaction wrote, or read outside this cache. Null means that the node has no value. */
   void changed(NodeId node, @Nullable T value) {
     if (all == null) {
       individual.put(node, value);

@@ -6,13 +6,13 @@ import dev.rollcall.store.Bytes;
 import java.util.Optional;
 
 /**
- * The stored placement of an actor. A host fences its writes by reading this record in the same transaction. An actor
- * without a host keeps its epoch, as a vacant primary record keeps its term. Immutable.
+ * The stored placement of an actor. A host fences a write by reading this record in the writing transaction. The record
+ * keeps its epoch when the actor loses its host. Immutable.
  *
  * <p>TLA+: {@code epoch} and {@code host}.
  *
- * @param epoch rises by one with each new host; 0 before the first
- * @param host the process where the actor is placed; empty if it has no host
+ * @param epoch increases by one with each new host; 0 before the first host
+ * @param host the process where the actor is placed; empty if the actor has no host
  */
 public record PlacementRecord(long epoch, Optional<ActorHost> host) {
   /** The placement before the first activation. */
@@ -32,7 +32,7 @@ public record PlacementRecord(long epoch, Optional<ActorHost> host) {
     return new PlacementRecord(epoch + 1, Optional.of(process));
   }
 
-  /** Returns the placement after the host released the actor: the same epoch, ready to be moved. */
+  /** Returns a copy that is marked as released for migration. The epoch is unchanged. */
   public PlacementRecord released() {
     return new PlacementRecord(epoch, host.map(ActorHost::released));
   }

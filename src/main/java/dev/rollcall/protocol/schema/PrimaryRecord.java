@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The stored term and primary. A primary fences its writes by reading this record in the same transaction. Immutable.
+ * The stored term and primary. A primary fences a write by reading this record in the writing transaction. Immutable.
  *
  * <p>TLA+: {@code term} and {@code primary}.
  *
- * @param term the term of the latest election; 0 before the first
+ * @param term the term of the latest election; 0 before the first election
  * @param holder the node that was elected in that term; empty if it resigned or is gone
  */
 public record PrimaryRecord(long term, Optional<Holder> holder) {

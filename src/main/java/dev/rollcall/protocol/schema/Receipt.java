@@ -4,15 +4,15 @@ import dev.rollcall.store.Bytes;
 import java.util.UUID;
 
 /**
- * A token that a transaction writes so that the process can resolve an unknown commit outcome. Each node has one
- * receipt, from its last non-idempotent action. Immutable.
+ * A token that proves that a transaction committed. The process looks for it after an unknown commit outcome. The store
+ * keeps one receipt per node, from the node's last non-idempotent action. Immutable.
  *
- * @param token identifies one attempt uniquely
+ * @param token uniquely identifies one attempt
  */
 public record Receipt(UUID token) {
   private static final int VERSION = 1;
 
-  /** Returns a commit receipt whose token is derived from a heartbeat, and never equals a randomly generated token. */
+  /** Derives a commit receipt from a heartbeat. Its token never collides with a random token. */
   public static Receipt of(Heartbeat heartbeat) {
     return new Receipt(new UUID(heartbeat.incarnation(), heartbeat.counter()));
   }

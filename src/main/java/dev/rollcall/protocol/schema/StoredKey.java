@@ -16,9 +16,9 @@ public final class StoredKey {
   private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP }
 
   /**
-   * The kinds of store keys, each with its name and the tuple elements that follow the name. Elections use the same
-   * kinds as actors, except those that notify a host of incoming actors. They also have kinds for wait queues and for
-   * counters that signal the loss of a leader.
+   * The kinds of store keys. Each kind defines a name and the tuple elements after that name. Elections reuse the actor
+   * kinds, but have no keys for incoming actors. Only elections have keys for wait queues and for counters that signal
+   * the loss of a leader.
    */
   public enum Kind {
     FORMAT("format"),
@@ -195,12 +195,12 @@ public final class StoredKey {
     return kind;
   }
 
-  /** Returns the namespace of this key: the cluster's keys, or {@link Keys#elections}. */
+  /** Returns the key layout that this key belongs to: the cluster's main layout, or {@link Keys#elections}. */
   public Keys keys() {
     return keys;
   }
 
-  /** Returns the node of the key; for a suspicion, its target. Only for kinds that have a node. */
+  /** Returns the node id in this key, which must contain one. For a failure vote, returns the suspected node. */
   public NodeId node() {
     return NodeId.of((String) part(Part.NODE));
   }
@@ -220,7 +220,7 @@ public final class StoredKey {
     return new ActorHost(node(), (Long) part(Part.INCARNATION));
   }
 
-  /** Returns the number of the hash bucket of elections that a {@link Kind#GROUP_VACANCIES} key refers to. */
+  /** Returns the hash bucket number in a {@link Kind#GROUP_VACANCIES} key. */
   public int group() {
     return ((Long) parts.get(0)).intValue();
   }

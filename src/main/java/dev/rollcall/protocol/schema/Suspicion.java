@@ -3,12 +3,12 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 
 /**
- * A failure vote: a voter's report that a heartbeat stayed unchanged. It is valid while the target still has that
- * heartbeat and the voting incarnation is Active or Joining, so it never has to be revoked. Immutable.
+ * A failure vote: a report that the target's heartbeat has stopped changing. A vote never has to be revoked. It becomes
+ * invalid when the heartbeat changes, or when the voting incarnation is no longer Active or Joining. Immutable.
  *
- * <p>TLA+: {@code suspicions}, which contains only the suspicions that count.
+ * <p>TLA+: {@code suspicions}, which contains only valid votes.
  *
- * @param seen the heartbeat of the target that the voter monitored
+ * @param seen the target's heartbeat, as last seen by the voter
  */
 public record Suspicion(long voterIncarnation, Heartbeat seen) {
   private static final int VERSION = 1;

@@ -16,23 +16,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the suspicions of a {@link Registry} and determines which are valid. Not thread-safe. */
 final class Suspicions {
-  /**
-   * How many node records to prefetch for {@link Registry#failureVotes}. This suffices if few votes are required to
-   * mark a node as failed.
-   */
+  /** The number of node records to prefetch for {@link Registry#failureVotes}; enough for a low vote threshold. */
   private static final int FIRST_RECORDS = 16;
 
   private final Registry registry;
   private final ReadView reads;
   private final ReadView snapshot;
   private final Keys keys;
-  /** Snapshot reads of suspected nodes' heartbeats, used to recognize stale suspicions without a read conflict. */
+  /** The heartbeats of suspected nodes. Uses snapshot reads, so detecting a stale vote adds no read conflict. */
   private final NodeValueCache<Heartbeat> snapshotHeartbeats;
   private final Consumer<DamagedValueException> damage;
   private @Nullable Map<NodeId, Map<NodeId, Suspicion>> all;
   private @Nullable SortedMap<NodeId, SortedSet<NodeId>> current;
 
-  /** @param damage called for damaged suspicions, which do not count */
+  /** @param damage called for each damaged failure vote, which is ignored */
   Suspicions(Registry registry, ReadView reads, ReadView snapshot, NodeValueCache<Heartbeat> snapshotHeartbeats,
       Consumer<DamagedValueException> damage) {
     this.registry = registry;
@@ -54,8 +51,8 @@ final class Suspicions {
   }
 
   /**
-   * Returns whether any node has sent no heartbeat since a failure vote against it. Reads all failure votes, but no
-   * node records.
+   * Returns whether any failure vote refers to its target's current heartbeat. Reads all failure votes, but no node
+   * records.
    */
   boolean mayCount() {
     return all().entrySet().stream().anyMatch(
@@ -85,9 +82,9 @@ final class Suspicions {
   }
 
   /**
-   * Returns whether {@code seen} is the target's current heartbeat. Stale suspicions may stay in the store until their
-   * target fails or leaves. Counters only increase, so a snapshot read suffices to recognize them; a normal read would
-   * conflict with each of the target's heartbeats.
+   * Returns whether {@code seen} is the target's current heartbeat. A stale failure vote may stay in the store until
+   * its target fails or leaves. Checking that vote with a normal read would conflict with every heartbeat of the
+   * target. A snapshot read suffices to prove it stale, because heartbeat counters only increase.
    */
   private boolean isCurrent(NodeId target, Heartbeat seen) {
     return registry.readable(
@@ -95,7 +92,7 @@ final class Suspicions {
         false);
   }
 
-  /** Prefetches the heartbeats and records that determine which suspicions are valid and how many are needed. */
+  /** Prefetches the heartbeats and node records needed to validate the failure votes and compute the threshold. */
   void prefetch() {
     Map<NodeId, Map<NodeId, Suspicion>> found = all();
     snapshot.prefetch(wanted -> found.forEach((target, votes) -> {

@@ -81,7 +81,7 @@ final class ValueReader {
     return number;
   }
 
-  /** Returns the key of this value, for errors in a part of the value that is decoded separately. */
+  /** Returns this value's key, for use in error messages. */
   Bytes key() {
     return key;
   }

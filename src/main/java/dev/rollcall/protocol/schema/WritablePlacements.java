@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The placements of a cluster's actors, for a transaction that changes them. It updates placement, index and counters
- * together. Other transactions see the changes only after the commit. Not thread-safe.
+ * Read-write access to a cluster's actor placements in one transaction. Keeps the indexes and counters consistent with
+ * the placements. Other transactions see the changes only after the commit. Not thread-safe.
  */
 public final class WritablePlacements extends Placements {
   private final Transaction transaction;
@@ -25,10 +25,10 @@ public final class WritablePlacements extends Placements {
   private final List<Change> changes = new ArrayList<>(1);
   private final SortedMap<ActorHost, Long> loadDeltas = new TreeMap<>();
   private final SortedMap<NodeId, Long> arrivedDeltas = new TreeMap<>();
-  /** The load of each host on which a step of this transaction has tried to reserve capacity. */
+  /** The host loads that this transaction's capacity reservations are based on. */
   private final Map<ActorHost, Load> loads;
 
-  /** A host's actor count as read by the transaction, and the net number of actors that its steps have added. */
+  /** A host's stored actor count, and the net number of actors added by this transaction. */
   private record Load(long read, long added) {}
 
   WritablePlacements(Transaction transaction, Keys keys) {
@@ -56,15 +56,15 @@ public final class WritablePlacements extends Placements {
   }
 
   /**
-   * Returns the actor's placement. If it has none, returns a placement without a host, whose epoch is the highest of
-   * any deleted placement. TLA+: {@code Latest}.
+   * Returns the actor's placement. A missing placement defaults to no host and the highest epoch of any deleted
+   * placement. TLA+: {@code Latest}.
    */
   private PlacementRecord latest(ActorId actor) {
     PlacementRecord latest = placement(actor);
     return latest.equals(PlacementRecord.NONE) ? new PlacementRecord(epochFloor(), Optional.empty()) : latest;
   }
 
-  /** Like {@link #place}, but also adds the actor to the new host's list of incoming actors, to notify that host. */
+  /** Like {@link #place}, but also notifies the new host through its list of incoming actors. */
   public void move(ActorId actor, ActorHost to) {
     placement(actor).host().ifPresent(from -> transaction.clear(keys().arrival(from, actor)));
     put(actor, latest(actor).placedAt(to), true);
@@ -77,14 +77,14 @@ public final class WritablePlacements extends Placements {
    * commits only if concurrent reservations have left enough capacity.
    *
    * <p>A read conflict on the load counter would let every activation and deactivation abort the transaction. Instead,
-   * each transaction declares an upper bound on the host's resulting load, by adding a write conflict on a key that
-   * encodes the bound. It also adds a read conflict on the keys of all bounds that would leave no room for its actors
-   * within its own bound. So if it commits, the preceding reservation was either included in the load that it read, or
-   * left enough room.
+   * there is one conflict key per load value. A transaction that adds N actors declares an upper bound B on the
+   * resulting load. It adds a write conflict on key B, and a read conflict on all keys above B - N. It therefore aborts
+   * if a concurrent reservation may have raised the load above B - N. Earlier reservations are already included in the
+   * load that it read.
    *
    * @param more how many actors this step adds, at least 1
-   * @param hasPriority whether to declare the host's actor limit as the bound, instead of the resulting load. Few
-   *     concurrent commits can then abort this transaction, and its own commit aborts all reservations in flight
+   * @param hasPriority whether B is the host's actor limit instead of the resulting load. Few concurrent commits can
+   *     then abort this transaction, and its own commit aborts all reservations in flight
    */
   public boolean reserve(ActorHost host, long more, long limit, boolean hasPriority) {
     Load load =
@@ -125,7 +125,7 @@ public final class WritablePlacements extends Placements {
     }
   }
 
-  /** Deletes the placements of actors without a host, and updates the stored highest epoch of any deleted placement. */
+  /** Deletes the placements of the given unhosted actors. Also records the highest epoch deleted so far. */
   public void forget(List<ActorId> actors) {
     long before = epochFloor();
     long floor = actors.stream().mapToLong(actor -> placement(actor).epoch()).reduce(before, Math::max);
@@ -139,7 +139,7 @@ public final class WritablePlacements extends Placements {
     }
   }
 
-  /** Releases an actor so that it is migrated although its host remains a member. */
+  /** Marks an actor for migration, even though its host remains a member. */
   public void release(ActorId actor) {
     put(actor, placement(actor).released(), false);
   }

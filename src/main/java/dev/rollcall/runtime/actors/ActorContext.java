@@ -41,8 +41,8 @@ public final class ActorContext {
   /**
    * The hosts that a placement strategy has chosen.
    *
-   * @param limits the maximum number of actors per node, which the placement transactions enforce. Covers the chosen
-   *     nodes, or all nodes if none was chosen
+   * @param limits the actor limit of each chosen node, or of every node if the strategy chose no host. The placement
+   *     transactions enforce these limits
    */
   record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
     static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);

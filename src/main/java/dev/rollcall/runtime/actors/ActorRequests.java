@@ -30,10 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Queues the application's requests per actor, and passes them in order, one at a time, to the state machine that
- * tracks the actor's ownership.
- */
+/** Queues the application's requests per actor, and passes them to the ownership state machine one at a time. */
 @UnderOwner
 final class ActorRequests {
   private final MemberContext member;
@@ -46,7 +43,7 @@ final class ActorRequests {
   private final Map<ActorId, Integer> placing = new HashMap<>();
   /** Prevents recursion, because each state change made by {@link #advance} triggers another call of that method. */
   private boolean isAdvancing;
-  /** Whether the current state update runs on a worker thread, which may run a future's dependent stages inline. */
+  /** Whether the current state update runs on a worker thread. If so, dependent stages of futures may run inline. */
   private boolean isOnWorker;
 
   ActorRequests(MemberContext member, OwnershipTable table, ActorContext context) {
@@ -81,7 +78,7 @@ final class ActorRequests {
     /** Starts the request. Implementations must either set {@link #isBegun} or dequeue the request. */
     abstract void begin();
 
-    /** Returns the value with which the caller's future completes when the request succeeds. */
+    /** Returns the result of a successful request. */
     @Nullable
     T granted(OwnershipTable.@Nullable Result cause) {
       return null;
@@ -189,8 +186,8 @@ final class ActorRequests {
   }
 
   /**
-   * Reads whether the store still places a running actor here, and stops the actor if not. No step of the protocol
-   * takes an actor from its host, but an operator's repair may.
+   * Checks in the store that a running actor is still placed here, and stops the actor if not. The protocol never takes
+   * an actor from its host, but a manual repair by an operator may.
    */
   private final class Confirmation extends Request<Void> {
     @UnderOwner
@@ -247,7 +244,7 @@ final class ActorRequests {
   }
 
   private final class Deactivation extends Request<Void> {
-    /** Whether the actor was awaiting a restart, and this member takes ownership of it only to deactivate it. */
+    /** True if this member takes over a failed actor only to deactivate it. */
     private boolean discards;
 
     Deactivation(ActorId actor, CompletableFuture<Void> answer) {
@@ -264,7 +261,7 @@ final class ActorRequests {
       }
     }
 
-    /** Only a host can deactivate an actor, so the primary first moves one that has failed to start to itself. */
+    /** If the actor failed to start, the primary first takes it over, because only its host can deactivate it. */
     @UnderOwner(false)
     private boolean takeOverIfReleased() {
       if (context.directory.locate(actor).filter(at -> at.host().isReleased()).isEmpty()) {
@@ -289,7 +286,7 @@ final class ActorRequests {
     add(new Deactivation(actor, answer));
   }
 
-  /** Returns whether the actor's current request is a deactivation that removes the actor without starting it. */
+  /** Returns whether this member is acquiring the actor only to deactivate it, without starting it. */
   boolean isDiscarding(ActorId actor) {
     return current(actor) instanceof Deactivation deactivation && deactivation.discards;
   }

@@ -61,20 +61,20 @@ public final class BalanceTask extends MemberTask {
   private final ActorPolicy actors;
   private final PlacementCall placement;
   private final HostChurn churn;
-  /** Whether a sample of nodes has shown an imbalance, so that the next comparison includes all nodes. */
+  /** True if the next load comparison must include all nodes, because a sample showed an imbalance. */
   private boolean comparesAll;
-  /** Whether the latest comparison of node loads left out a host that may soon accept actors again. */
+  /** Whether the latest load comparison skipped a temporarily unavailable host. */
   private boolean awaitsHost;
   private @Nullable StrategyQuery query;
-  /** The empty nodes to which rebalancing has sent one actor, and which have not yet become available for more. */
+  /** The nodes that received their first actor from rebalancing and do not accept more yet. */
   private final Set<NodeId> tried = new HashSet<>();
-  /** The deadline until which rebalancing waits for new hosts to start their first actor. */
+  /** Rebalancing waits until this deadline for new hosts to start their first actor. */
   private final Deadline triedUntil = clock.deadline();
 
   /**
-   * A request to the strategy to place a sample of this member's actors afresh.
+   * Asks the strategy where it would place a sample of this member's actors.
    *
-   * @param loads the eligible hosts, with the sample subtracted from this member's load
+   * @param loads the loads of the eligible hosts; this member's load excludes the sample
    */
   private record StrategyQuery(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
 
@@ -159,7 +159,7 @@ public final class BalanceTask extends MemberTask {
       deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
       return;
     }
-    // If this host's data is unreadable, the map of node loads omits it. That must not cause its actors to move.
+    // This host is missing from the loads if its data is unreadable. Do not move its actors for that reason.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
@@ -199,7 +199,7 @@ public final class BalanceTask extends MemberTask {
     return sample;
   }
 
-  /** If the placement strategy chose a failing node that is due for a retry, moves one actor there as a trial. */
+  /** Moves one trial actor to a failing node, if the node is due for a retry and the strategy chose it. */
   private boolean beginsTrial(StrategyQuery asked, Map<ActorId, NodeId> moves) {
     Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
         .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
@@ -217,7 +217,7 @@ public final class BalanceTask extends MemberTask {
     if (beginsTrial(asked, moves)) {
       return;
     }
-    // The larger the cluster, the less often each member reads the loads of all nodes, to bound the total reads.
+    // To bound the total number of reads, members of larger clusters read all node loads less often.
     int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);
     if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < asked.actors.size()) {
       comparesAll = false;
@@ -232,7 +232,7 @@ public final class BalanceTask extends MemberTask {
     int limit = Math.max(1, actors.table().count() / MOVE_DIVISOR);
     Map<ActorId, NodeId> now = new TreeMap<>();
     moves.forEach((actor, node) -> {
-      // A node with few actors may be unable to start actors, so one round at most doubles a node's actor count.
+      // Each round at most doubles a node's actor count, because a nearly empty node may be unable to start actors.
       long load = Objects.requireNonNull(asked.loads.get(node)).actors();
       if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
         now.put(actor, node);

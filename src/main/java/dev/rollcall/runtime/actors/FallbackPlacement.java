@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Overrides a placement strategy's choices of nodes on which an actor will probably not start. A node that is on trial
- * after repeated start failures gets only one actor, which must not have failed before. An actor does not go to a node
- * that has just failed to start it, if the strategy accepts another node. For the affected actors, the strategy is
- * called again without those nodes. Stateless.
+ * Overrides the placement strategy if an actor is unlikely to start on the chosen node. After repeated start failures,
+ * a node gets only one trial actor, which must not have failed before. An actor also avoids nodes where it has just
+ * failed, if the strategy accepts another node. In both cases, the strategy is called again without the unsuitable
+ * nodes. Stateless.
  */
 final class FallbackPlacement {
   private FallbackPlacement() {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>TLA+: {@code HandOverActors}.
  */
 public final class Handover {
-  /** The number of failed batches after which the handover ends. A batch fails if its target leaves, for example. */
+  /** The handover gives up after this many failed batches. For example, a batch fails if its target node leaves. */
   private static final int MAX_FAILURES = 3;
 
   private final MemberContext member;
@@ -38,11 +38,11 @@ public final class Handover {
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable HandoverBatch batch;
   /**
-   * The cursor of the handover's final store scan, which finds actors that were moved here but have not started. The
-   * scan runs only once, because two leaving members could otherwise keep handing actors to each other.
+   * The cursor of the final store scan. That scan finds incoming actors that have not started yet. It runs only once,
+   * because two leaving members could otherwise keep handing actors to each other.
    */
   private @Nullable ActorId after;
-  /** The stopped actors in the current batch, which are kept here until the batch has been handed over. */
+  /** The current batch of stopped actors, kept until it has been handed over. */
   private List<ActorId> stopped = List.of();
   private int failures;
   private boolean done;
@@ -92,7 +92,7 @@ public final class Handover {
     return foundNoRoom;
   }
 
-  /** Returns the nanoseconds until the next check, unless the strategy answers earlier. */
+  /** Returns the nanoseconds until the next check. A result from the strategy triggers an earlier check. */
   public long left() {
     return done || !member.isActive() ? Deadline.NEVER : limit.left();
   }
@@ -121,8 +121,8 @@ public final class Handover {
         after = stopped.isEmpty() ? chosen.last() : after;
         stopped = List.of();
       } else {
-        // NOT_PLACED_HERE means that an earlier commit with an unknown outcome did move actors of this batch. Drop the
-        // batch; the handover's final store scan finds any that remain.
+        // NOT_PLACED_HERE means that an earlier commit with an unknown outcome succeeded in moving some of these
+        // actors. Drop the batch; the final store scan finds the remaining actors.
         stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
         done = ++failures == MAX_FAILURES;
       }

@@ -21,24 +21,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how long to postpone rebalancing while hosts join and leave. Each join or leave restarts a short delay, but
- * an overall deadline caps the total wait. That deadline is extended whenever one of the original host processes
- * leaves: those that were members when the first host left. So rebalancing waits for a whole rolling restart, but a
+ * an overall deadline caps the total wait. When the first host leaves, this class remembers the host processes of that
+ * time. Each of them extends the deadline when it leaves. So rebalancing waits for a whole rolling restart, but a
  * flapping host extends the deadline only once. Not thread-safe.
  */
 final class HostChurn {
-  /** A series of joins and leaves postpones rebalancing by at most this many lease durations more than one does. */
+  /** Repeated joins and leaves add at most this many lease durations to the normal rebalancing delay. */
   private static final int MAX_DELAY_LEASES = 7;
   /** A period of membership churn ends once no host has joined or left for this many lease durations. */
   private static final int STABLE_LEASES = 10;
   /** A new node receives no actors for this many lease durations, because it may leave again soon. */
   private static final int NEW_LEASES = 2;
-  /** The maximum number of records to read per view. Members whose records were not read count as hosts. */
+  /** The maximum number of node records to read per view. The remaining members are assumed to host actors. */
   private static final int MAX_RECORDS = 64;
 
   private final MemberContext member;
   private final Duration lease;
   private final Deadline limit;
-  /** When the current period of host joins and leaves counts as over. Cleared once the actors are balanced. */
+  /** The end of the current period of membership churn. Cleared once the actors are balanced. */
   private final Deadline waiting;
   /** Whether each member hosts actors, for the members whose records have been read. */
   private final Map<NodeId, Boolean> hosts = new HashMap<>();
@@ -46,7 +46,7 @@ final class HostChurn {
   private final Map<NodeId, Long> joinedNanos = new HashMap<>();
 
   private MembershipView view = MembershipView.NONE;
-  /** The membership view just before the first host left in the current series of changes; empty if none has left. */
+  /** The view before the first departure of a host in the current period of churn; empty if no host has left. */
   private MembershipView first = MembershipView.NONE;
 
   HostChurn(MemberContext member) {
@@ -104,7 +104,7 @@ final class HostChurn {
     return limit.isDue() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.min(pause.toNanos(), limit.left())));
   }
 
-  /** Records that no actor needs to move, so the next join or leave begins a new period of membership churn. */
+  /** Records that the actors are balanced, which ends the current period of membership churn. */
   void balanced() {
     waiting.off();
   }

@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A circuit breaker that decides from the outcomes of actor starts whether this host should receive actors. A pure
- * state machine that uses no store, clock or thread. Times are monotonic nanoseconds. Not thread-safe.
+ * A circuit breaker that stops this host from receiving actors when they fail to start here. It is a pure state machine
+ * that uses no store, clock or thread. Times are monotonic nanoseconds. Not thread-safe.
  *
  * <p>If two different actors fail without a successful start in between, the host is ejected: it receives no actors.
  * The first ejection lasts one lease duration, and each further one doubles that time. Afterwards, the host receives
  * one actor as a trial.
  *
- * <p>A start that throws counts as a failure of the host only once the actor runs on another host, so an actor that
- * fails on both counts against neither. If no start has ended for a lease duration, the pending starts are considered
- * hung, and count as failures for as long as they hang. Any successful start readmits the host, unless an actor's
- * worker dies within a lease duration of that start.
+ * <p>If a start throws, this host is blamed only once the actor runs on another host. If the actor fails there too,
+ * neither host is blamed. If no start has ended for a lease duration, the pending starts are considered hung, and count
+ * as failures for as long as they hang. Any successful start readmits the host, unless an actor's worker dies within a
+ * lease duration of that start.
  */
 @UnderOwner
 final class HostHealth {
@@ -30,24 +30,24 @@ final class HostHealth {
   /** A failing host is excluded from actor placement for at most 2^5 = 32 lease durations at a time. */
   static final int MAX_DOUBLINGS = 5;
   /**
-   * How many lease durations to keep checking whether an actor that failed here runs on another host. The actor may
-   * first be tried on other failing hosts.
+   * After an actor fails here, this host checks for this many lease durations whether it runs elsewhere. This allows
+   * time for the actor to be tried on other failing hosts first.
    */
   private static final int LEASES_TO_FOLLOW = 3;
   private static final int MAX_FOLLOWED = 64;
   private static final int MAX_REMEMBERED = 10_000;
 
   private final long lease;
-  /** The actors whose start is queued or running and is not yet considered hung, oldest first. */
+  /** The actors with a queued or running start, oldest first. Excludes hung starts. */
   private final Set<ActorId> pending = new LinkedHashSet<>();
   private final Set<ActorId> hung = new HashSet<>();
   private final Map<ActorId, Failure> failures = new TreeMap<>();
   /**
-   * The actors that have failed on this host and are not known to run anywhere. If they fail here again, rebalancing to
-   * this host is not paused.
+   * The actors that failed here and have not been seen running since. A repeated failure of such an actor does not
+   * pause rebalancing to this host.
    */
   private final Set<ActorId> knownToFail = new HashSet<>();
-  /** The failures last cleared by a successful actor start. They are restored if a worker dies soon afterwards. */
+  /** The failures most recently cleared by a successful start. They are restored if a worker dies soon afterwards. */
   private Map<ActorId, Failure> cleared = Map.of();
   private long clearedAt;
   private State state = State.UNPROVEN;
@@ -57,8 +57,8 @@ final class HostHealth {
 
   enum State {
     /**
-     * No actor has started successfully here, either ever or since the latest failure. Rebalancing waits for the
-     * outcome of each start before it sends more actors.
+     * The host is new, or has started no actor since its latest failure. Rebalancing waits for the outcome of each
+     * start before it sends more actors.
      */
     UNPROVEN,
     /** The latest start of an actor has succeeded. */
@@ -74,7 +74,7 @@ final class HostHealth {
   }
 
   private static final class Failure {
-    /** How long the actor must stay on another host to count as running, because a start may take a while to fail. */
+    /** The actor counts as running only after this much time on another host, because a start may fail slowly. */
     private long settleNanos;
     private long expires;
     /** The epoch in which another host has activated the actor, or 0. */
@@ -175,14 +175,14 @@ final class HostHealth {
   }
 
   /**
-   * Returns the actors that failed here but have not yet been seen running elsewhere, so that their failures do not
-   * count against this host yet. The caller looks them up and calls {@link #observed}.
+   * Returns the actors that failed here and have not been seen running elsewhere. Their failures do not count against
+   * this host yet. The caller looks the actors up and calls {@link #observed}.
    */
   List<ActorId> undecided() {
     return failures.entrySet().stream().filter(each -> !each.getValue().counts).map(Map.Entry::getKey).toList();
   }
 
-  /** Records in which epoch another host has activated a failed actor; 0 if none has. */
+  /** Records whether another host has activated a failed actor. The epoch is 0 if no host has done so. */
   void observed(ActorId actor, long epoch, long now) {
     Failure failure = failures.get(actor);
     if (failure == null) {

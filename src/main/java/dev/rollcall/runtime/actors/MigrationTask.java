@@ -26,15 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves actors away from processes that are gone or could not start them, while this member is primary. It moves one
- * batch at a time. Other tasks run between batches, and while the application's strategy chooses nodes. TLA+: {@code
- * MigrateActors}.
+ * Moves an actor if its host is gone or could not start it. Runs only on the primary, one batch at a time. Other tasks
+ * can run between batches and during calls of the placement strategy. TLA+: {@code MigrateActors}.
  */
 public final class MigrationTask extends MemberTask {
-  /** How many batches of actors to read per poll interval, as long as every actor read is in restart backoff. */
+  /** How many batches to read per poll interval while the scan finds only actors in restart backoff. */
   private static final int WAITING_BATCHES = 16;
 
-  /** The maximum cluster size at which this task reads all node records in the failure detector's transaction. */
+  /** Up to this cluster size, the task reads all node records within the failure detector's transaction. */
   private static final int MAX_NODES_IN_SHARED_POLL = 100;
 
   private final ActorContext context;
@@ -198,7 +197,7 @@ public final class MigrationTask extends MemberTask {
       // Leave the task's deadline in the past, so that the next batch runs at once.
       backoff.reset();
     } else if (tried.isEmpty() && !isLast && batch.refusal().isEmpty()) {
-      // All actors of this batch are in restart backoff, and the following ones probably are too.
+      // All actors in this batch are in restart backoff, so the next batch probably is too.
       deadline.in(settings.pollInterval().dividedBy(WAITING_BATCHES));
     } else if (batch.refusal().isPresent()) {
       deadline.in(backoff.next());
@@ -207,10 +206,7 @@ public final class MigrationTask extends MemberTask {
     }
   }
 
-  /**
-   * Logs the result of a migration batch. A batch that moved no actors is retried, so it is logged only if the reason
-   * has changed.
-   */
+  /** Logs the result of a migration batch. If a retry moves no actors for an unchanged reason, nothing is logged. */
   private void logBatch(MigrationProgress made, String result) {
     String now = made.results().isEmpty() && made.refusal().isEmpty() ? "" : result;
     if (made.moved() > 0 || !now.isEmpty() && !now.equals(logged)) {

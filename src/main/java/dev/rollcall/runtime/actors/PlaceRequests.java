@@ -41,9 +41,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places actors on the nodes that the application's strategy chooses. Requests that arrive during one batch form the
- * next. So each call of the strategy covers many actors and sees earlier placements, and a slow strategy occupies only
- * one worker thread. Thread-safe.
+ * Places actors on the nodes chosen by the application's strategy. While one batch runs, new requests accumulate into
+ * the next batch. So each call of the strategy covers many actors and sees earlier placements. A slow strategy also
+ * occupies only one worker thread. Thread-safe.
  *
  * <p>TLA+: {@code PlaceActor}.
  */
@@ -53,7 +53,6 @@ final class PlaceRequests {
 
   private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
-  /** Refusals that a retry may overcome. */
   private static final Set<Refusal> TRANSIENT =
       EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
@@ -82,7 +81,7 @@ final class PlaceRequests {
     final CompletableFuture<Placement> answer;
     int tries;
     final Backoff backoff = member.clock.backoff();
-    /** The placement that an attempt with an unknown outcome may have written, or null. */
+    /** The placement that may have been written, if a commit had an unknown outcome; otherwise null. */
     @Nullable
     PlacementRecord ifApplied;
     /** The node loads read for the latest placement attempt; null unless the chosen node had an actor limit. */
@@ -176,8 +175,7 @@ final class PlaceRequests {
     for (Request request : batch) {
       NodeId target = targets.get(request.actor);
       if (request.contested != null && !request.contested.equals(read.loads())) {
-        // The request only lost a race for a node's capacity to other placements, so reset its count of failed
-        // attempts.
+        // Reset the attempt count: the request failed only because other placements competed for the node's capacity.
         request.tries = 0;
       }
       request.contested = target != null && choice.limits().covers(target) ? read.loads() : null;
@@ -200,7 +198,7 @@ final class PlaceRequests {
   }
 
   private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps, List<List<Request>> groups) {
-    // Transactions that place actors on the same node conflict if it has an actor limit, so run them in sequence.
+    // If a node has an actor limit, concurrent placements on that node conflict, so run them in sequence.
     Map<Object, CompletableFuture<?>> latest = new HashMap<>();
     for (List<Request> group : groups) {
       List<StepGroup.Step> ofGroup = group.stream().map(steps::get).toList();
@@ -255,8 +253,8 @@ final class PlaceRequests {
   }
 
   /**
-   * Returns the actor's placement. If an earlier attempt had an unknown outcome and the stored epoch has reached that
-   * attempt's epoch, the actor counts as placed even if it has no host now.
+   * Returns the actor's placement. An earlier attempt with an unknown outcome counts as successful once the store has
+   * reached that attempt's epoch, even if the actor has no host now.
    */
   private static Optional<Placement> placement(PlacementRecord found, @Nullable PlacementRecord ifApplied) {
     return ifApplied == null || found.epoch() < ifApplied.epoch() ? found.placement()

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Asks the application's strategy for the new nodes of actors, one call at a time. */
+/** Calls the application's placement strategy to choose hosts for actors, one call at a time. */
 final class PlacementCall {
   private final MemberBasics member;
   private final ActorContext context;
@@ -33,8 +33,8 @@ final class PlacementCall {
   private record Call(int actors, long sinceNanos, CompletableFuture<Choice> answer) {}
 
   /**
-   * Calls the strategy asynchronously, on a thread that application requests cannot occupy. Wakes the member when the
-   * strategy returns, unless it returns before this method does.
+   * Calls the strategy asynchronously, on a thread that is not shared with application requests. If the result is not
+   * ready at once, the member is woken when it arrives.
    */
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
     CompletableFuture<Choice> answer = new CompletableFuture<>();

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps the actors placed that the application has declared as required. It places all of them after each join, and
- * retries failures at each poll interval. From then on it checks one batch per lease, in case one was deactivated.
+ * Ensures that each of the application's required actors has a host. The task places them all after each join, and
+ * retries failed placements every poll interval. It then rechecks one batch per lease, in case an actor was
+ * deactivated.
  */
 public final class RequiredActorsTask extends MemberTask {
   private static final int BATCH = 500;
@@ -69,7 +70,7 @@ public final class RequiredActorsTask extends MemberTask {
     }
     missing.forEach(actor -> requests.put(actor, actors.place(actor)));
     for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
-      // Skip actors that this member owns: if one is stopping, placing it would wait and delay the next batch.
+      // Skip this member's own actors. A request to place a stopping actor would wait, and so delay the next batch.
       if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
         requests.computeIfAbsent(required.get(next), actors::place);
       }

@@ -167,7 +167,7 @@ final class RestartDelay {
     complaint = Optional.empty();
   }
 
-  /** Returns a health issue if actors fail repeatedly, until a failure timeout after the latest failure. */
+  /** Returns a health issue if actors fail repeatedly. The issue clears one failure timeout after the last failure. */
   Optional<Complaint> complaint() {
     return complaint;
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects actors that wait too long to be moved or activated, using only the results of existing scans. It tracks only
- * the first actor that was seen waiting, for as long as each scan finds that actor again. Not thread-safe.
+ * Detects actors that wait too long to be moved or activated. It reuses the results of existing scans. It tracks only
+ * the first waiting actor, until a scan no longer finds that actor. Not thread-safe.
  */
 final class WaitingActors {
   private final MemberBasics member;
@@ -24,7 +24,7 @@ final class WaitingActors {
 
   private record Waiting(ActorId actor, long sinceNanos, String why) {}
 
-  /** @param waitFor describes in health messages what the actors are waiting to be, such as "moved" */
+  /** @param waitFor the awaited event as worded in health messages, such as "moved" */
   WaitingActors(MemberBasics member, String waitFor) {
     this.member = member;
     this.waitFor = waitFor;

@@ -1,6 +1,6 @@
 /**
- * Places, starts, stops and moves actors. Start reading at {@code ActorPolicy}, which runs the transactions and
- * callbacks that the ownership state machine requests.
+ * Places, starts, stops and moves actors. Start reading at {@code ActorPolicy}, which runs transactions and callbacks
+ * on behalf of the ownership state machine.
  */
 @NullMarked
 package dev.rollcall.runtime.actors;

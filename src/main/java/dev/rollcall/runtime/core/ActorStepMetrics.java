@@ -12,14 +12,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the steps on actors and elections to the member's metrics. Many threads take these steps, but metrics that
- * are not thread-safe expect them on the member's thread, so they wait in a queue. Thread-safe, except for
+ * Reports actor and election steps to the member's metrics. The steps run on many threads. If the metrics
+ * implementation is not thread-safe, the reports are queued for the member's thread. Thread-safe, except for
  * {@link #report} and {@link #reportAll}.
  */
 public final class ActorStepMetrics implements ActorStepListener {
   /** The maximum number of queued reports. Further reports are dropped. */
   private static final int CAPACITY = 1 << 16;
-  /** The maximum number of steps reported to the metrics at a time, so that a backlog does not delay the heartbeat. */
+  /** Limits how many steps are reported at a time, so that a backlog does not delay the heartbeat. */
   static final int BATCH = 100;
 
   private final MemberBasics member;

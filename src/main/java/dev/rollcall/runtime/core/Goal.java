@@ -60,7 +60,7 @@ public sealed interface Goal {
     return transition(this, next, Leave.class);
   }
 
-  /** Returns why the member is in a terminal state, or will be once it has left. */
+  /** Returns the reason for the member's terminal state, even if the member is still leaving. */
   default Optional<Complaint> terminal() {
     if (this instanceof Terminal terminal) {
       return Optional.of(terminal.why());

@@ -6,8 +6,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store wrapper that sends a due heartbeat before the member's thread begins a transaction. A heartbeat therefore
- * waits for at most one transaction, however many a task runs. Other threads are not affected. Thread-safe.
+ * A store wrapper that gives heartbeats priority. If a heartbeat is due, it is sent before the member's thread begins
+ * another transaction. So a heartbeat waits for at most one transaction, even during a long task. Other threads are not
+ * affected. Thread-safe.
  */
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
@@ -36,7 +37,7 @@ public final class HeartbeatFirst extends ForwardingStore {
   void yieldToHeartbeat() {
     Thread caller = Thread.currentThread();
     if (driver == caller) {
-      // Prevent transactions that the heartbeat causes from sending another heartbeat.
+      // Prevent recursion: the heartbeat's own transactions must not trigger another heartbeat.
       driver = null;
       try {
         heartbeatIfDue.run();

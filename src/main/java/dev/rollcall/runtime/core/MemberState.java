@@ -4,7 +4,7 @@ package dev.rollcall.runtime.core;
 public record MemberState(Lifecycle lifecycle, Goal goal, Role role) {
   static final MemberState INITIAL = new MemberState(new Lifecycle.Out(), new Goal.None(), new Role.Follower());
 
-  /** Returns the next state, or throws {@link IllegalStateException} if the current one is not a legal source. */
+  /** Returns the next state, or throws {@link IllegalStateException} if the transition is illegal. */
   static <S> S transition(S current, S next, Class<?>... sources) {
     for (Class<?> source : sources) {
       if (source.isInstance(current)) {

@@ -3,23 +3,24 @@ package dev.rollcall.runtime.core;
 import static dev.rollcall.runtime.core.MemberState.transition;
 
 /**
- * A member's part in the election of the primary, which determines only the steps that it attempts.
- * {@link dev.rollcall.protocol.ProcessState#isPrimary} decides whether it may act as primary. A transition from an
- * illegal state throws {@link IllegalStateException}. Immutable.
+ * A member's role in the primary election. The role determines only which steps the member attempts.
+ * {@link dev.rollcall.protocol.ProcessState#isPrimary} decides whether the member may act as primary. An illegal
+ * transition throws {@link IllegalStateException}. Immutable.
  */
 public sealed interface Role {
   record Follower() implements Role {}
 
-  /** The member has found no live primary, and tries to get elected at its turn in the order of succession. */
+  /** The member has found no live primary. It campaigns when its turn comes in the order of succession. */
   record Candidate() implements Role {}
 
-  /** A candidate that probes all Active nodes, and counts only those that have answered towards its quorum. */
+  /** A candidate that probes all Active nodes. A node counts towards the quorum only once it has answered. */
   record Probing() implements Role {}
 
   record Primary() implements Role {}
 
   /**
-   * The member was asked to resign while it is primary, or while the outcome of its latest protocol step is unknown.
+   * A resignation is pending. When it was requested, the member was primary or its latest protocol step had an unknown
+   * outcome.
    *
    * @param next the member's role after the resignation; a candidate remains a candidate
    */
@@ -34,8 +35,8 @@ public sealed interface Role {
   }
 
   /**
-   * Becomes primary. Legal from any state, because a cluster's first node and the node that is first in line to succeed
-   * the primary are elected without becoming candidates.
+   * Becomes primary. This is legal from any state, because two nodes are elected without becoming candidates: a
+   * cluster's first node, and the primary's first successor.
    */
   default Role leads() {
     return this instanceof Resigning ? new Resigning(new Follower()) : new Primary();
@@ -55,7 +56,7 @@ public sealed interface Role {
     return transition(this, this instanceof Resigning resigning ? resigning.next() : new Follower(), Resigning.class);
   }
 
-  /** Returns whether the member counts only the peers that have answered a probe towards its quorum. */
+  /** Returns whether a peer must answer a probe to count towards this member's quorum. */
   default boolean isProbing() {
     return (this instanceof Resigning resigning ? resigning.next() : this) instanceof Probing;
   }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the protocol steps of one process, one at a time. The caller decides whether to retry a refused step. An unknown
- * commit outcome is resolved before the next step. Until then, the process claims only the lease and role that it has
- * whether or not the step committed.
+ * commit outcome is resolved before the next step. Until then, the process claims a lease or role only if it would hold
+ * it under both outcomes.
  *
  * <p>Not thread-safe, except for {@link #published} and {@link #complaint}.
  */
@@ -62,14 +62,14 @@ public final class StepRunner {
     return process;
   }
 
-  /** Returns a process state that other threads can rely on, whether or not the running protocol step commits. */
+  /** Returns the process state for use by other threads. It is valid whether or not the current step commits. */
   public ProcessState published() {
     return published;
   }
 
   /**
-   * Returns the latest lease of the process, or the lease from before the current step if that step's commit outcome is
-   * unknown. The result never overstates how long the process may act.
+   * Returns the process's lease. While a step's commit outcome is unknown, returns the lease from before that step. So
+   * the result never overstates how long the process may act.
    */
   public Lease lease() {
     Pending unsettled = pending;
@@ -114,9 +114,9 @@ public final class StepRunner {
   }
 
   /**
-   * @param target the node that the step is about; null if it has none
-   * @param open the transaction of the step, see {@link ProtocolAction#perform}; null to begin one
-   * @param then called with the outcome once it is known, now or later
+   * @param target the step's target node, or null
+   * @param open the transaction to use (see {@link ProtocolAction#perform}); null to begin a new one
+   * @param then receives the outcome once it is known, possibly after this method returns
    */
   void take(Class<? extends ProtocolAction> type, @Nullable NodeId target,
       @Nullable Transaction open, Consumer<StepOutcome> then) {
@@ -131,9 +131,9 @@ public final class StepRunner {
   }
 
   /**
-   * Runs a protocol step. If the step throws, its outcome is unknown, so the process keeps only the lease and role that
-   * it has whether or not the step committed. This does not apply to errors for damaged or unsupported data, which are
-   * thrown before any write.
+   * Runs a protocol step. A step that throws may or may not have committed. The process then keeps a lease or role only
+   * if it would hold it in both cases. Errors for damaged or unsupported data are exempt, because they are thrown
+   * before any write.
    */
   private StepOutcome attempt(ProtocolAction action, Supplier<StepOutcome> tried) {
     workBegins();
@@ -159,7 +159,7 @@ public final class StepRunner {
     }
   }
 
-  /** Makes the process accept the next stored heartbeat of its node as its own, even if the counter is unexpected. */
+  /** Makes the process accept any counter value the next time it reads its own heartbeat. */
   private void expectAnyHeartbeat() {
     process = process.withAnyHeartbeat();
     Pending unsettled = pending;

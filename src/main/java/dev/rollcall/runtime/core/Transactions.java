@@ -30,13 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the transactions that acquire, move and release actors and elections for the ownership state machine.
- * Thread-safe; {@link #perform} blocks on the store.
+ * Runs the ownership state machine's transactions, which acquire, move and release actors and elections. Thread-safe;
+ * {@link #perform} blocks on the store.
  */
 public final class Transactions {
   /**
-   * Requires that the actor is placed on this member. Checked before the lease, so that a member without a lease still
-   * learns that it is not the actor's host.
+   * Requires the actor to be placed on this member. This guard runs before the lease check, so that even a member
+   * without a lease finds out that it does not host the actor.
    */
   private static final Guard<ActorAttempt> PLACED_HERE =
       new Guard<>("here", Refusal.NOT_PLACED_HERE, attempt -> attempt.placement().isAt(attempt.host()));
@@ -59,7 +59,7 @@ public final class Transactions {
     this.adopt = GuardedAction.withGuards(activate, guards);
   }
 
-  /** Returns the protocol step that an acquire or release transaction runs. Actor moves are not supported. */
+  /** Returns the protocol step for an acquisition or a release. Actor moves are not supported. */
   public StepGroup.Step step(OwnershipTable.TxnAttempt attempt) {
     Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A store wrapper that lets a member's own transactions bypass the throttling of read version requests. On a saturated
- * FoundationDB, heartbeats, which use a cached read version, would keep the lease alive while all polls time out, so no
- * dead node would be replaced. So after the store was slow, each transaction first makes an empty commit and reads at
- * its version, which is later than all earlier commits. Thread-safe.
+ * A store wrapper that lets a member's own transactions bypass read version throttling. Without it, all polls would
+ * time out on a saturated FoundationDB, and no dead node would be replaced. Yet the lease would stay valid, because
+ * heartbeats use a cached read version. So once the store has been slow, each transaction first makes an empty commit
+ * and reads at that commit's version. This version includes all earlier commits. Thread-safe.
  */
 public final class UnthrottledStore extends ForwardingStore {
   /** The number of successful heartbeats after which ordinary read versions are used again. */

@@ -1,4 +1,4 @@
-/** The state and step execution that all tasks of a member share. Start with {@code MemberTask}. */
+/** Holds the state shared by a member's tasks, and runs their protocol steps. Start with {@code MemberTask}. */
 @NullMarked
 package dev.rollcall.runtime.core;
 

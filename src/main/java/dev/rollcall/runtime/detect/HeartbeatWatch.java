@@ -65,8 +65,8 @@ public final class HeartbeatWatch {
   private long polledNanos;
   private boolean widened;
   /**
-   * How many of the next nodes on the ring to monitor while monitoring is temporarily extended. Suspected nodes and
-   * nodes with enough failure votes do not count towards this number.
+   * The number of ring successors to monitor during extended monitoring. It excludes suspected nodes and nodes with
+   * enough failure votes.
    */
   private int wideWindow = MemberSettings.MANY_WATCHED;
   private Map<NodeId, Heartbeat> compared = Map.of();
@@ -79,16 +79,16 @@ public final class HeartbeatWatch {
     this.wideUntil = member.clock.deadline();
     this.nextComparison = member.clock.deadline();
     this.recent = member.config.failureTimeout().plus(member.settings.pollInterval().multipliedBy(2));
-    // Start monitoring more nodes early enough that each dead node keeps enough live monitors to be voted out.
+    // Extend monitoring early, while each dead node still has enough live monitors to vote it out.
     int successors = member.config.successors();
     this.deathsToWiden = Math.max(1, Math.min(successors / 2, successors - member.config.votes() + 1));
     nextComparison.now();
   }
 
   /**
-   * Reads the watched heartbeats; returns the nodes that have been silent for their timeout.
+   * Reads the monitored heartbeats, and returns the nodes that have timed out.
    *
-   * @throws StoreUnavailableException if the process has joined, and the store cannot be reached
+   * @throws StoreUnavailableException if the process has joined and the store is unreachable
    */
   public Set<NodeId> poll() {
     if (!member.process().isRunning()) {
@@ -102,8 +102,8 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Polls the heartbeats in a transaction that is shared with other tasks. A failed poll does not reset the history of
-   * observed heartbeats, because monitoring counts as uninterrupted while this member renews its lease in time.
+   * Polls the heartbeats in a transaction shared with other tasks. The heartbeat history survives a failed poll:
+   * monitoring counts as uninterrupted as long as this member renews its lease in time.
    *
    * @param began the clock reading from before the transaction began
    * @param more declares the reads of the other tasks
@@ -141,9 +141,9 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Returns the delay from the start of the latest poll to the next: a poll interval, or less if a node times out
-   * sooner. Returns zero when the set of monitored nodes has just grown, but only once, so that failing polls do not
-   * cause a busy loop.
+   * Returns the time from the start of the latest poll to the next poll. This is a poll interval, or less if a node
+   * times out sooner. When the set of monitored nodes grows, the next call returns zero. Later calls do not, so that
+   * failing polls cause no busy loop.
    */
   public Duration nextPoll(long beganNanos) {
     if (widened) {
@@ -157,8 +157,8 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Returns the other nodes that had enough failure votes at the latest poll. They are no longer monitored on the ring,
-   * so any member with a quorum marks them as failed, whether or not it voted.
+   * Returns the other nodes that had enough failure votes at the latest poll. Ring monitoring skips these nodes, so any
+   * member with a quorum marks them as failed, even a member that did not vote.
    */
   public SortedSet<NodeId> doomed() {
     return doomed;
@@ -184,7 +184,10 @@ public final class HeartbeatWatch {
     suspected = now;
   }
 
-  /** Returns the nodes whose heartbeats have timed out. Fast if there are none: quorum checks call it per node. */
+  /**
+   * Returns the nodes whose heartbeats have timed out. The empty case is optimized, because quorum checks call this
+   * method for every node.
+   */
   public Set<NodeId> silent() {
     HeartbeatHistory now = member.process().history();
     if (now != history) {
@@ -258,7 +261,7 @@ public final class HeartbeatWatch {
     return still * 4 > read.size() * 3L;
   }
 
-  /** Records dead nodes, whoever detected them, and temporarily monitors more nodes if too many have died recently. */
+  /** Records node deaths detected by any member. After too many recent deaths, temporarily monitors more nodes. */
   private void found(Set<NodeId> dead) {
     long now = member.clock.now();
     boolean more = false;
@@ -272,7 +275,7 @@ public final class HeartbeatWatch {
     }
   }
 
-  /** Also monitors a limited number of the given nodes, whose crashes this member must detect quickly. */
+  /** Also monitors the given nodes, up to a limit, so that this member detects their crashes quickly. */
   public void watchAlso(Collection<NodeId> nodes) {
     alsoWatched = nodes.stream().sorted().limit(MAX_ALSO_WATCHED).collect(Collectors.toUnmodifiableSet());
   }

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the data for a periodic poll of the monitored nodes in one round trip. In a small cluster, it reads the data
- * of all nodes. In a large one, the keys to read depend on earlier reads but seldom change. So each poll prefetches the
- * keys that the previous poll read, even if that poll timed out. Not thread-safe.
+ * Fetches the data for a heartbeat or probe poll in one round trip. In a small cluster, it reads the data of all nodes.
+ * In a large cluster, the needed keys depend on earlier reads, but seldom change. So each poll prefetches the previous
+ * poll's keys, even if that poll timed out. Not thread-safe.
  */
 final class PollReads {
   private final MemberContext member;

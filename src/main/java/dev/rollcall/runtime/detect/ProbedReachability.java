@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe and did not report that
- * its own probes of this node go unanswered. An unprobed peer is reachable until its heartbeats stop. While this member
- * probes all nodes as a candidate for primary, however, unprobed peers count as unreachable. Not thread-safe.
+ * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe, unless it reports that
+ * it cannot reach this node. An unprobed peer is normally reachable until its heartbeats stop. But while this member
+ * probes all nodes as a candidate for primary, unprobed peers count as unreachable. Not thread-safe.
  *
  * <p>TLA+: {@code Reaches}.
  */
@@ -28,7 +28,7 @@ public final class ProbedReachability implements Reachability {
   private final BooleanSupplier isCandidate;
 
   /**
-   * @param silent supplies the nodes whose heartbeats have timed out; none if this member's lease has expired
+   * @param silent supplies the nodes whose heartbeats have timed out; empty if this member's lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
    */
   public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate) {
@@ -54,7 +54,7 @@ public final class ProbedReachability implements Reachability {
         || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
   }
 
-  /** Describes how many of the nodes that count towards the quorum are reachable, and names the rest. */
+  /** Describes the quorum status: how many voting nodes are reachable, and which ones are not. */
   public String describe(Electorate electorate) {
     Collection<NodeId> council = electorate.council(self);
     List<NodeId> unreachable = council.stream().filter(node -> !reaches(node)).toList();

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Notices problems of the member itself: its heartbeats are late, it was paused, or its store is slow. Other nodes may
- * be silent for the same reason, and would be evicted needlessly. So until several heartbeats in a row were on time,
- * the member waits twice the failure timeout before it marks a node as failed. It still suspects nodes, so roles fail
- * over as usual. Safety does not depend on this class. Not thread-safe.
+ * Detects the member's own problems: late heartbeats, pauses and a slow store. Such a problem may also silence other
+ * nodes, which should not be evicted for it. So the member waits twice the failure timeout before it marks a node as
+ * failed. Several consecutive on-time heartbeats restore the normal timeout. The member still suspects nodes, so roles
+ * fail over as usual. Safety does not depend on this class. Not thread-safe.
  */
 public final class SelfCheck {
-  /** How many heartbeats in a row must be on time after a problem. */
+  /** The member is healthy again after this many consecutive on-time heartbeats. */
   static final int ON_TIME = 3;
 
   private final Duration late;
@@ -38,7 +38,7 @@ public final class SelfCheck {
     return complaints;
   }
 
-  /** Records that the member ran this much later than planned. Returns whether this counts as a pause. */
+  /** Records how late the member woke up. Returns whether the delay counts as a pause. */
   public boolean woke(Duration late) {
     boolean paused = late.compareTo(pause) > 0;
     if (paused) {

@@ -11,7 +11,7 @@ public record CallbackFailure(ActorId subject, Throwable thrown, long atNanos) {
     return new CallbackFailure(subject, thrown, owner.nanos());
   }
 
-  /** Returns whether the exception is at most a failure timeout old, and so is still reported as a health issue. */
+  /** Returns whether the exception is still reported as a health issue. It is reported for one failure timeout. */
   public boolean isRecent(MemberBasics member) {
     return member.clock.since(atNanos).compareTo(member.config.failureTimeout()) <= 0;
   }

@@ -30,7 +30,7 @@ public final class ChangeEvents {
     return events;
   }
 
-  /** Returns the events of changes that are known only from the views before and after all of them. */
+  /** Returns the events for a batch of changes when only the first and the last view are known. */
   public static List<Event> together(MembershipView before, List<MembershipChange> changes, MembershipView after) {
     List<Event> events = new ArrayList<>();
     events.add(new Event("viewChanged", listener -> listener.viewChanged(before, after)));

@@ -23,7 +23,7 @@ public final class OpenFutures {
     this.node = node;
   }
 
-  /** Runs on a thread that is about to wait for a future. */
+  /** A hook that runs just before a thread blocks on a future. */
   public interface Waiter {
     /**
      * Called before a thread blocks on the future. May run work that the future depends on, within the timeout. Throws
@@ -33,8 +33,8 @@ public final class OpenFutures {
   }
 
   /**
-   * Returns a future whose blocking methods throw if {@code caller} returns true, which means that the calling thread
-   * would deadlock by waiting.
+   * Returns a future that throws instead of deadlocking. {@code caller} returns true if the current thread must not
+   * block on the future.
    */
   public <T> CompletableFuture<T> completedAfter(BooleanSupplier caller) {
     return servedBy((future, nanos) -> {
@@ -44,12 +44,12 @@ public final class OpenFutures {
     });
   }
 
-  /** Returns a future that invokes the waiter before a thread blocks on it or on one of its dependent stages. */
+  /** Returns a future with a hook: the waiter runs before any thread blocks on the future or a dependent stage. */
   public <T> CompletableFuture<T> servedBy(Waiter waiter) {
     return opened(new Served<>(waiter));
   }
 
-  /** Returns the exception for a thread that waits for a future that only it can complete. */
+  /** Returns the exception to throw if waiting for a future would deadlock the calling thread. */
   public IllegalStateException waitsForItself() {
     return new IllegalStateException("a listener of " + node + " waits for a future that completes only after the "
         + "listener, or the job of an election, has returned. Continue in thenAccept, or wait on another thread");

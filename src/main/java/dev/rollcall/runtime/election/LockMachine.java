@@ -27,7 +27,7 @@ public final class LockMachine<C> {
   private @Nullable C holder;
   private boolean isLost;
 
-  /** The events of a lock request. All except {@link #GRANTED} and {@link #LOST} end the request. */
+  /** The events of a lock request. Every event ends the request, except {@link #GRANTED} and {@link #LOST}. */
   public enum Effect {
     GRANTED, BUSY, UNAVAILABLE, STOPPED, WITHDRAWN, LOST,
     /** The holder has released the lock. The member must end its term, so that the next holder gets a new fence. */

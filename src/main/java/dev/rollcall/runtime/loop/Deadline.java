@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /** The time at which a task must next run, on the process's monotonic clock. Not thread-safe. */
 public final class Deadline {
-  /** An infinite delay: the time left on an unset deadline, or for a task that waits only for events. */
+  /** An infinite delay. It means that no deadline is set, or that a task waits only for events. */
   public static final long NEVER = Long.MAX_VALUE;
 
   /** Delays are capped at half the clock's range, so that differences do not overflow. */

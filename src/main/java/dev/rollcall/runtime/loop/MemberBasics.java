@@ -61,8 +61,8 @@ public class MemberBasics {
   }
 
   /**
-   * Wraps the application's metrics callbacks, so that their exceptions cannot keep the member from recording the
-   * result of a protocol step.
+   * Catches exceptions from the application's metrics callbacks, so that the member always records the result of a
+   * protocol step.
    */
   record GuardedMetrics(MemberMetrics metrics, FailureLog failures, Supervisor supervisor) implements MemberMetrics {
     @Override

@@ -45,8 +45,8 @@ public record MemberClock(LongSupplier nanos, Duration longestBackoff, DoubleSup
   }
 
   /**
-   * Returns the delay before the next fallback poll, which catches changes that a watch missed. The delay is shortened
-   * by jitter, because a change reaches all members at once, and they should not all poll together.
+   * Returns the delay before the next fallback poll, which catches changes that a watch missed. All members see a
+   * change at once, so jitter shortens the delay to spread out their polls.
    */
   public Duration refresh(Duration longest) {
     return longest.minus(upTo(longest.dividedBy(4)));

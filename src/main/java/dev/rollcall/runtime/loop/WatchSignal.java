@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Triggers a task's poll when a store watch fires. A watch may fire spuriously, or fail at once if the client has too
- * many, so polls that find nothing new back off exponentially, up to a poll interval.
+ * Makes a task poll when a store watch fires. Watches can fire spuriously, and they fail at once if the client is at
+ * its watch limit. Polling therefore backs off exponentially, up to the poll interval, while it finds no change.
  *
  * <p>Confined to the event loop of a member or an observer, except for the thread-safe methods.
  */
@@ -44,7 +44,7 @@ public final class WatchSignal {
     wake.run();
   }
 
-  /** Schedules a poll if there has been none yet or a change was signalled. Returns true in the latter case. */
+  /** Schedules a poll on the first call and after each signal. Returns whether a change was signalled. */
   public boolean set(Deadline deadline) {
     if (!deadline.isSet()) {
       deadline.now();
@@ -58,10 +58,10 @@ public final class WatchSignal {
   }
 
   /**
-   * Records a poll, and discards the signals that preceded it.
+   * Records a poll, and discards all earlier signals.
    *
    * @param hasChanged whether the poll found anything new
-   * @param watch completes when there may be a change, and exceptionally if the watch fails
+   * @param watch completes normally on a possible change, and exceptionally if the watch fails
    */
   public void polled(boolean hasChanged, CompletableFuture<Void> watch) {
     if (hasChanged || !pollsAfterSignal) {
@@ -82,7 +82,7 @@ public final class WatchSignal {
     });
   }
 
-  /** Forgets that the latest watch failed, because nothing is watched any more. */
+  /** Clears the recorded watch failure. Called when the task stops watching. */
   public void forgetFailure() {
     failed.set(null);
   }

@@ -50,7 +50,7 @@ public final class HeartbeatTask extends MemberTask {
       return Deadline.NEVER;
     }
     if (!deadline.isSet()) {
-      // The first lease started before the join, so a slow join may already have used up part of it.
+      // The first lease runs from the start of the join, so a slow join uses up some of the lease.
       Duration age =
           member.config.leaseDuration().minusNanos(member.process().lease().leftNanos(member.node.reading()));
       deadline.in(clock.upTo(settings.heartbeatInterval()).minus(age));
@@ -80,7 +80,7 @@ public final class HeartbeatTask extends MemberTask {
     return deadline.left();
   }
 
-  /** Returns whether a heartbeat is due, or the process has joined and its first heartbeat is not scheduled yet. */
+  /** Returns whether a heartbeat is due. Also returns true after a join, until the first heartbeat is scheduled. */
   public boolean isDue() {
     return deadline.isDue() || (!deadline.isSet() && member.process().isRunning() && !member.isExpelled());
   }

@@ -39,7 +39,7 @@ final class JoinStatus {
     this.quiet = member.clock.deadline();
   }
 
-  /** Returns what the join waits for; empty if it does not wait, or there is no join. */
+  /** Returns why the join is waiting; empty if no join is waiting. */
   Optional<Complaint> reason() {
     return reason;
   }
@@ -84,7 +84,7 @@ final class JoinStatus {
     lastSeen = heartbeat;
     lastWatched = watched;
     String process = describe(other, isAlive ? " lives: " : ": ");
-    // Log again only if the blocking process changes. Comparing the timestamps too would log each of its heartbeats.
+    // Log again only if a different process blocks the join. Ignore the timestamps, which change with every heartbeat.
     String heartbeatText = isAlive
         ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
             + "without another heartbeat"
@@ -93,7 +93,7 @@ final class JoinStatus {
         process + heartbeatText + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }
 
-  /** Records that the process blocking the join has a node record but no heartbeat key, so the data is damaged. */
+  /** Records that damaged data blocks the join: another process has a node record but no heartbeat key. */
   void waitsForUnwatchable(NodeRecord other) {
     String process = describe(other, ": ");
     waits(Kind.OTHER_PROCESS, process, process + "; it has no heartbeat, so it is never taken over. Run the doctor");

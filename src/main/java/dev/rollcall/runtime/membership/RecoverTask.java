@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives up the incarnation after the node was marked as failed or another process took over its id. A failed node may
- * rejoin; a superseded process does not. TLA+: {@code NodeRecover}.
+ * Ends the current incarnation if the node was marked as failed, or if another process took over the node id. The
+ * member may rejoin after a failure, but not after a takeover. TLA+: {@code NodeRecover}.
  */
 public final class RecoverTask extends MemberTask {
   private final RejoinDelay rejoinDelay;

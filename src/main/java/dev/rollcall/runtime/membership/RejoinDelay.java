@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the next join of a node that fails repeatedly. Otherwise a process that crashes soon after each start would
- * constantly change the view, move actors and cause elections. The failure count is kept in the store, because it must
- * survive restarts. A node does not wait if the cluster may need it: if no primary sends heartbeats, or if repeatedly
- * failing nodes outnumber the Active ones, as after several power cycles.
+ * Delays the next join of a node that fails repeatedly. Otherwise a crash-looping process would constantly change the
+ * view, move actors and cause elections. The failure count is kept in the store, because it must survive restarts.
+ *
+ * <p>The delay is skipped if the cluster may need the node. That is the case if no primary sends heartbeats, or if
+ * crash-looping nodes outnumber Active nodes, for example after several power cycles.
  *
  * <p>Wall clocks only affect how long a node waits, and the wait never exceeds {@link MemberSettings#rejoinDelay}.
  */
@@ -46,10 +47,10 @@ public final class RejoinDelay {
   }
 
   /**
-   * Counts an incarnation's failure in the store, even if the delay is disabled. Call this before removing the record,
-   * because other members use the count to tell a failure from a graceful leave.
+   * Adds this incarnation's failure to the stored failure count, even if the rejoin delay is disabled. Call this before
+   * removing the node record, because other members use the count to tell a failure from a graceful leave.
    *
-   * @return false after a conflict, in which case the record must not be removed yet
+   * @return false after a conflict; the record must then not be removed yet
    */
   boolean count(long incarnation) {
     if (incarnation == counted) {
@@ -71,7 +72,7 @@ public final class RejoinDelay {
     return true;
   }
 
-  /** Returns why the node may not join yet, and for how long; empty if it may. */
+  /** Describes why and until when the join is delayed; empty if the node may join now. */
   Optional<String> reason() {
     if (maxDelay.isZero()) {
       return Optional.empty();

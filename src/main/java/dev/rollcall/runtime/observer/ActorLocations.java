@@ -26,21 +26,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Looks up and caches the locations of actors, or of election leaders, for an observer. Thread-safe; a cache hit takes
- * no lock.
+ * Looks up and caches the locations of actors or election leaders for an observer. Thread-safe; a cache hit takes no
+ * lock.
  *
- * <p>A location is read again when its watch has fired, when its host process has ended, when a caller did not find the
- * actor there, and after {@link ObserverDriver#REFRESH}. These events do not remove the entry. Instead, each entry
- * keeps the watch and the view number of the transaction that read it, and each hit validates them. So a change during
- * a read is not missed, and the last known location remains available during a store outage.
+ * <p>A cached location becomes stale when its watch fires, its host process ends, a caller reports it as wrong, or
+ * {@link ObserverDriver#REFRESH} elapses. Stale entries stay in the cache as a fallback for store outages. Each entry
+ * records the watch and the view number from its read. Every cache hit checks both, so even a change during that read
+ * is detected.
  */
 final class ActorLocations {
   static final int CAPACITY = 1 << 16;
   /** How long a lookup waits for the store before it falls back to the last known location, if there is one. */
   private static final Duration FALLBACK_TIMEOUT = Duration.ofMillis(250);
   /**
-   * How long a fired watch is ignored after a read found no change. A watch may fire spuriously, or for another
-   * election that shares it.
+   * If a read finds no change, further watch notifications are ignored for this long. Such reads occur because watches
+   * can fire spuriously, and because elections can share a watch.
    */
   static final Duration QUIET = Duration.ofMillis(100);
 
@@ -61,7 +61,7 @@ final class ActorLocations {
    */
   private record Found(Optional<ActorLocation> location, long viewNumber, Watch watch, long quietUntilNanos) {}
 
-  /** @param background runs the reads that a caller may stop waiting for */
+  /** @param background runs store reads asynchronously, so that a caller can time out */
   ActorLocations(Store store, Keys keys, LongSupplier clock, ObserverDriver driver, Executor background,
       PlacementWatches.Budget budget) {
     this.store = store;
@@ -84,8 +84,8 @@ final class ActorLocations {
     } else if (isTrusted(last, epoch)) {
       return last.location;
     } else if (driver.outage().isOngoing()) {
-      // Lookups also test whether the store is back, because the observer's thread backs off and its listener may
-      // block.
+      // Check here whether the store has recovered. The observer's thread may notice late, because it backs off and its
+      // listener may block.
       if (driver.outage().claimTrial()) {
         CompletableFuture<Found> trial = new CompletableFuture<>();
         if (reads.putIfAbsent(actor, trial) == null) {
@@ -101,7 +101,7 @@ final class ActorLocations {
     }
   }
 
-  /** A cached "no host" is always read again: a host or leader may appear at any time without a view change. */
+  /** Never trusts a cached "no host" result, because a host or leader can appear without a view change. */
   private boolean isTrusted(Found found, long epoch) {
     return found.location.isPresent() && found.location.get().epoch() > epoch && isHostAlive(found)
         && !watches.isExpired(found.watch)
@@ -121,8 +121,8 @@ final class ActorLocations {
   }
 
   /**
-   * Reads a location, or shares a read that is already in flight. A shared read began before this call and may be
-   * stale, so if its result fails the cache's validity check, the next read is used.
+   * Reads a location, or shares a read that is already in flight. A shared result may be stale, so it is validated like
+   * a cache entry. If it is invalid, this method uses the next read.
    */
   private Found fetch(ActorId actor, long epoch, boolean mayGiveUp) {
     for (boolean isFirst = true;; isFirst = false) {
@@ -186,7 +186,7 @@ final class ActorLocations {
           Found found = read(actor);
           cache.put(actor, found);
           driver.outage().end();
-          // Remove the read before completing it, so that a caller that rejects the result starts a new one.
+          // Unregister the read before completing it, so that a caller can reject the result and start a new read.
           reads.remove(actor, result);
           result.complete(found);
         } catch (Throwable e) {

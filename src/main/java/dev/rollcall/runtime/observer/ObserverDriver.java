@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ObserverDriver implements AutoCloseable {
   private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
-  /** The interval of the fallback poll for changes that a watch missed, and the lifetime of a cached location. */
+  /** The lifetime of a cached location. Also the interval between fallback polls, which cover for lost watches. */
   static final Duration REFRESH = SETTINGS.refreshInterval();
   static final Duration TIMEOUT = MembershipConfig.DEFAULT.stepTimeout();
 
@@ -123,7 +123,8 @@ public final class ObserverDriver implements AutoCloseable {
       try {
         read();
       } catch (UnsupportedFormatException e) {
-        // The unsupported format is already a health issue. Keep retrying, as a restore may bring back a known format.
+        // Already reported as a health issue. Keep retrying, because restoring a backup may bring back a supported
+        // format.
       }
       deliverEvents();
     }
@@ -177,7 +178,7 @@ public final class ObserverDriver implements AutoCloseable {
     damaged = found;
   }
 
-  /** Reads the new change log entries, or the full state if they are gone, and watches for the next change. */
+  /** Reads the new change log entries and watches for the next change. Reads the full state if entries are missing. */
   private void advance(Map<Bytes, DamagedValueException> found) {
     stopWatching();
     Known before = known;

@@ -14,11 +14,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches that report when a cached location has changed. A watch on a placement key reports every change,
- * whichever Rollcall version makes it. But a store client has a limited number of watches, so at most
- * {@link #MAX_WATCHES} actors or elections get their own. Further actors get none. Further elections are hashed into
- * groups, each of which shares one watch on a counter that resignations increment. Both kinds of watches come from a
- * {@link Budget}. Thread-safe.
+ * The watches that invalidate cached locations. Thread-safe.
+ *
+ * <p>A dedicated watch on a placement key reports every change, made by any Rollcall version. A store client has a
+ * watch limit, so only {@link #MAX_WATCHES} actors or elections get a dedicated watch. Beyond that, actors are not
+ * watched, and elections are hashed into groups. Each group shares one watch on a resignation counter. Both dedicated
+ * and shared watches count against a {@link Budget}.
  */
 final class PlacementWatches {
   static final int MAX_WATCHES = 256;
@@ -31,22 +32,27 @@ final class PlacementWatches {
   private final Map<Integer, Watch> ofGroups = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  /** @param sinceNanos when the watch's transaction began. Watches expire with age, because one may never fire */
+  /**
+   * @param sinceNanos when the watch's transaction began. It is used to expire old watches, which may have been lost
+   */
   record Watch(CompletableFuture<Void> future, long sinceNanos) {
     /** Returns a watch that never fires. */
     static Watch none(long sinceNanos) {
       return new Watch(new CompletableFuture<>(), sinceNanos);
     }
 
-    /** A failed watch does not count as fired. Otherwise every lookup would read the store once watches run out. */
+    /**
+     * A failed watch does not count as fired. Otherwise, at the client's watch limit, every lookup would read the
+     * store.
+     */
     boolean hasFired() {
       return future.isDone() && !future.isCompletedExceptionally();
     }
   }
 
   /**
-   * Divides a limited number of watches equally among the users that hold at least one. A user that exceeds its share
-   * gets no replacements for watches that end. Thread-safe.
+   * Divides a limited number of watches equally among their current holders. A holder that exceeds its share keeps its
+   * watches, but gets no new ones. Thread-safe.
    */
   static final class Budget {
     /** Observers may use half of a FoundationDB client's watches. The rest are for members and the application. */
@@ -60,7 +66,9 @@ final class PlacementWatches {
       this.size = size;
     }
 
-    /** Takes a watch from the budget. A user's first watch is always granted, which reduces the other users' shares. */
+    /**
+     * Takes a watch from the budget. A new holder always gets its first watch, and the other holders' shares shrink.
+     */
     synchronized boolean tryTake(Object user) {
       int own = held.getOrDefault(user, 0);
       int total = held.values().stream().mapToInt(Integer::intValue).sum();
@@ -83,8 +91,8 @@ final class PlacementWatches {
   }
 
   /**
-   * Returns the active watch that the election shares with the others of its hash group; null if there is none. Call
-   * this before reading the leader, because a watch set after the read would miss a change in between.
+   * Returns the active shared watch of the election's hash group, or null. Call this before reading the leader: a watch
+   * that starts after the read could miss a change.
    */
   @Nullable
   Watch shared(ActorId name) {
@@ -93,11 +101,11 @@ final class PlacementWatches {
   }
 
   /**
-   * Replaces the watch of an actor or election with one that starts when this transaction commits.
+   * Replaces the watch of an actor or election. The new watch starts when this transaction commits.
    *
    * @param shared the result of {@link #shared}
-   * @return the watch. If the budget is exhausted, an actor gets one that never fires, and an election gets one that
-   *     has already fired, so that the election is polled
+   * @return the watch, or a placeholder if the budget is exhausted. An actor's placeholder never fires. An election's
+   *     placeholder has already fired, so the election is polled
    */
   Watch add(Transaction transaction, ActorId name, long beganNanos, @Nullable Watch shared) {
     Watch earlier = ofNames.get(name);
@@ -117,7 +125,9 @@ final class PlacementWatches {
         : new Watch(CompletableFuture.completedFuture(null), beganNanos);
   }
 
-  /** Opens a watch that is already charged to the budget of {@code kind}, and refunds it when the watch ends. */
+  /**
+   * Opens a watch. The caller has already charged the budget of {@code kind}, which is refunded when the watch ends.
+   */
   private <K> Watch open(Map<K, Watch> kind, K key, Supplier<CompletableFuture<Void>> watching, long beganNanos) {
     Watch watch;
     try {
@@ -143,7 +153,7 @@ final class PlacementWatches {
     return clock.getAsLong() - watch.sinceNanos > ObserverDriver.REFRESH.toNanos();
   }
 
-  /** Cancels the expired watches, to free the watch budget for actors and elections that are still looked up. */
+  /** Cancels expired watches, so that unused cache entries do not consume the watch budget. */
   void cancelExpired() {
     open.stream().filter(this::isExpired).forEach(watch -> watch.future.cancel(true));
   }

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks whether an observer's latest read, by a poll or a lookup, found the store unavailable. Thread-safe. */
+/** Tracks whether the store was unavailable at an observer's latest poll or lookup. Thread-safe. */
 final class StoreOutage {
-  /** The interval at which lookups of cached locations retry the store during an outage. */
+  /** During an outage, lookups are served from the cache, and retry the store at this interval. */
   static final Duration TRIAL_INTERVAL = Duration.ofSeconds(1);
 
   private final LongSupplier clock;
@@ -41,7 +41,7 @@ final class StoreOutage {
     return Optional.ofNullable(complaint);
   }
 
-  /** Returns whether the caller may retry the store, which only one caller may per {@link #TRIAL_INTERVAL}. */
+  /** Returns whether the caller may retry the store. Only one retry is allowed per {@link #TRIAL_INTERVAL}. */
   boolean claimTrial() {
     long now = clock.getAsLong();
     long tried = triedNanos.get();

@@ -14,7 +14,7 @@ package dev.rollcall.runtime.ownership;
  */
 public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending ending, Intent intent, Request request,
     Work work, long startedEpoch) {
-  /** The state of an actor or election that the member does not own, has not requested and is not running. */
+  /** The initial state: the actor or election is not owned, requested or running. */
   public static final Entry NONE =
       new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
 
@@ -36,7 +36,7 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
     MOVE
   }
 
-  /** How ownership ends: by the {@link Txn} of the same name, or in the batched handover of a leaving member. */
+  /** How ownership ends. LEAVE is a leaving member's batched handover; the other values each name a {@link Txn}. */
   public enum Ending {
     NONE, VACATE, ABANDON, MOVE, LEAVE
   }
@@ -48,7 +48,7 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   public enum Request {
     NONE,
     WAITING,
-    /** The request awaits the result of a transaction that began after the request was made. */
+    /** A transaction has begun since the request was made, and the request is waiting for its result. */
     SENT,
     GRANTED,
     REFUSED,
@@ -58,7 +58,7 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   /** The state of the application's start and stop callbacks. */
   public enum Work {
     IDLE,
-    /** The start callback waits for an executor, and may still be cancelled. */
+    /** The start callback is queued on an executor, and may still be cancelled. */
     SCHEDULED,
     STARTING,
     RUNNING,
@@ -78,12 +78,12 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
     return (claim == Claim.ACQUIRING || claim == Claim.RELEASING) && txn == Txn.NONE;
   }
 
-  /** Returns whether the release of the actor or election is waiting for the application to stop its work. */
+  /** Returns whether the member is waiting for application code to stop before it releases the actor or election. */
   public boolean isDraining() {
     return claim == Claim.HELD && ending != Ending.NONE && work != Work.IDLE;
   }
 
-  /** Returns whether the member neither claims the actor or election nor runs application code for it. */
+  /** Returns whether this member has no claim on the actor or election and runs no application code for it. */
   public boolean isIdle() {
     return claim == Claim.FREE && work == Work.IDLE;
   }

@@ -9,14 +9,14 @@ public enum LeaveStage {
   SERVING,
   /** Actors stop and leadership terms end. Locks are still granted, because an actor may need one to shut down. */
   STOPPING_ACTORS,
-  /** All actors have stopped, and the remaining locks are released. */
+  /** All actors have stopped, and the member is releasing its remaining locks. */
   RELEASING_LOCKS,
   /** The member holds no actors, elections or locks, and the application's drain hook runs. */
   DRAINING,
   /** The member has left, or is in a terminal state. */
   LEFT;
 
-  /** Returns the phase of an ownership table in this stage, for a member that has an incarnation and is not closed. */
+  /** Maps this leave stage to an ownership table's phase. Assumes that the member has an incarnation and is open. */
   MemberStatus.Phase phase(MemberStatus.Kind kind) {
     return switch (this) {
       case SERVING -> MemberStatus.Phase.ACTIVE;

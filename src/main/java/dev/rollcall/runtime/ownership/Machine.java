@@ -37,7 +37,7 @@ public final class Machine {
     STOP,
     /** Interrupt the application's running jobs, without waiting for a callback to return. */
     INTERRUPT,
-    /** Hand a stopped actor of a leaving member over to another member. */
+    /** Hand the stopped actor over to another member, because this member is leaving. */
     HAND_OVER,
     /** Complete the request's future. */
     GRANT,

@@ -9,7 +9,7 @@ package dev.rollcall.runtime.ownership;
 public record MemberStatus(Kind kind, Phase phase, boolean lease) {
   /** The kinds of things that a member can own. They differ in what happens when the lease expires. */
   public enum Kind {
-    /** An actor that stays owned by the member, and gets no stop callback, when the lease expires. */
+    /** A plain actor. When the lease expires, the member keeps the actor and does not invoke its stop callback. */
     ACTOR,
     /**
      * An actor whose instance comes from the application's factory. The instance is closed when the lease expires, and
@@ -24,7 +24,7 @@ public record MemberStatus(Kind kind, Phase phase, boolean lease) {
 
   /** The member's lifecycle phase, as the ownership state machine sees it. */
   public enum Phase {
-    /** The member has no incarnation that may hold actors or elections. */
+    /** The member may not hold actors or elections, for example because it has not joined. */
     OUT,
     ACTIVE,
     LEAVING,

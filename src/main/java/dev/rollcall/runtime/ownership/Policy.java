@@ -9,23 +9,25 @@ import org.jspecify.annotations.Nullable;
  */
 @UnderOwner
 public interface Policy {
-  /** Schedules a task that runs the transaction and {@linkplain OwnershipTable.TxnAttempt#conclude concludes} it. */
+  /**
+   * Schedules a task that runs the transaction and {@linkplain OwnershipTable.TxnAttempt#conclude reports} its result.
+   */
   void transact(OwnershipTable.TxnAttempt attempt);
 
-  /** Schedules a task that {@linkplain OwnershipTable.Call#begin begins} and invokes the callback. */
+  /** Schedules a task that {@linkplain OwnershipTable.Call#begin marks the callback as started} and then invokes it. */
   void call(OwnershipTable.Call call);
 
   /** Interrupts the application's work for an actor or election that this member may no longer run. */
   default void interrupt(ActorId name) {}
 
-  /** Finds another host for the stopped actor of a member that leaves. */
+  /** Finds another host for a stopped actor while this member is leaving. */
   default void handOver(ActorId name) {}
 
   /**
    * Completes the future of the current request.
    *
    * @param answer {@code GRANT}, {@code REFUSE} or {@code DOUBT}
-   * @param cause the result that led to this step; null if another event did
+   * @param cause the transaction result that triggered this step; null for any other trigger
    */
   void answer(ActorId name, Machine.Effect answer, OwnershipTable.@Nullable Result cause);
 

@@ -10,8 +10,8 @@ import dev.rollcall.runtime.ownership.MemberStatus.Kind;
 import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
 /**
- * The variables of {@code Ownership.tla} during one step, and the operators that several of its actions share. Not
- * thread-safe; lives as long as the step.
+ * Holds the variables of {@code Ownership.tla} for a single step, and implements the specification's helper operators.
+ * Not thread-safe.
  */
 public final class Variables {
   final Kind kind;

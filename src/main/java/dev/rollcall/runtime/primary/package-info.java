@@ -1,4 +1,4 @@
-/** The election of the primary, and the primary's removal of old data. Start with {@code PrimaryElection}. */
+/** Primary election, and the cleanup of obsolete data by the primary. Start with {@code PrimaryElection}. */
 @NullMarked
 package dev.rollcall.runtime.primary;
 

@@ -6,11 +6,12 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates probe requests and answers, and validates those of peers, without sockets or a clock. Confined to one thread,
- * although the two callbacks may read state that other threads change.
+ * Creates and validates probe requests and answers, without sockets or a clock. Confined to one thread, although the
+ * two callbacks may read shared state.
  *
  * @param incarnation returns the current incarnation of this process; 0 if it has not joined
- * @param unanswered tests whether this process probes the given node and got no answer at all to its latest probe
+ * @param unanswered tests whether the latest probe of the given node got no answer; false if the node is not being
+ *     probed
  */
 record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicate<NodeId> unanswered, FrameCodec codec,
     RandomGenerator nonces) {

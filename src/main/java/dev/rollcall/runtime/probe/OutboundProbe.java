@@ -23,7 +23,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
 
   /** Receives the result of a probe. */
   interface ProbeCallback {
-    /** Reports a valid answer; {@code mutual} is false if the peer's own probes of this process go unanswered. */
+    /** Reports a valid answer; {@code mutual} is false if the peer cannot reach this process. */
     void answered(boolean mutual);
 
     void unanswered(ProbeRefusal reason);

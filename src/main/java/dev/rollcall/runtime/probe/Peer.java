@@ -13,7 +13,7 @@ final class Peer {
   enum Result {
     /** The peer answered and reported no connectivity problem. */
     MUTUAL,
-    /** The peer answered, but reported that the probes it sends to this process get no answer. */
+    /** The peer answered, but reported that it cannot reach this process. */
     ONE_WAY,
     UNANSWERED
   }
@@ -31,7 +31,7 @@ final class Peer {
     return address;
   }
 
-  /** Returns whether connectivity with the peer works in both directions; empty until a probe has decided that. */
+  /** Returns whether this process and the peer can reach each other; empty until a probe is conclusive. */
   Optional<Boolean> reached() {
     return reached;
   }
@@ -42,8 +42,8 @@ final class Peer {
   }
 
   /**
-   * Records the result of a probe, and returns whether it is conclusive: {@link Result#ONE_WAY} must occur twice in a
-   * row. Must be called by one thread only.
+   * Records a probe result, and returns whether it is conclusive. {@link Result#ONE_WAY} is conclusive only if it
+   * occurs twice in a row. Only one thread may call this method.
    */
   boolean recordResult(Result result) {
     boolean isConclusive = result != Result.ONE_WAY || latest.equals(Optional.of(Result.ONE_WAY));

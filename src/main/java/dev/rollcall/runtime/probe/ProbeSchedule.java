@@ -3,14 +3,17 @@ package dev.rollcall.runtime.probe;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes the delays between probes of a peer. Jitter keeps the probes of many peers, or of members that started
- * together, from coinciding. As thread-safe as its source of randomness.
+ * Computes the delays between probes of a peer. Jitter spreads the probes out, even if there are many peers or the
+ * members started together. Thread-safe if its random generator is.
  *
  * @param intervalNanos the maximum delay
  */
 record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
   private static final long JITTER_DIVISOR = 4;
-  /** The minimum probe interval per probed peer. It limits a member to 667 probes a second, or 10% of a CPU core. */
+  /**
+   * The probe interval is at least this value times the number of peers. A member therefore sends at most 667 probes a
+   * second, which costs 10% of a CPU core.
+   */
   static final long NANOS_PER_PEER = 2_000_000;
 
   /** Returns this schedule, slowed down if probing the given number of peers would exceed the rate limit. */
@@ -29,8 +32,8 @@ record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
   }
 
   /**
-   * Returns the delay before the probe that confirms a peer's report of one-way connectivity. The delay gives the peer
-   * time to probe this process again.
+   * Returns the delay before rechecking a peer that reported one-way connectivity. The delay gives the peer time to
+   * probe this process again.
    */
   long recheckPauseNanos() {
     return intervalNanos / 2;

@@ -43,8 +43,8 @@ final class Resolver implements AutoCloseable {
   /**
    * Looks up a host.
    *
-   * @param done called once, usually on another thread. It receives the address, or nothing if the host has none, no
-   *     thread can be started, or too many lookups wait. After the resolver is closed it may never be called
+   * @param done receives the address once, usually on another thread. The result is empty if the host is unknown, no
+   *     thread can be started, or the lookup queue is full. A closed resolver may never invoke the callback
    */
   void lookUp(String host, Consumer<Optional<InetAddress>> done) {
     try {

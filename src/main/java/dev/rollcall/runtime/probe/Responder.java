@@ -75,8 +75,8 @@ final class Responder implements SelectorLoop.Handler {
   }
 
   /**
-   * The connection of a peer that probes this process. Reads one probe and answers it. Closes the connection without an
-   * answer if anything else arrives, or if the probe takes too long.
+   * An incoming connection, which reads one probe and answers it. Invalid data or a timeout closes the connection
+   * without an answer.
    */
   private final class Connection implements SelectorLoop.Handler {
     private final SocketChannel channel;

@@ -60,7 +60,9 @@ final class SelectorLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** Registers a channel, or closes it if that fails. Must be called before the loop starts or on its thread. */
+  /**
+   * Registers a channel, and closes the channel on failure. Once the loop has started, only its thread may call this.
+   */
   SelectionKey register(SelectableChannel channel, int operations, Handler handler) throws IOException {
     try {
       channel.configureBlocking(false);

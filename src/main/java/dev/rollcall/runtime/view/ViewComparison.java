@@ -47,8 +47,8 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns the nodes whose process has ended between two views, each with whether it failed or left gracefully.
-   * Includes nodes that have joined again in between.
+   * Returns a failure or a graceful leave for each process that ended between two views, even if its node has since
+   * rejoined.
    */
   private List<MembershipChange> ended(MembershipView before, MembershipView after, SortedSet<NodeId> ended) {
     SortedSet<NodeId> unclear = new TreeSet<>(ended);
@@ -64,9 +64,9 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns whether the node's failure count was updated recently. A restarted node updates it before removing its
-   * Failed record. Old counts are ignored, because the node may since have left gracefully, which older Rollcall
-   * versions do not record.
+   * Returns whether the node's failure count was updated recently. This reveals a failure even after a restart, because
+   * a node updates the count before it removes its Failed record. An old count proves nothing: the node may have left
+   * gracefully since, and older Rollcall versions do not record that.
    */
   private boolean hasCountedFailure(NodeId node) {
     Optional<Failures> count = registry.readable(() -> registry.failures(node), Optional.empty());

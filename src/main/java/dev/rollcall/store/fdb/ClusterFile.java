@@ -16,7 +16,8 @@ final class ClusterFile {
   private ClusterFile() {}
 
   /**
-   * Returns the absolute path of the cluster file; empty if none is found, which leaves the search to the client.
+   * Returns the absolute path of the cluster file. If the result is empty, the FoundationDB client searches for the
+   * file itself.
    *
    * @param named the file configured in the options
    * @throws IllegalArgumentException if the file cannot be read

@@ -14,12 +14,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A FoundationDB connection that stores share. It tracks all outstanding futures in order to fail them at shutdown,
- * because a stopped client never completes them. Thread-safe.
+ * A FoundationDB connection that is shared between stores. A stopped client never completes its futures, so this class
+ * tracks them and fails them at shutdown. Thread-safe.
  *
- * <p>All transactions are created here, so that none depends on the executor of a database that the application
- * supplied. The client delivers even a timeout through a transaction's executor, and the application's executor may be
- * saturated or shut down.
+ * <p>This class creates all transactions, so that they never use the executor of an application-supplied database. That
+ * executor may be saturated or shut down, and the client could then not even deliver a timeout.
  */
 final class Connection {
   /** FoundationDB's error code {@code broken_promise}: a future will never complete. */
@@ -156,7 +155,7 @@ final class Connection {
   }
 
   /**
-   * Returns whether a request is outstanding or was made since the last call. A database that the application supplied
+   * Returns whether the connection is in use, or has been used since the last call. An application-supplied database
    * always counts as in use, because the application's transactions bypass this class.
    */
   boolean takeUsed() {

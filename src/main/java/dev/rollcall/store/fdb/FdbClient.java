@@ -23,8 +23,8 @@ final class FdbClient {
   private static final int LOADED_TWICE = 2201;
 
   /**
-   * Open connections, keyed by cluster file or by the application's database. Only the shutdown hook reads this without
-   * a lock.
+   * The open connections. Each key is a cluster file or an application-supplied database. All readers except the
+   * shutdown hook hold the lock.
    */
   private static final Map<Object, Connection> CONNECTIONS = new ConcurrentHashMap<>();
 

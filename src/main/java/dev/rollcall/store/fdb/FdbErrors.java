@@ -23,12 +23,12 @@ enum FdbErrors {
   // Commit failures that occur in normal operation.
   /** Another transaction wrote something that this transaction read. */
   NOT_COMMITTED(1020, UNAPPLIED, CONFLICT),
-  /** The client has ensured, with a conflicting transaction of its own, that the commit is no longer in flight. */
+  /** The commit is no longer in flight: the client has fenced it off with a conflicting transaction. */
   COMMIT_UNKNOWN_RESULT(1021, UNAPPLIED, UNKNOWN),
   /** Equivalent to commit_unknown_result (1021). Occurs only with idempotency ids, which this store does not use. */
   COMMIT_UNKNOWN_RESULT_FATAL(1022, UNAPPLIED, UNKNOWN),
 
-  // The client abandoned the request, so a commit that it has sent may still arrive.
+  // The client stopped waiting for a reply, but the commit may still reach the servers.
   /** The transaction timeout that was passed to {@code begin} has elapsed. */
   TRANSACTION_TIMED_OUT(1031, UNAPPLIED, IN_FLIGHT),
   /** An internal operation of the client timed out. */
@@ -45,7 +45,7 @@ enum FdbErrors {
   // The servers cannot serve data at the transaction's read version.
   /** The transaction is older than five seconds, so the servers can neither serve its reads nor check its conflicts. */
   TRANSACTION_TOO_OLD(1007, UNAPPLIED, CONFLICT),
-  /** The server is behind the read version; the client has already waited for it. */
+  /** The server has not reached the read version, although the client has already waited. */
   FUTURE_VERSION(1009, UNAPPLIED, UNAPPLIED),
   /** The storage server is behind the read version and does not expect to catch up soon. */
   PROCESS_BEHIND(1037, UNAPPLIED, UNAPPLIED),

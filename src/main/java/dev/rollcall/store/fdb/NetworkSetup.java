@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Passes {@link FdbNetwork} settings to FoundationDB's client, and reports those that cannot work. The client reads
- * most network options once, when its network starts. Later it accepts them and ignores them.
+ * Passes {@link FdbNetwork} settings to FoundationDB's client, and reports settings that cannot take effect. The client
+ * reads most network options once, when its network starts, and silently ignores later changes.
  *
- * @param owned whether Rollcall has started the client. If the application has, it may have set any option, and the
- *     client does not reveal which
- * @param environment the variables of the process, from which the client takes options too
+ * @param owned whether Rollcall started the client. Otherwise the application may have set options that Rollcall cannot
+ *     query
+ * @param environment the environment variables, which can also set client options
  */
 record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> environment, Consumer<String> warnings) {
   private static final int INVALID_OPTION_VALUE = 2006;
@@ -45,8 +45,9 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
   }
 
   /**
-   * Returns whether the client's network has started. The binding has no such query, but setting zero client threads
-   * fails harmlessly with "invalid option value" before the start, and with "invalid option" after it.
+   * Returns whether the client's network has started. The binding cannot be asked directly, so this method tries to set
+   * the number of client threads to zero. That fails harmlessly, with "invalid option value" before the start and
+   * "invalid option" after it.
    */
   private boolean networkRuns() {
     try {
@@ -94,8 +95,9 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
   private Map<String, String> knobs(FdbNetwork network) {
     Map<String, String> knobs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (owned && !SETS_RETRY_DELAY.matcher(environment.getOrDefault("FDB_NETWORK_OPTION_KNOB", "")).find()) {
-      // A server reports a watched change before the commit completes, so the client waits for this retry delay before
-      // it fires the watch. The default of 10 ms would account for a quarter of the time that a handover takes.
+      // Shorten the retry delay, because it slows down watches. A server reports a change before its commit completes,
+      // so the client waits for this delay before firing the watch. The default of 10 ms would be a quarter of the
+      // handover time.
       knobs.put(RETRY_DELAY, "0.002");
     }
     knobs.putAll(network.knobs());

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/** The watches of a store that have not fired. Each is freed as soon as it is no longer needed. Thread-safe. */
+/** Tracks a store's pending watches, and frees each watch as soon as it is no longer needed. Thread-safe. */
 final class OpenWatches {
   private final Set<CompletableFuture<Void>> pending = ConcurrentHashMap.newKeySet();
   private final Executor executor;
@@ -40,7 +40,10 @@ final class OpenWatches {
     return result;
   }
 
-  /** Translates a watch failure: a cancellation if its transaction ended, else an error such as too many watches. */
+  /**
+   * Translates a watch failure. If the watch's transaction ended, the result is a cancellation. Other failures, such as
+   * too many watches, remain errors.
+   */
   private static Throwable translate(Throwable failed) {
     if (!(failed instanceof FDBException error)) {
       return failed;

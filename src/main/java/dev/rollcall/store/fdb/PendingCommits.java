@@ -21,10 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>FoundationDB's client does the same before it reports an unknown commit result, but not after a timeout.
  */
 final class PendingCommits {
-  /**
-   * The first byte, after the store's prefix, of the conflict key that is unique to each commit. Such keys hold no
-   * data.
-   */
+  /** Each commit's unique conflict key starts with the store's prefix and this byte. Such keys hold no data. */
   private static final byte RESERVED = (byte) 0xfe;
 
   private static final int MARK_LENGTH = 1 + 2 * Long.BYTES + Long.BYTES;
@@ -65,13 +62,15 @@ final class PendingCommits {
     return pending.isEmpty() ? timeout : commitBarrier(timeout);
   }
 
-  /** Commits a barrier transaction even if no commit is pending, so that the store learns a recent version. */
+  /** Commits a barrier transaction, even if no commit is pending. This also gives the store a recent version. */
   Duration commitBarrier(Duration timeout) {
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // A transaction without reads cannot be too old, so use a constant read version: requesting one may be throttled.
+    // Use a constant read version, because a request for a real one may be throttled. This is safe: a transaction
+    // without reads is never too old.
     try (Transaction barrier = connection.begin(timeout, 1)) {
-      // Stop the client from making the transaction self-conflicting, which only non-idempotent commits need.
+      // By default the client makes each transaction self-conflicting. Turn that off, because this commit is
+      // idempotent.
       barrier.options().setCausalWriteRisky();
       // The barrier transaction needs at least one write conflict key, or the client would not send its commit.
       (marksToSettle.isEmpty() ? List.of(newMark()) : marksToSettle).forEach(barrier::addWriteConflictKey);

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * A JVM shutdown hook that stops the FoundationDB client, as FoundationDB requires, if Rollcall started it. It replaces
- * the client's own hook, which does not wait for concurrent hooks that still need the client, for example to leave a
- * cluster.
+ * A JVM shutdown hook that stops the FoundationDB client if Rollcall started it. FoundationDB requires this step. The
+ * client's own hook is replaced because it runs too early: other hooks may still need the client, for example to leave
+ * a cluster.
  *
- * <p>The client stops when the last store is closed, or after a short period in which all stores are idle. This hook
- * does not wait for a busy store, whose member may never be closed. Such a process exits with the client running.
- * FoundationDB leaves that case unspecified, but all work has ended by then and no harm has been observed.
+ * <p>The client stops when the last store is closed, or when all stores have been idle for a short time. The hook does
+ * not wait for a busy store, because the application may never close its member. The process then exits while the
+ * client is running. FoundationDB leaves that case unspecified, but all other hooks have finished by then and no harm
+ * has been observed.
  */
 final class ShutdownHook implements Runnable {
   /** How long all stores must be idle before the client is stopped. */
@@ -47,7 +48,7 @@ final class ShutdownHook implements Runnable {
     return hook;
   }
 
-  /** Stops the client with a bounded wait, because stopping waits for callbacks, including the application's. */
+  /** Stops the client with a timeout, because the client first waits for all callbacks, including application code. */
   private static void runWithTimeout(Runnable stop) {
     Thread stopper = new Thread(stop, "rollcall-fdb-stop");
     stopper.setDaemon(true);
@@ -78,7 +79,7 @@ final class ShutdownHook implements Runnable {
     stop.run();
   }
 
-  /** Stops the client if the process is ending and the closed connection was the last. */
+  /** Stops the client when the last connection closes during JVM shutdown. */
   void closed(Connection connection) {
     if (shuttingDown) {
       connection.stop();

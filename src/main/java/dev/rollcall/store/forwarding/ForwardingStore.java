@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Forwards all calls to another store. Subclasses override {@link #beforeBegin} or {@link #wrap}, which apply to all
- * three ways to begin a transaction. {@link #run} and {@link #call} use this store's own {@link #begin()}, so they
- * cannot bypass a subclass.
+ * Forwards all calls to another store. Subclasses override the hooks {@link #beforeBegin} or {@link #wrap}. All three
+ * methods that begin a transaction invoke these hooks. So do {@link #run} and {@link #call}, because they use this
+ * store's own {@link #begin()}.
  */
 public abstract class ForwardingStore implements Store {
   protected final Store delegate;
@@ -17,10 +17,10 @@ public abstract class ForwardingStore implements Store {
     this.delegate = delegate;
   }
 
-  /** Called before each attempt to begin a transaction, including a speculative one that the delegate then declines. */
+  /** Called before each attempt to begin a transaction, even if the delegate then declines a speculative attempt. */
   protected void beforeBegin() {}
 
-  /** Decorates a transaction that has just begun, usually with a {@link ForwardingTransaction}. */
+  /** Decorates each new transaction. Subclasses usually return a {@link ForwardingTransaction}. */
   protected Transaction wrap(Transaction transaction) {
     return transaction;
   }

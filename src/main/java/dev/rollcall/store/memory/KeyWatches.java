@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyWatches {
 
-  /** A watch that fires when the value of {@code key} differs from {@code seen}, which is null for no value. */
+  /** A watch that fires when the value of {@code key} differs from {@code seen}. Null stands for an absent key. */
   record Watch(Bytes key, @Nullable Bytes seen, CompletableFuture<Void> future) {}
 
   private final NavigableMap<Bytes, OfKey> armed = new TreeMap<>();
@@ -37,10 +37,7 @@ final class KeyWatches {
       watches.add(watch);
     }
 
-    /**
-     * Moves the watches whose last seen value differs from the given value to {@code changed}. Returns true if the key
-     * has no watches left.
-     */
+    /** Moves each watch that this value triggers to {@code changed}. Returns true if the key has no watches left. */
     boolean takeChanged(@Nullable Bytes value, List<Watch> changed) {
       watches.removeIf(watch -> {
         boolean fires = !Objects.equals(value, watch.seen());
@@ -54,8 +51,8 @@ final class KeyWatches {
   }
 
   /**
-   * Registers the watches, except those whose key already has a different value in {@code entries} than the watch last
-   * saw. Returns the watches that were not registered.
+   * Registers the watches. If a watched key has already changed in {@code entries}, returns that watch instead of
+   * registering it.
    */
   List<Watch> arm(List<Watch> watches, SortedEntries entries) {
     List<Watch> changed = new ArrayList<>();
@@ -70,9 +67,9 @@ final class KeyWatches {
   }
 
   /**
-   * Removes and returns the watches whose key has a different value in {@code entries} than the watch last saw.
+   * Removes and returns the watches whose keys have changed, according to {@code entries}.
    *
-   * @param written the keys whose values may have changed
+   * @param written the keys to check
    */
   List<Watch> takeChanged(SortedEntries entries, KeySet written) {
     if (armed.isEmpty()) {

@@ -15,12 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction on a {@link MemoryStore}. It applies writes at once to a private version of the map, so that reads see
- * them. If no other transaction committed meanwhile, the commit installs that map unchanged.
+ * A transaction on a {@link MemoryStore}. Writes go straight to a private version of the store's map, so later reads
+ * see them. On commit, that version replaces the store's map, provided that no other transaction has committed
+ * meanwhile.
  */
 final class MemoryTransaction implements Transaction {
 
-  /** An upper bound that sorts after every versionstamp, whatever suffix follows the versionstamp. */
+  /** An upper bound for all versionstamps, including those with a suffix. */
   private static final Bytes STAMP_END = new Versionstamp(Long.MAX_VALUE, 0xffff).toBytes();
 
   final MemoryStore.Version start;
@@ -34,7 +35,7 @@ final class MemoryTransaction implements Transaction {
   private final MemoryStore store;
   private final List<Mutation> mutations = new ArrayList<>(4);
 
-  /** The keys that this transaction has set or cleared. Their values are its own, so reading them adds no conflict. */
+  /** The keys that this transaction has set or cleared. Reading its own writes adds no read conflict. */
   private final KeySet overwritten = new KeySet();
 
   private List<StampedWrite> stamped = List.of();
@@ -47,8 +48,8 @@ final class MemoryTransaction implements Transaction {
   private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
 
     /**
-     * Returns the size of this write, including the versionstamp and its offset. The write's conflict range is not
-     * counted, because FoundationDB's servers add it, not the client.
+     * Returns the size of this write, including the versionstamp and its offset. The size excludes the write conflict
+     * range, because FoundationDB adds that range on the server.
      */
     long bytes() {
       int key = prefix.length() + Versionstamp.LENGTH + Short.BYTES + suffix.length();

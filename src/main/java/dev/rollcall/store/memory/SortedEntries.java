@@ -20,7 +20,7 @@ final class SortedEntries implements Iterable<KeyValue> {
 
   static final SortedEntries EMPTY = new SortedEntries(new Object[0], 0);
 
-  /** The items in key order. A leaf has entries; any other node has children, none empty and all of the same height. */
+  /** A leaf's entries or an inner node's children, in key order. All children are non-empty and have equal height. */
   private final Object[] items;
 
   private final int height;

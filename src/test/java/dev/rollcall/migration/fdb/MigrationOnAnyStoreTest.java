@@ -57,7 +57,6 @@ class MigrationOnAnyStoreTest {
     store = place.open();
   }
 
-  /** A process and the actors that it has activated. */
   private final class HostProcess {
     final NodeContext context;
     final Set<ActorId> activated = ConcurrentHashMap.newKeySet();

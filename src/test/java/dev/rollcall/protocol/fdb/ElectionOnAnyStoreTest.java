@@ -32,7 +32,7 @@ class ElectionOnAnyStoreTest {
     this.place = place;
   }
 
-  /** Runs a node until the test's target number of election terms is reached, and returns the node's output. */
+  /** Runs a node until the test's last election term, and returns the node's output. */
   private interface NodeRunner {
     List<String> runs(String node) throws InterruptedException;
   }

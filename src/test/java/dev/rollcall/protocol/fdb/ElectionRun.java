@@ -78,7 +78,7 @@ final class ElectionRun {
     }
   }
 
-  /** Makes this node step down, if it is primary, by briefly isolating it. */
+  /** If this node is primary, isolates it briefly so that it steps down. */
   private void resign() {
     member.isolated(true);
     while (member.state().believesPrimary()) {

@@ -70,8 +70,8 @@ final class ExactlyOnceRun {
   }
 
   /**
-   * Runs the same actions on the given store and on a fault-free store, and compares the results. Returns output lines
-   * with the numbers of performed actions and of unknown commit outcomes.
+   * Runs the same actions on the given store and on a fault-free store, and compares the results. Returns two lines:
+   * the number of performed actions, and the number of unknown commit outcomes.
    */
   static List<String> on(Store store, long seed) {
     ExactlyOnceRun run = new ExactlyOnceRun(store, new Random(seed));
@@ -88,8 +88,8 @@ final class ExactlyOnceRun {
     Pair node = nodes.get(random.nextInt(nodes.size()));
     ProtocolAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
     if (action.actsWithoutStore() && node.ideal.leaseLeft().isZero()) {
-      // Skip this action. The lease has expired, so an injected outage would make the node step down on the faulty
-      // store but not on the fault-free one.
+      // Skip this action, because the two runs could diverge. With an expired lease, an injected outage would make the
+      // node step down only on the faulty store.
       return false;
     }
     boolean alone = action instanceof PrimaryStepDown && random.nextBoolean();

@@ -114,7 +114,10 @@ class FdbKilledMembersTest {
     }
   }
 
-  /** Waits for a moment at which all nodes are Active and one is primary. Nodes keep leaving and rejoining. */
+  /**
+   * Waits until all nodes are Active and one is primary. This state may be brief, because nodes keep leaving and
+   * rejoining.
+   */
   private void awaitRecovery(Store store) throws InterruptedException {
     long end = System.nanoTime() + RECOVERY.toNanos();
     while (!hasRecovered(store)) {

@@ -76,7 +76,7 @@ class JournalOnAnyStoreTest {
   }
 
   @Test
-  void concurrent_transactions_that_append_journal_events_and_delete_expired_ones_do_not_conflict() throws Exception {
+  void concurrent_journal_appends_do_not_conflict_even_when_they_delete_expired_events() throws Exception {
     int nodes = 16;
     List<ProtocolProcess> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {

@@ -19,7 +19,7 @@ final class PrimaryIntervals {
   private static final String MADE = "claims";
   private static final String ENDED = "resigns";
 
-  /** A process that acts as primary in one term. No two of these may act as primary at the same time. */
+  /** A primary, identified by its process and term. No two primaries may act at the same time. */
   private record Claimant(String node, long incarnation, long term) {}
 
   private record Claim(Claimant by, long from, long until) {}

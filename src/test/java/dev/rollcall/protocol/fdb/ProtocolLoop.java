@@ -86,7 +86,7 @@ final class ProtocolLoop {
     member.isolated(false);
   }
 
-  /** Attempts an action, unless an outcome is unresolved or the store was unavailable in this iteration. */
+  /** Attempts an action. Skips it if a commit outcome is still unknown, or if this loop iteration has hit an outage. */
   private boolean does(ProtocolAction action, NodeId target) {
     if (member.hasToSettle() || storeUnavailable) {
       return false;

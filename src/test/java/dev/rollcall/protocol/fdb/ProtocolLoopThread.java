@@ -55,7 +55,6 @@ final class ProtocolLoopThread extends Thread {
     return member.isPrimary();
   }
 
-  /** Returns the heartbeat outcomes recorded since they were last cleared. */
   List<String> outcomes() {
     synchronized (outcomes) {
       return List.copyOf(outcomes);

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * A test process that calls the protocol correctly: it resolves an unknown commit outcome before any other action, and
- * during an action exposes only a state that is safe whether or not the action commits. It reports its periods as
- * primary for {@link PrimaryIntervals}. One thread drives it; any thread may read its state.
+ * A test process that follows the protocol's rules for callers. It resolves an unknown commit outcome before any other
+ * action. While a commit is in flight, its visible state is safe for either outcome. It reports to
+ * {@link PrimaryIntervals} when it acts as primary. One thread drives it; any thread may read its state.
  */
 final class ProtocolProcess {
   private static final Settlement SETTLEMENT = new Settlement();

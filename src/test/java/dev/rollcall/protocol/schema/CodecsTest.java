@@ -155,14 +155,14 @@ class CodecsTest {
   }
 
   @Property
-  void a_value_with_one_corrupted_byte_either_fails_to_decode_or_survives_a_decode_and_encode_round_trip(
+  void a_value_with_one_corrupted_byte_either_fails_to_decode_or_reencodes_to_the_same_bytes(
       @ForAll("samples") EncodedValue sample, @ForAll @IntRange(max = 10_000) int index, @ForAll byte with) {
     Bytes changed = replace(sample.encoded(), index % sample.encoded().length(), with);
     assertDamagedOrEncodesToItself(sample, changed);
   }
 
   @Property
-  void random_bytes_either_fail_to_decode_or_survive_a_decode_and_encode_round_trip(
+  void random_bytes_either_fail_to_decode_or_reencode_to_the_same_bytes(
       @ForAll("samples") EncodedValue sample, @ForAll byte[] bytes) {
     assertDamagedOrEncodesToItself(sample, Bytes.of(sample.encoded().get(0)).concat(Bytes.of(bytes)));
   }

@@ -47,7 +47,7 @@ class RegistryTest {
     }
   }
 
-  /** Returns the number of store calls that the work makes, excluding {@code begin}. */
+  /** Runs the action and counts its store calls, excluding {@code begin}. */
   private int calls(Consumer<WritableRegistry> work) {
     for (int call = 1;; call++) {
       Store failing = new ScriptedStore(store, FaultScript.always(Fault.unavailableAt(call)));

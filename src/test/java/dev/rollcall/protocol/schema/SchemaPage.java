@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 public record SchemaPage(String text) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  /** Reads docs/reference/formats.md. */
   public static SchemaPage read() throws IOException {
     return read("reference/formats");
   }

@@ -109,7 +109,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void an_actor_moved_to_a_member_that_is_activating_a_full_batch_starts_before_the_next_periodic_poll() {
+  void an_actor_that_arrives_during_a_full_activation_batch_starts_before_the_next_periodic_poll() {
     List<ActorId> batch = IntStream.range(0, ActivationTask.BATCH).mapToObj(i -> ActorId.of("b" + i)).toList();
     Stream.concat(Stream.of(A), batch.stream()).forEach(actor -> n1.driver().actors().activate(actor).join());
     batch.forEach(actor -> n1.driver().actors().move(actor, n2.context().self()).join());
@@ -129,8 +129,8 @@ class ActivationTaskTest {
   }
 
   /**
-   * Fires the store watches on the primary record and on n2's counter of incoming actors, because members set a new
-   * watch only after the old one has fired.
+   * Makes the members set new store watches by firing the old ones. The watched keys are the primary record and n2's
+   * counter of incoming actors.
    */
   private void changeWhatMembersWatch() {
     Stream.of(n1, n2).forEach(member -> member.driver().resign());
@@ -168,7 +168,7 @@ class ActivationTaskTest {
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
-  /** Runs the action inside n2's activation transaction, just before it clears the key that announced the actor. */
+  /** Runs the action inside n2's activation transaction, just before n2 clears the actor's arrival key. */
   private void beforeArrival(ActorId actor, Runnable action) {
     Bytes arrival = KEYS.actors().arrival(host(), actor);
     link.onCall(call -> {
@@ -277,7 +277,7 @@ class ActivationTaskTest {
   }
 
   @Test
-  void a_key_that_announces_an_incoming_actor_is_reported_as_damaged_if_the_actor_is_placed_elsewhere() {
+  void the_arrival_key_of_an_actor_is_reported_as_damaged_if_the_actor_is_placed_elsewhere() {
     n1.driver().actors().activate(A).join();
     Bytes arrival = KEYS.actors().arrival(host(), A);
     StoreFixture.commit(store, transaction -> transaction.set(arrival, Bytes.EMPTY));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** Tests, in virtual time, when a member creates actor workers through the actor factory and when it closes them. */
+/** Tests when a member creates and closes the workers of an actor factory. Runs in virtual time. */
 class ActorFactoryTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration STEP = Duration.ofMillis(100);
@@ -82,7 +82,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void activating_an_actor_creates_its_worker_and_deactivating_it_closes_the_worker_and_voids_its_fence() {
+  void an_actor_has_an_open_worker_and_a_valid_fence_from_activation_until_deactivation() {
     n1.advanceUntilDone(actors.activate(CART));
     assertThat(calls).containsExactly("open 1");
     store.run(fences.get(0)::check);
@@ -159,7 +159,7 @@ class ActorFactoryTest {
   }
 
   @Test
-  void an_exception_from_the_actor_factory_fails_the_start_which_is_retried_in_the_next_epoch() {
+  void an_actor_is_retried_in_the_next_epoch_if_the_actor_factory_throws() {
     factory = (actor, fence) -> {
       throw new IOException("no disk");
     };

@@ -165,7 +165,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_deactivation_requested_in_a_store_outage_takes_effect_later_even_if_a_reactivation_was_refused() {
+  void a_refused_reactivation_does_not_cancel_a_deactivation_that_was_delayed_by_a_store_outage() {
     Actors actors = activateOnN1();
     link.cut();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
@@ -179,7 +179,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_stop_callback_that_waits_for_a_request_for_its_own_actor_fails_instead_of_deadlocking() {
+  void a_stop_callback_gets_an_exception_instead_of_a_deadlock_if_it_awaits_a_request_for_its_own_actor() {
     Actors actors = activateOnN1();
     List<Throwable> thrown = new ArrayList<>();
     n1.listener().onEvent(event -> {
@@ -197,7 +197,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_move_requested_before_a_member_rejoined_does_not_affect_the_actor_once_it_is_back_on_that_member() {
+  void a_stale_move_request_does_not_affect_an_actor_that_has_returned_to_the_rejoined_member() {
     ManualMember n3 = new ManualMember("n3", store);
     Actors actors = activateOnN1();
     ManualMember.join(n3);

@@ -55,7 +55,7 @@ class ActorStartTest {
     cannotStart(member, () -> ActorStartTest.<RuntimeException>raise(thrown));
   }
 
-  /** Makes the member's starts of actor A run the action and then throw. */
+  /** Makes actor A fail to start on the member. The action runs just before each failure. */
   private static void cannotStart(ManualMember member, Runnable meanwhile) {
     member.listener().onEvent(event -> {
       if (event.startsWith("activated a ")) {
@@ -215,7 +215,7 @@ class ActorStartTest {
   }
 
   @Test
-  void a_host_still_releases_an_actor_that_failed_to_start_after_a_request_to_reactivate_it_is_refused() {
+  void a_refused_reactivation_does_not_keep_a_host_from_releasing_a_failed_actor() {
     joined(n1, n2, n3);
     cannotStart(n2, link::cut);
     n2.driver().actors().activate(A).join();
@@ -278,7 +278,7 @@ class ActorStartTest {
   }
 
   @Test
-  void only_the_primary_can_deactivate_an_actor_that_awaits_a_restart_after_a_failed_start() {
+  void only_the_primary_can_deactivate_a_failed_actor_that_awaits_a_restart() {
     joined(n1, n2);
     cannotStart(n2, new IllegalStateException("not yet"));
     n2.driver().actors().activate(A).join();
@@ -306,7 +306,7 @@ class ActorStartTest {
   }
 
   @Test
-  void the_primary_reports_many_actors_that_fail_to_start_as_a_health_issue_and_does_not_busy_loop() {
+  void the_primary_reports_a_health_issue_and_does_not_busy_loop_when_many_actors_fail_to_start() {
     joined(n1);
     n1.listener().onEvent(event -> {
       if (event.startsWith("activated ")) {
@@ -338,7 +338,6 @@ class ActorStartTest {
     assertThat(runs(n1)).isTrue();
   }
 
-  /** Writes the key and returns its previous value. */
   private Bytes put(Bytes key, Bytes value) {
     try (Transaction transaction = store.begin()) {
       Bytes before = transaction.get(key);

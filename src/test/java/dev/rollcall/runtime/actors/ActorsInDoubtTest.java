@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that requests which overlap an unknown commit outcome never leave an actor placed but not running. */
+/** Tests requests made while a commit outcome is unknown. If the actor ends up placed, it must also run. */
 class ActorsInDoubtTest {
   private static final ActorId A = ActorId.of("a");
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
@@ -89,7 +89,7 @@ class ActorsInDoubtTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_activation_requested_while_a_deactivation_awaits_its_retry_is_applied_after_the_deactivation(boolean isInDoubt) {
+  void an_activation_waits_for_the_retry_of_an_earlier_deactivation(boolean isInDoubt) {
     betweenTwoTriesOfADeactivation(() -> actors.activate(A));
     if (isInDoubt) {
       withUnknownOutcome(() -> n1.advance(Duration.ofMillis(100)));

@@ -163,7 +163,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_whose_commit_outcome_is_unknown_is_still_reported_as_unknown_if_its_retries_conflict() {
+  void an_unknown_activation_outcome_is_still_reported_as_unknown_if_the_retries_conflict() {
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
     ManualMember n1 = joined(new ManualMember("n1", new ScriptedStore(store,
         transaction -> fault.getAndUpdate(now -> now == Fault.NONE ? now : Fault.CONFLICT))));
@@ -305,7 +305,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_that_is_still_queued_when_its_member_leaves_and_rejoins_fails_and_is_not_applied() {
+  void a_queued_activation_fails_without_effect_if_its_member_leaves_and_rejoins() {
     Blockable workers = new Blockable();
     ManualMember n1 = joined(new ManualMember("n1", store, Runnable::run, workers, Runnable::run, new LeastLoaded()));
     workers.blocked = true;
@@ -367,7 +367,7 @@ class ActorsTest {
   }
 
   @Test
-  void lease_lost_and_lease_regained_callbacks_alternate_across_a_leave_and_rejoin() {
+  void the_callbacks_for_lease_loss_and_lease_recovery_still_alternate_after_a_member_leaves_and_rejoins() {
     HookedLink link = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", link));
     link.cut();

@@ -98,7 +98,7 @@ class BalanceTaskTest {
   }
 
   @Test
-  void an_explicitly_activated_actor_is_still_not_rebalanced_after_a_second_activation_fails_in_an_outage() {
+  void an_explicitly_activated_actor_stays_exempt_from_rebalancing_if_reactivating_it_fails_in_an_outage() {
     HookedLink link = new HookedLink(store);
     members[1] = new ManualMember("n2", link);
     ManualMember.join(members);

@@ -32,14 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that a host on which actor starts fail or hang is ejected (excluded from placement), and is then retried with
- * one actor at a time.
+ * Tests that a host is ejected (excluded from placement) if its actors fail or hang on startup. The host is then
+ * retried with one actor at a time.
  */
 class FailingHostTest {
   private final Hosts cluster = new Hosts();
   private final List<ManualMember> healthy = new ArrayList<>();
 
-  /** Runs 60 actors on two hosts, adds a third on which every start throws, and returns it once it is ejected. */
+  /** Runs 60 actors on two hosts, and adds a broken third host. Returns that host once it is ejected. */
   private ManualMember startWithEjectedHost() {
     healthy.add(cluster.join("n1"));
     healthy.add(cluster.join("n2"));
@@ -53,7 +53,7 @@ class FailingHostTest {
   }
 
   @Test
-  void rebalancing_disrupts_at_most_four_actors_before_a_host_that_fails_every_actor_start_is_excluded() {
+  void a_broken_host_is_excluded_before_rebalancing_has_disrupted_more_than_four_actors() {
     ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.dividedBy(2));
@@ -91,7 +91,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_on_which_actor_starts_hang_loses_those_actors_and_then_gets_only_occasional_trial_actors() {
+  void a_host_loses_actors_that_hang_on_startup_and_then_gets_only_occasional_trial_actors() {
     ManualMember hung = startWithSlowHost(new ArrayDeque<>());
 
     cluster.pass(LEASE.multipliedBy(20));
@@ -102,7 +102,7 @@ class FailingHostTest {
   }
 
   @Test
-  void rebalancing_disrupts_at_most_four_actors_before_a_host_whose_actor_starts_fail_slowly_is_excluded() {
+  void a_host_with_slow_start_failures_is_excluded_before_rebalancing_has_disrupted_more_than_four_actors() {
     Queue<Runnable> held = new ArrayDeque<>();
     ManualMember broken = startWithSlowHost(held);
     fails(broken, "");
@@ -121,7 +121,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_excluded_for_failed_actor_starts_gets_no_actors_from_placements_or_moves_or_handovers() {
+  void a_host_excluded_for_start_failures_gets_no_actors_from_placements_or_moves_or_handovers() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     Actors actors = healthy.get(1).driver().actors();
@@ -135,7 +135,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_excluded_for_failed_starts_gets_only_one_actor_as_a_trial_when_the_primary_crashes() {
+  void a_host_excluded_for_start_failures_gets_only_one_trial_actor_when_the_primary_crashes() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     cluster.crash(healthy.get(0));
@@ -145,7 +145,7 @@ class FailingHostTest {
   }
 
   @Test
-  void while_new_actors_are_placed_a_failing_host_is_retried_with_backoff_and_readmitted_once_repaired() {
+  void a_busy_cluster_retries_a_failing_host_with_backoff_and_readmits_it_after_a_repair() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
     long stops = cluster.stops();
@@ -164,7 +164,7 @@ class FailingHostTest {
   }
 
   @Test
-  void an_idle_cluster_retries_a_failing_host_by_moving_one_running_actor_at_a_time_until_it_is_repaired() {
+  void an_idle_cluster_tests_a_failing_host_with_one_running_actor_at_a_time_until_the_host_is_repaired() {
     ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
     cluster.pass(LEASE.multipliedBy(120));
@@ -176,7 +176,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_excluded_for_failed_actor_starts_keeps_the_actors_that_it_already_runs() {
+  void a_host_excluded_for_start_failures_keeps_its_running_actors() {
     ManualMember n1 = cluster.join("n1");
     ManualMember n2 = cluster.join("n2");
     place(n1, "old", 20);
@@ -218,7 +218,7 @@ class FailingHostTest {
   }
 
   @Test
-  void a_host_excluded_for_failed_actor_starts_receives_all_actors_if_no_other_host_remains() {
+  void a_host_excluded_for_start_failures_receives_all_actors_if_no_other_host_remains() {
     ManualMember broken = startWithEjectedHost();
     healthy.forEach(cluster::leave);
     assertThat(place(broken, "new", 5)).containsOnly("n3");

@@ -104,10 +104,7 @@ class HealthRecoveryTest {
     assertHealthIssuesClear();
   }
 
-  /**
-   * Writes exactly one full batch of the keys that announce incoming actors, so that the next poll resumes its scan
-   * after the last key.
-   */
+  /** Announces exactly one full batch of incoming actors, so that the next poll resumes after the last key. */
   @Test
   void the_stuck_migration_health_issue_clears_once_an_operator_deletes_invalid_keys_for_incoming_actors() {
     ManualMember.join(n2, n1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests how members that join and leave delay rebalancing. */
+/** Tests how membership churn delays rebalancing. */
 class HostChurnTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   private static final int ACTORS = 64;

@@ -72,7 +72,7 @@ class HostHealthTest {
   }
 
   @Test
-  void rebalancing_to_a_host_pauses_when_an_actor_first_fails_there_but_not_when_that_actor_fails_again() {
+  void only_the_first_failure_of_an_actor_on_a_host_pauses_rebalancing_to_that_host() {
     fail(0, A);
     assertThat(health.availability()).isEqualTo(Availability.State.STARTING);
     health.succeeded(B, now);
@@ -82,7 +82,7 @@ class HostHealthTest {
   }
 
   @Test
-  void each_failed_trial_start_doubles_the_time_for_which_a_host_is_excluded_up_to_32_lease_durations() {
+  void each_failed_trial_doubles_the_exclusion_period_of_a_host_up_to_a_limit_of_32_leases() {
     failHereAndRunElsewhere(A, B);
     for (long leases : List.of(1, 2, 4, 8, 16, 32, 32)) {
       assertThat(after(leases * LEASE - 1)).isEqualTo(State.EJECTED);
@@ -106,7 +106,7 @@ class HostHealthTest {
   }
 
   @Test
-  void a_host_with_two_hung_actor_starts_is_excluded_and_is_not_retried_before_those_starts_time_out() {
+  void a_host_is_excluded_if_two_actors_hang_on_startup_and_is_not_retried_until_they_time_out() {
     List.of(A, B).forEach(actor -> health.queued(actor, now));
     assertThat(after(LEASE - 1)).isEqualTo(State.UNPROVEN);
     assertThat(after(1)).isEqualTo(State.EJECTED);

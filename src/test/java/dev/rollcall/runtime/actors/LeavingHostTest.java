@@ -103,7 +103,7 @@ class LeavingHostTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void while_the_only_actor_host_restarts_its_actors_wait_and_health_reports_that_no_host_is_available(boolean crashes, boolean isCustom) {
+  void actors_wait_and_a_health_issue_is_raised_during_a_restart_of_the_only_host(boolean crashes, boolean isCustom) {
     cluster.strategy = isCustom ? Hosts.HIGHEST : cluster.strategy;
     ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
     ManualMember worker = cluster.join("worker");

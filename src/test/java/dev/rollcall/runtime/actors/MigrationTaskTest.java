@@ -260,7 +260,7 @@ class MigrationTaskTest {
   }
 
   @Test
-  void the_number_of_actors_left_to_migrate_is_logged_as_unknown_during_an_outage() {
+  void the_migration_log_reports_an_unknown_number_of_remaining_actors_during_an_outage() {
     List<Object> logged = new ArrayList<>();
     Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
         new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {

@@ -161,7 +161,7 @@ class PlaceRequestsTest {
   }
 
   @Test
-  void an_actor_deactivated_while_its_placement_has_an_unknown_outcome_is_not_placed_again() {
+  void a_placement_with_an_unknown_outcome_is_not_repeated_if_the_actor_was_deactivated_meanwhile() {
     ManualMember.join(n1, n2);
     n1.triesAgain();
     strategy = (candidates, loads) -> Map.of(A, n2.context().self());

@@ -32,10 +32,10 @@ class RestartDelayTest {
   private final ManualMember primary = new ManualMember("n1", new MemoryStore());
   private final RestartDelay delay = new RestartDelay(primary.core(), actors -> actors.stream()
       .collect(Collectors.toMap(actor -> actor, actor -> new Placement(new ActorHost(NODES[0], 2), this.epoch))));
-  /** The epoch in which failed actors are released. Moves use epoch 1, so a higher one means that the actor has run. */
+  /** The epoch of the failed actors. This test moves actors in epoch 1, so a higher epoch means that they ran since. */
   private long epoch = 1;
   private int failures;
-  /** The nodes on which the most recently moved actor is known to have failed to start. */
+  /** The nodes where the most recently moved actor has failed to start. */
   private Set<NodeId> failedAt;
 
   /** Reports the actors as released by the node, and returns those that may be moved now. */
@@ -130,7 +130,7 @@ class RestartDelayTest {
   }
 
   @Test
-  void the_nodes_on_which_an_actor_failed_are_remembered_until_it_has_failed_on_all() {
+  void the_list_of_nodes_where_an_actor_failed_is_reset_once_it_has_failed_on_every_node() {
     failsAgain(A);
     assertThat(failedAt).containsExactly(NODES[0]);
     failsAgain(A);

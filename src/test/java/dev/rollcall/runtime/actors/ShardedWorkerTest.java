@@ -84,7 +84,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void actors_declared_as_required_raise_a_health_issue_while_placement_fails_and_run_once_it_succeeds() {
+  void required_actors_raise_a_health_issue_until_they_can_be_placed_and_then_start() {
     AtomicBoolean isBroken = new AtomicBoolean(true);
     required = IntStream.range(0, 600).mapToObj(i -> ActorId.of("shard" + i)).toList();
     Bytes first = new Keys("test").actors().placement(required.get(0));
@@ -149,7 +149,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_request_for_the_worker_of_a_newly_placed_actor_waits_even_if_the_host_has_not_seen_the_placement() {
+  void a_worker_lookup_waits_for_a_newly_placed_actor_even_if_the_host_has_not_seen_the_placement_yet() {
     Actors actors = host("n1").driver().actors();
     assertThat(refusalOf(actors.worker(SHARD, ActorWorker.class))).isEqualTo(Refusal.NOT_PLACED_HERE);
     holdsOpens = true;
@@ -174,7 +174,7 @@ class ShardedWorkerTest {
     cluster.until(() -> cluster.running() == 1);
     CompletableFuture<?> second = n1.driver().actors().worker(SHARD, ActorWorker.class);
 
-    // Make the actor factory wait for the very worker that it is creating, which throws and fails the start.
+    // Fail the start by making the factory wait for the worker that it is creating. That wait throws.
     duringOpens.add(second::join);
     heldOpens.remove().run();
 
@@ -230,7 +230,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void an_actor_moves_after_the_drain_timeout_if_closing_its_worker_hangs_after_a_brief_lease_expiry() {
+  void an_actor_moves_after_the_drain_timeout_if_its_worker_hangs_on_close_after_a_brief_lease_expiry() {
     ManualMember n1 = host("n1");
     host("n2");
     n1.driver().actors().activate(SHARD);

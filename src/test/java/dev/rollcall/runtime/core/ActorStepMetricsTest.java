@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that metrics which are not thread-safe receive actor and election steps on the member's thread. */
+/** Tests that actor and election steps are reported on the member's thread if the metrics are not thread-safe. */
 class ActorStepMetricsTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
@@ -30,7 +30,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void a_step_on_a_worker_thread_wakes_the_driver_which_reports_it_to_the_metrics() {
+  void a_worker_thread_wakes_the_driver_to_report_a_step_to_the_metrics() {
     assertThat(n1.driver().actors().activate(CART)).isCompleted();
     assertThat(actorSteps(n1)).isEmpty();
     assertThat(n1.wantsToRun()).isTrue();
@@ -53,7 +53,7 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void each_driver_run_reports_one_batch_of_queued_step_metrics_and_closing_the_member_reports_the_rest() {
+  void queued_step_metrics_are_reported_one_batch_at_a_time_and_are_flushed_on_close() {
     for (int i = 0; i < 3 * ActorStepMetrics.BATCH; i++) {
       assertThat(n1.driver().actors().activate(ActorId.of("a" + i))).isCompleted();
     }

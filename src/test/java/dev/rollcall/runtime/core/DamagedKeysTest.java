@@ -90,7 +90,7 @@ class DamagedKeysTest {
   }
 
   @Test
-  void a_limited_number_of_damaged_keys_are_each_reported_once_to_the_listener_and_logged_once_per_lease() {
+  void each_damaged_key_up_to_the_tracking_limit_is_reported_once_and_is_logged_once_per_lease() {
     int leases = 3;
     for (int i = 0; i <= 100 * leases; i++) {
       findDamagedKeys(2 * DamagedKeys.MAX_KEYS);
@@ -120,7 +120,7 @@ class DamagedKeysTest {
   }
 
   @Test
-  void health_does_not_report_further_damaged_keys_if_their_number_exactly_equals_the_tracking_limit() {
+  void health_reports_no_overflow_if_the_number_of_damaged_keys_equals_the_tracking_limit() {
     StoreFixture.commit(store, transaction -> {
       for (int i = 0; i < DamagedKeys.MAX_KEYS; i++) {
         transaction.set(placement(i), GARBAGE);

@@ -110,7 +110,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void if_a_task_throws_within_the_failure_detector_poll_the_poll_continues_and_the_task_runs_separately() {
+  void a_task_that_throws_in_the_shared_poll_does_not_fail_the_poll_and_is_rerun_separately() {
     task.deadline.in(POLL);
 
     task.sharedPollGuarded().orElseThrow().check().accept(new MemoryStore().snapshot());

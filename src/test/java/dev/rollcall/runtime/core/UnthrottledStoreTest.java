@@ -63,7 +63,7 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void after_the_store_was_slow_transactions_bypass_read_version_throttling_for_sixteen_heartbeats() {
+  void transactions_bypass_read_version_throttling_for_sixteen_heartbeats_after_a_store_slowdown() {
     assertThat(timeToBegin()).isEqualTo(TRIP.plus(THROTTLE));
     store.heartbeatSucceeded();
     store.wasSlow();
@@ -103,7 +103,7 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void the_time_to_obtain_a_read_version_by_an_empty_commit_counts_towards_the_transaction_timeout() {
+  void the_empty_commit_that_obtains_a_read_version_counts_towards_the_transaction_timeout() {
     store.wasSlow();
     assertThat(timer.time(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> store.begin(TRIP)))).isEqualTo(TRIP);

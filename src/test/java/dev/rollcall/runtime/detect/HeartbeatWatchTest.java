@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how many of the other 200 nodes' heartbeats a member watches as some of them die. */
+/** Tests how many heartbeats a member monitors while some of its 200 peers die. */
 class HeartbeatWatchTest {
   private static final Keys KEYS = new Keys("test");
   private static final int SUCCESSORS = ManualMember.CONFIG.successors();
@@ -116,7 +116,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
-  void a_new_member_does_not_monitor_more_nodes_if_only_three_quarters_of_its_monitored_nodes_are_dead() {
+  void a_new_member_does_not_extend_monitoring_if_exactly_three_quarters_of_its_monitored_nodes_are_dead() {
     joinWithDeadNodes(MemberSettings.MANY_WATCHED * 3 / 4);
     assertThat(passSeconds(10)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
@@ -185,7 +185,7 @@ class HeartbeatWatchTest {
 
   @ParameterizedTest
   @CsvSource({"4,64", "3,4"})
-  void whether_one_dead_node_makes_a_member_monitor_more_nodes_depends_on_the_failure_votes_required(
+  void the_required_number_of_failure_votes_decides_whether_a_single_death_extends_monitoring(
       int votes, int watched) {
     member = new ManualMember("m", store, ManualMember.CONFIG.withVotes(votes));
     joinWithDeadNodes(0);
@@ -205,7 +205,7 @@ class HeartbeatWatchTest {
     assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
   }
 
-  /** Nodes that do not answer probes may be dead, and it is possible that no member monitors their heartbeats. */
+  /** A node that does not answer probes may have died while no member was monitoring its heartbeats. */
   @Test
   void a_candidate_for_primary_starts_monitoring_more_nodes_without_waiting_for_answers_to_its_probes() {
     SwitchedProbes probes = new SwitchedProbes();

@@ -31,7 +31,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void a_member_considers_itself_unhealthy_after_a_pause_or_slow_heartbeat_until_several_are_on_time() {
+  void a_member_needs_several_timely_heartbeats_to_become_healthy_after_a_pause_or_a_slow_heartbeat() {
     assertThat(check.woke(SETTINGS.pollInterval().plus(LITTLE))).isTrue();
     check.beat(INTERVAL.multipliedBy(2).plus(LITTLE), Duration.ZERO);
     check.beat(INTERVAL, INTERVAL.plus(LITTLE));
@@ -45,7 +45,7 @@ class SelfCheckTest {
   }
 
   @Test
-  void equal_process_pauses_raise_one_health_issue_and_each_resets_the_count_of_on_time_heartbeats() {
+  void repeated_pauses_of_equal_length_raise_one_health_issue_but_each_restarts_the_recovery_period() {
     for (int i = 0; i < 2; i++) {
       check.woke(Duration.ofSeconds(5));
       check.woke(Duration.ofSeconds(5));

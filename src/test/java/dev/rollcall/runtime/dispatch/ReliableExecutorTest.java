@@ -81,7 +81,7 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void a_task_that_the_executor_rejects_runs_on_the_members_own_threads() {
+  void a_member_runs_a_task_on_its_own_threads_if_the_executor_rejects_the_task() {
     FaultyExecutor refusing = new FaultyExecutor();
     refusing.refusal = new RejectedExecutionException("injected failure");
     ManualMember n1 = member(refusing, refusing, Runnable::run);
@@ -162,7 +162,7 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void an_executor_that_recovered_from_a_stall_is_not_reported_as_stalled_for_a_new_task() {
+  void a_recovered_executor_is_not_reported_as_stalled_again_when_a_new_task_arrives() {
     FaultyExecutor losing = new FaultyExecutor();
     losing.loses = true;
     ManualMember n1 = member(losing, losing, losing);

@@ -42,7 +42,7 @@ class ElectionFaultsTest {
   private final HookedLink link = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", link);
   private final List<String> events = new ArrayList<>();
-  /** The worker tasks of members created by {@link #withQueuedWorkers}, which the test runs explicitly. */
+  /** The queued tasks of members from {@link #withQueuedWorkers}. The test runs these tasks explicitly. */
   private final Deque<Runnable> work = new ArrayDeque<>();
 
   private ManualMember withQueuedWorkers(String id, Store memberStore) {
@@ -120,7 +120,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_member_that_resigns_after_its_lease_expired_and_before_reelection_clears_the_stored_leader() {
+  void a_leader_can_resign_after_its_lease_has_expired_and_is_then_removed_from_the_store() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.advance(SOON);
@@ -141,7 +141,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_member_whose_lease_expires_before_it_learns_of_its_election_leads_in_the_next_term() {
+  void a_candidate_leads_in_the_next_term_if_its_lease_expires_before_it_learns_that_it_won() {
     ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     CompletableFuture<Long> campaign = reports(slow).campaign();
@@ -286,7 +286,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_candidate_is_still_elected_if_the_store_fails_right_after_it_sees_the_vacancy() {
+  void a_candidate_that_sees_a_vacancy_is_elected_even_if_its_next_store_call_fails() {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
     reports(n2).campaign();
@@ -306,7 +306,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void no_leader_stays_stored_after_a_resignation_a_campaign_and_a_resignation_with_unknown_outcomes() {
+  void resigning_then_campaigning_then_resigning_leaves_no_leader_even_if_commit_outcomes_are_unknown() {
     ManualMember.join(n1);
     reports(n1).campaign();
     n1.advance(SOON);
@@ -394,7 +394,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_campaign_processed_before_an_earlier_resignation_has_committed_wins_the_next_term() {
+  void a_campaign_wins_the_next_term_if_it_runs_before_an_earlier_resignation_commits() {
     ManualMember slow = withQueuedWorkers("n1", link);
     ManualMember.join(slow);
     reports(slow).campaign();
@@ -428,7 +428,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void a_lease_expiry_seen_only_by_a_leadership_check_of_the_application_still_starts_a_new_term() {
+  void a_lease_expiry_starts_a_new_term_even_if_only_the_application_noticed_the_expiry() {
     ManualMember.join(n1);
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();

@@ -74,7 +74,7 @@ class ElectionThreadsTest {
   }
 
   @Test
-  void a_leader_job_that_calls_resign_cannot_wait_for_the_result_and_delays_the_handover_until_it_ends() throws Exception {
+  void a_leader_job_cannot_wait_for_its_own_resignation_and_the_handover_waits_for_the_job_to_end() throws Exception {
     cluster.start(2, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     CountDownLatch released = new CountDownLatch(1);
@@ -196,7 +196,7 @@ class ElectionThreadsTest {
     return once;
   }
 
-  /** Counts each member's running leader services for one election, and detects if two members run them at once. */
+  /** Counts the running leader services per member, and detects any overlap between members. */
   private static final class Services {
     private final int[] running = new int[3];
     private boolean overlapped;

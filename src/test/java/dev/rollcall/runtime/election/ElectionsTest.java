@@ -133,7 +133,7 @@ class ElectionsTest {
   }
 
   @Test
-  void a_thousand_elections_of_a_dead_leader_fail_over_within_the_failover_time_bound_plus_one_second() {
+  void a_thousand_elections_fail_over_at_most_one_second_after_the_failover_bound_when_their_leader_dies() {
     ManualMember[] members = joined(4);
     List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();
     for (ManualMember member : members) {

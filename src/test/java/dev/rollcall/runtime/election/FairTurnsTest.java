@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the fairness of locks and elections when members request them again right after each release. */
+/** Tests that locks and elections are fair when each member competes again right after its turn. */
 class FairTurnsTest {
   private static final Duration TICK = Duration.ofMillis(1);
   private static final int TURNS = 100;
@@ -40,7 +40,7 @@ class FairTurnsTest {
 
   private static final class Contender {
     private final Supplier<CompletableFuture<Runnable>> acquire;
-    /** Completes with the action that releases the lock or resigns the leadership. */
+    /** The pending acquisition. Its result is an action that releases the lock or resigns. */
     private CompletableFuture<Runnable> request;
     private int heldFor;
     private int turns;

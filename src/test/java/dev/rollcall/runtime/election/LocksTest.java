@@ -136,7 +136,7 @@ class LocksTest {
   }
 
   @Test
-  void after_lease_expiry_other_members_can_take_a_lock_but_local_waiters_wait_until_the_holder_closes_it() {
+  void an_expired_lock_is_available_to_other_members_but_local_waiters_wait_until_the_holder_closes_it() {
     Held held = granted(request(n1));
     CompletableFuture<Held> neighbour = request(n1);
     CompletableFuture<Held> other = request(n2);
@@ -219,7 +219,7 @@ class LocksTest {
   }
 
   @Test
-  void a_lock_conflicts_with_the_election_named_lock_prefix_plus_name_but_not_with_one_of_the_same_name() {
+  void a_lock_conflicts_with_its_underlying_election_but_not_with_an_election_that_shares_its_name() {
     n2.driver().election("stock").campaign();
     n2.driver().election("lock-stock").campaign();
     settle();
@@ -291,7 +291,7 @@ class LocksTest {
   }
 
   @Test
-  void the_list_of_elections_a_member_leads_omits_locks_but_not_an_election_whose_name_has_the_lock_prefix() {
+  void the_list_of_led_elections_omits_locks_but_includes_an_election_that_is_named_like_a_lock() {
     n1.driver().election("lock-cleanup").campaign();
     n1.driver().lock("a b").acquireAsync();
     granted(request(n1));

@@ -80,7 +80,7 @@ class FailureLogTest {
     while (driver.state() != NodeState.ACTIVE) {
       driver.run();
     }
-    // With a join pending, each iteration reads the failing clock outside any task, so the whole iteration throws.
+    // Request a join. Each loop iteration then reads the faulty clock outside any task, so the whole iteration throws.
     driver.join();
     fails.set(true);
     for (int i = 0; i < 10; i++) {

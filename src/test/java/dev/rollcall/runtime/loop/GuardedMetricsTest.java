@@ -69,7 +69,7 @@ class GuardedMetricsTest {
   };
 
   @Test
-  void a_member_joins_leaves_and_closes_even_if_its_metrics_throw() throws Exception {
+  void a_member_can_join_and_leave_and_close_even_if_its_metrics_callbacks_throw() throws Exception {
     try (MemoryStore store = new MemoryStore();
         ClusterMember member = ClusterMember.builder("c", NodeId.of("n1"), store).metrics(failing).start()) {
       assertThat(member.join().get(30, TimeUnit.SECONDS).contains(NodeId.of("n1"))).isTrue();
@@ -96,7 +96,7 @@ class GuardedMetricsTest {
   }
 
   @Test
-  void a_member_does_not_start_if_the_started_callback_of_its_metrics_throws() {
+  void a_member_does_not_start_if_its_metrics_implementation_throws_at_startup() {
     MemberMetrics refusing = new MemberMetrics() {
       @Override
       public void started(ClusterMember member) {

@@ -10,7 +10,6 @@ import org.slf4j.helpers.NOPLogger;
 class MemberThreadSchedulesTest {
   private static final int SCHEDULES = 500;
 
-  /** The delay that tells the event loop that no work is scheduled. */
   private static final long NEVER = Long.MAX_VALUE;
 
   @Test

@@ -44,7 +44,7 @@ class MemberThreadTest {
   }
 
   @Test
-  void the_member_thread_runs_its_scheduled_work_when_it_is_due_or_the_thread_is_woken() {
+  void the_member_thread_runs_its_scheduled_tasks_when_they_are_due_and_after_a_wakeup() {
     start();
     pause.set(1);
     member.wake();

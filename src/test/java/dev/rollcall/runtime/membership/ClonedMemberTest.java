@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a member on a cloned machine detects the original, and that there are no false detections. */
+/** Tests that a member detects when its machine has been cloned, without false positives. */
 class ClonedMemberTest {
   private final MemoryStore store = new MemoryStore();
 

@@ -52,7 +52,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void joined_members_see_each_other_and_agree_on_the_primary() throws Exception {
+  void members_see_each_other_and_the_same_primary_after_joining() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     MembershipView first = Await.result(n1.join());
@@ -125,7 +125,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void a_member_that_has_not_joined_can_leave_without_the_store() throws Exception {
+  void a_member_that_has_not_joined_can_leave_during_a_store_outage() throws Exception {
     StoreLink link = new StoreLink(cluster.store());
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link));
     link.cutOff();
@@ -177,7 +177,7 @@ class JoinAndLeaveTest {
     for (ClusterMember member : members) {
       member.close();
       member.close();
-      // Keep the timeout below ten seconds, because by then an idle listener thread would end even without close().
+      // An idle listener thread exits by itself after ten seconds, so only a shorter timeout tests close().
       Await.within(Duration.ofSeconds(8), () -> "these end: " + threadNames(member),
           () -> threadNames(member).isEmpty());
     }

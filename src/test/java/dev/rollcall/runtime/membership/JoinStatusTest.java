@@ -32,7 +32,7 @@ class JoinStatusTest {
   }
 
   @Test
-  void the_reason_why_a_join_is_waiting_is_logged_only_once_while_it_waits() {
+  void a_blocked_join_logs_an_unchanged_cause_only_once() {
     status.waitsForStore();
     n1.pauseFor(LEASE);
     status.waitsForStore();
@@ -43,7 +43,7 @@ class JoinStatusTest {
   }
 
   @Test
-  void the_reason_why_a_join_is_waiting_is_logged_once_per_lease_duration_if_it_keeps_changing() {
+  void a_blocked_join_logs_at_most_once_per_lease_duration_even_if_the_cause_keeps_changing() {
     for (int i = 0; i < 40; i++) {
       status.waitsForStore();
       waitsForIncarnation(i);

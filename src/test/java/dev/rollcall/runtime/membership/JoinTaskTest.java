@@ -32,12 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how soon a process joins, depending on what an earlier process of its node left in the store. */
+/** Tests how long a join takes, including when the store still holds data from the node's previous process. */
 class JoinTaskTest {
   private static final Keys KEYS = new Keys("test");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
-  /** How long it takes until the lease of a node's previous process has expired on every member's clock. */
+  /** The time after which a crashed process's lease has expired on every member's clock. */
   private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
   private static final Duration BACKOFF = ManualMember.CONFIG.longestBackoff();
   private static final Duration TICK = Duration.ofMillis(50);
@@ -79,7 +79,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void a_restarted_single_node_takes_over_its_record_once_the_old_lease_has_expired() {
+  void the_only_node_of_a_cluster_takes_over_its_old_record_after_a_restart_once_the_old_lease_expires() {
     joined("n1");
     ManualMember next = new ManualMember("n1", store);
     next.advance(POLL);
@@ -222,7 +222,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void a_join_blocked_by_another_process_reports_the_same_waiting_reason_except_during_a_store_outage() {
+  void a_blocked_join_keeps_reporting_the_process_that_blocks_it_except_during_a_store_outage() {
     joined("n1");
     HookedLink link = new HookedLink(store);
     ManualMember second = new ManualMember("n1", link);
@@ -245,7 +245,7 @@ class JoinTaskTest {
     assertThat(second.driver().health().storeReachable()).isTrue();
   }
 
-  /** The record can be Active already if a commit was applied although the member assumed that it had failed. */
+  /** This happens if the member assumes that a commit failed, but the store applied it. */
   @Test
   void a_join_completes_if_the_node_record_is_already_active() {
     joined("n1");
@@ -265,7 +265,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void a_member_marked_failed_during_a_pause_rejoins_without_health_issues() {
+  void a_paused_member_that_was_marked_as_failed_rejoins_without_health_issues() {
     ManualMember n1 = joined("n1");
     ManualMember n2 = joined("n2");
     n1.advance(TIMEOUT.plus(POLL));
@@ -313,7 +313,7 @@ class JoinTaskTest {
   }
 
   @Test
-  void a_join_that_finds_damaged_data_while_waiting_for_a_quorum_fails_and_removes_its_record() {
+  void a_join_fails_and_removes_its_node_record_if_it_finds_damaged_data_while_waiting_for_a_quorum() {
     joined("n1");
     joined("n2");
     SwitchedProbes probes = new SwitchedProbes();

@@ -64,7 +64,7 @@ class JoinWaitTest {
   }
 
   @Test
-  void a_join_blocked_by_a_process_with_the_same_node_id_reports_that_process_and_the_earliest_takeover() throws Exception {
+  void a_blocked_join_reports_the_process_that_holds_its_node_id_and_the_earliest_takeover_time() throws Exception {
     cluster.start(1, checks);
     TestNode first = cluster.start("n2", checks.with(builder -> builder.config(MEDIUM_LEASE).address("n2:7000")));
     long incarnation = nodeRecord(cluster.store(), first.member()).incarnation();

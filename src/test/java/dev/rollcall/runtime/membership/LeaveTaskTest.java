@@ -99,7 +99,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void an_election_leader_delays_the_end_of_its_leave_by_the_duration_of_one_election_slot() {
+  void a_leaving_election_leader_waits_one_election_slot_before_it_finishes_leaving() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<Long> campaign = n2.driver().election("reports").campaign();
     ManualMember.advance(POLL, n1, n2);
@@ -153,7 +153,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_member_leaves_immediately_if_the_drain_hook_fails_throws_or_returns_null() {
+  void a_member_leaves_immediately_if_the_drain_hook_fails_or_throws_or_returns_null() {
     assertThat(timeToLeave(joined(() -> CompletableFuture.failedFuture(new IllegalStateException("injected failure"))),
         n1)).isLessThanOrEqualTo(TICK);
     assertThat(timeToLeave(joined(() -> {
@@ -234,7 +234,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_primary_that_leaves_during_an_outage_steps_down_at_lease_expiry_and_finishes_after_the_outage() {
+  void during_an_outage_a_leaving_primary_steps_down_at_lease_expiry_and_it_finishes_leaving_afterwards() {
     HookedLink link = new HookedLink(store);
     assertThat(timeToLeave(n1)).isLessThanOrEqualTo(TICK);
     ManualMember n2 = joined(new ManualMember("n2", link));
@@ -288,7 +288,7 @@ class LeaveTaskTest {
     assertThat(timeToLeave(n2, n1)).as("the first pauses are short again").isLessThan(Duration.ofMillis(50));
   }
 
-  /** The record can be Leaving already if a commit was applied although the member assumed that it had failed. */
+  /** This happens if the member assumes that a commit failed, but the store applied it. */
   @Test
   void a_leave_completes_if_the_node_record_is_already_in_the_leaving_state() {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
@@ -303,7 +303,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void an_actor_still_starting_at_the_drain_timeout_is_deactivated_before_the_member_reports_it_has_left() {
+  void a_slow_starting_actor_is_deactivated_before_the_left_event_even_after_the_drain_timeout() {
     ManualMember slow = new ManualMember("n9", new MemoryStore());
     ManualMember.join(slow);
     List<String> events = new ArrayList<>();

@@ -113,7 +113,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void with_rejoin_disabled_a_member_marked_failed_during_an_outage_rejoins_only_on_request() {
+  void if_automatic_rejoin_is_off_a_member_that_failed_during_an_outage_rejoins_only_on_request() {
     ManualMember n2 = new ManualMember("n2", link, ManualMember.SETTINGS.withRejoin(false));
     ManualMember n3 = new ManualMember("n3", store);
     n3.driver().join();
@@ -140,7 +140,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void with_rejoin_disabled_a_member_marked_failed_during_a_pause_does_not_rejoin() {
+  void if_automatic_rejoin_is_off_a_member_that_failed_during_a_pause_does_not_rejoin() {
     ManualMember n2 = joinPeer();
     ManualMember n3 = new ManualMember("n3", store, ManualMember.SETTINGS.withRejoin(false));
     ManualMember.join(n3);
@@ -194,7 +194,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void a_member_that_joins_again_before_its_failed_join_is_cleaned_up_can_still_run_actors_and_lead() {
+  void a_member_can_run_actors_and_lead_even_if_it_retried_a_failed_join_before_the_cleanup_finished() {
     ManualMember n2 = joinPeer();
     AtomicReference<Runnable> repair = damageWhileJoining();
     CompletableFuture<MembershipView> joined = n1.driver().join();
@@ -213,7 +213,7 @@ class PendingRequestsTest {
     assertThat(campaign).isCompleted();
   }
 
-  /** An automatic rejoin has no caller to report the failure to. */
+  /** An automatic rejoin keeps retrying, because no caller is waiting to receive the failure. */
   @Test
   void an_automatic_rejoin_is_retried_until_damaged_data_is_repaired() {
     ManualMember n2 = joinPeer();
@@ -237,7 +237,7 @@ class PendingRequestsTest {
     return n2;
   }
 
-  /** Corrupts the view number once n1 is Joining. The returned reference then holds an action that repairs it. */
+  /** Corrupts the view number once n1 is Joining, and stores a repair action in the returned reference. */
   private AtomicReference<Runnable> damageWhileJoining() {
     AtomicReference<Runnable> repair = new AtomicReference<>();
     link.onCall(call -> {

@@ -74,7 +74,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void the_rejoin_delay_equals_the_failure_timeout_after_four_failures_and_doubles_with_each_further_one() {
+  void the_rejoin_delay_is_one_failure_timeout_after_the_fourth_failure_and_then_doubles_with_each_failure() {
     for (int more = 1; more <= 3; more++) {
       storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + more, 0).encode());
       assertThat(timeToJoinInNewCluster(more)).isBetween(
@@ -119,7 +119,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void health_reports_the_end_and_the_reason_of_a_rejoin_delay() {
+  void the_health_report_shows_why_a_rejoin_is_delayed_and_until_when() {
     storeFailures(new Failures(RejoinDelay.FAILURES_WITHOUT_DELAY + 1, 0).encode());
     assertJoinWaits();
     assertThat(n1.driver().health().waitingFor()).contains("the end of its delay, at 1970-01-01T00:00:15Z: it failed 4 "
@@ -127,7 +127,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void a_store_outage_during_a_rejoin_delay_is_reported_until_it_ends() {
+  void a_member_reports_a_store_outage_and_the_recovery_even_during_its_rejoin_delay() {
     storeFailures(new Failures(100, 0).encode());
     assertJoinWaits();
     AtomicInteger begun = new AtomicInteger();
@@ -158,7 +158,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void a_join_that_must_take_over_an_old_node_record_waits_for_the_rejoin_delay_only_once() {
+  void the_rejoin_delay_applies_only_once_if_a_join_takes_over_an_old_node_record() {
     ManualMember earlier = member("n1");
     earlier.driver().join();
     earlier.advance(STEP);
@@ -205,7 +205,7 @@ class RejoinDelayTest {
   }
 
   @Test
-  void a_failure_increments_the_failure_count_if_the_previous_one_was_recent_and_otherwise_resets_it_to_1() {
+  void the_failure_count_grows_if_failures_are_close_together_and_otherwise_restarts_at_1() {
     assertThat(countAfterOneMore(new Failures(2, 0))).isEqualTo(3);
     assertThat(new RejoinDelayTest().countAfterOldFailures()).isEqualTo(1);
   }

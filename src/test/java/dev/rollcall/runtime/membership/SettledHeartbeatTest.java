@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a member discards the peer heartbeats read in its own heartbeat transaction if the outcome of that commit
- * is resolved only much later.
+ * A member's heartbeat transaction also reads its peers' heartbeats. Tests that the member discards those values if it
+ * learns the commit outcome only much later.
  */
 class SettledHeartbeatTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void resolving_an_unknown_heartbeat_commit_after_a_long_outage_does_not_make_peers_look_dead() {
+  void peers_do_not_appear_dead_when_the_outcome_of_a_heartbeat_commit_is_resolved_after_a_long_outage() {
     MemoryStore store = new MemoryStore();
     StoreLink link = new StoreLink(store);
     AtomicReference<Fault> fault = new AtomicReference<>(Fault.NONE);
@@ -27,7 +27,8 @@ class SettledHeartbeatTest {
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember n3 = new ManualMember("n3", new ScriptedStore(link, transaction -> fault.get()));
     ManualMember.join(n1, n2, n3);
-    // Wait until n3 reads its peers' heartbeats in its own heartbeat transaction. At first it uses a separate one.
+    // Wait until n3 uses a single transaction to send its heartbeat and read its peers' heartbeats. At first it uses
+    // two.
     ManualMember.advance(LEASE.multipliedBy(3), n1, n2, n3);
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
     ManualMember.timeUntil(() -> !n3.driver().health().settled(), Duration.ofMillis(1), n3);

@@ -83,7 +83,7 @@ class TerminalStateTest {
   }
 
   @Test
-  void a_member_marked_failed_after_its_eviction_needs_a_restart() {
+  void an_evicted_member_needs_a_restart_even_if_it_is_then_marked_as_failed() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation());
     fail(n1.context().self());

@@ -45,7 +45,7 @@ class ActorLocationsTest {
     ManualMember.join(n1, n2);
     place(n2, 1);
     observer.run();
-    // Watches never fire, as for an actor beyond the observer's watch limit.
+    // Disable watches, to simulate an observer that has reached its watch limit.
     link.watches(watch -> new CompletableFuture<>());
     link.onCall(call -> reads.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
   }
@@ -54,7 +54,6 @@ class ActorLocationsTest {
     return new ActorHost(member.context().self(), member.driver().process().incarnation());
   }
 
-  /** Assigns the actor to the member: as its first placement if the epoch is 1, and otherwise as a move. */
   private void place(ManualMember member, long epoch) {
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);
@@ -89,7 +88,7 @@ class ActorLocationsTest {
   }
 
   @Test
-  void a_lookup_that_reports_a_location_as_stale_bypasses_the_cache_until_a_later_epoch_is_cached() {
+  void a_lookup_that_rejects_a_stale_epoch_reads_the_store_until_the_cache_holds_a_later_epoch() {
     ActorLocation wrong = actors.locate(CART).orElseThrow();
     assertThat(actors.locateAfter(CART, wrong.epoch())).as("it has not started yet").contains(wrong);
     place(n1, 2);

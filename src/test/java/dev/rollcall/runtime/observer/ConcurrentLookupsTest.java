@@ -76,7 +76,7 @@ class ConcurrentLookupsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void lookups_that_start_after_an_actor_is_placed_ignore_the_result_of_a_read_that_began_earlier(boolean hadHost) throws Exception {
+  void a_lookup_does_not_share_a_store_read_that_began_before_the_actor_was_placed(boolean hadHost) throws Exception {
     if (hadHost) {
       Router.place(store, KEYS, CART, n1);
     }

@@ -25,7 +25,7 @@ class RunningObserverTest {
   private final RecordingListener listener = new RecordingListener();
 
   @Test
-  void an_observer_knows_the_cluster_state_when_it_opens_and_delivers_later_changes() {
+  void an_observer_loads_the_cluster_state_when_it_opens_and_then_delivers_changes() {
     try (
         ClusterMember member = ClusterMember.builder("orders", N1, store).address("here:1").tag("rack", "r7").start()) {
       member.join().join();

@@ -150,7 +150,7 @@ class CleanupTaskTest {
   }
 
   @Test
-  void the_stored_count_of_elections_led_by_a_dead_member_is_removed_after_they_fail_over() {
+  void the_election_count_of_a_dead_leader_is_removed_after_its_elections_fail_over() {
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();
     timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);

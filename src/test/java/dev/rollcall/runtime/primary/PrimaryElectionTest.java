@@ -64,8 +64,8 @@ class PrimaryElectionTest {
   }
 
   /**
-   * Makes {@code left} primaries leave in turn, then runs only the given one of the three remaining members, and
-   * returns how long it takes to become primary.
+   * Returns how long the given candidate takes to become primary after {@code left} successive primaries have left.
+   * Three members remain, but only the candidate runs.
    */
   private static Duration timeToSucceed(int candidate, int left) {
     List<ManualMember> members = new ArrayList<>(List.of(new PrimaryElectionTest().joined(probes(3 + left))));
@@ -209,7 +209,7 @@ class PrimaryElectionTest {
     assertThat(members).filteredOn(PrimaryElectionTest::isPrimary).hasSize(1).doesNotContain(n1, n2);
   }
 
-  /** Each member probes only a few peers, so it does not know at first that it is on the minority side. */
+  /** Each member probes only a few peers, so it cannot detect at once that it is on the minority side. */
   @Test
   void the_minority_side_of_a_partition_elects_no_primary() {
     SwitchedProbes[] probes = probes(9);
@@ -303,7 +303,7 @@ class PrimaryElectionTest {
   void a_candidate_does_not_wait_for_candidates_that_died_with_the_primary() {
     ManualMember[] members = joined(probes(5));
     ManualMember n4 = members[3];
-    // Run all members except n4, so that n4 then sees all their last heartbeats in the same poll.
+    // Pause n4 while the others run, so that n4 later reads all their final heartbeats in one poll.
     ManualMember.advance(POLL, members[0], members[1], members[2], members[4]);
     List<Long> times = new ArrayList<>();
     n4.listener().onEvent(event -> {
@@ -410,7 +410,7 @@ class PrimaryElectionTest {
 
   /** Leaving members answer probes and are in the view, but do not count towards the quorum. */
   @Test
-  void a_candidate_that_has_a_majority_only_by_counting_leaving_members_is_refused_and_retries_each_poll() {
+  void a_candidate_is_refused_and_retries_at_each_poll_if_its_majority_depends_on_leaving_members() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = leavesSlowly("n2");
@@ -457,7 +457,7 @@ class PrimaryElectionTest {
     assertThat(members[1].runs() - before).isLessThan(30);
   }
 
-  /** The member does not wait for its turn, because few others detect the primary's failure at the same time. */
+  /** The member can campaign out of turn, because only a few members detect the primary's failure simultaneously. */
   @Test
   void a_member_that_detects_a_silent_primary_campaigns_immediately() {
     for (int finder = 1; finder < 4; finder++) {

@@ -48,7 +48,7 @@ final class FakePeer implements AutoCloseable {
         accepted.add(connection);
         handler.handle(connection);
       } catch (IOException | FrameRefusedException e) {
-        // The server was closed or the prober disconnected; neither affects the next connection.
+        // Ignore the error: the prober disconnected, or the server was closed and the loop ends.
       }
     }
   }

@@ -61,7 +61,7 @@ class FrameCodecTest {
 
   /** A sender that knows the secret can still produce invalid fields. */
   @Property
-  void random_fields_with_a_valid_mac_are_rejected_or_decoded_losslessly(
+  void a_frame_with_random_fields_and_a_valid_mac_is_either_rejected_or_decoded_losslessly(
       @ForAll("frames") ProbeFrame frame, @ForAll byte[] noise) {
     byte[] bytes = codec.encode(frame);
     System.arraycopy(noise, 0, bytes, 5, Math.min(noise.length, bytes.length - 5 - FrameCodec.MAC_BYTES));

@@ -118,7 +118,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void a_connection_closed_in_the_middle_of_a_frame_is_counted_under_the_refusal_reason_cut_off() throws IOException {
+  void a_connection_that_closes_in_the_middle_of_a_frame_is_counted_as_cut_off() throws IOException {
     TcpProbes b = members.joined(B, Members.longTimeouts());
     for (int length = 0; length < PROBE.length; length += 7) {
       try (RawClient client = new RawClient(b)) {

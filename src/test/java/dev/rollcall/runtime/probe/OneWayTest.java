@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests one-way connectivity: a peer that answers is still unreachable if it reports that its own probes fail. */
+/** Tests one-way connectivity. A peer counts as unreachable if its answer says that it cannot reach the prober. */
 class OneWayTest {
   /** Settings with a longer timeout, for tests in which no probe may time out. */
   private static final ProbeSettings SLOW =
@@ -139,8 +139,8 @@ class OneWayTest {
   }
 
   /**
-   * Older versions do not know the answer that reports one-way connectivity. They treat it as no answer, so the peer
-   * counts as unreachable, as intended.
+   * Older versions do not support the message type for one-way connectivity. They treat it as no answer, so they
+   * correctly count the peer as unreachable.
    */
   @Test
   void an_answer_of_an_unknown_kind_counts_as_no_answer() throws IOException {

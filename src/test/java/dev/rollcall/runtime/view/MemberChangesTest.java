@@ -98,7 +98,7 @@ class MemberChangesTest {
   /** Older Rollcall versions do not record that a node left gracefully. */
   @ParameterizedTest
   @ValueSource(strings = {"PT1H", "P2D"})
-  void a_departed_node_that_ran_an_older_version_is_reported_as_failed_only_if_it_has_a_recent_failure(Duration ago) {
+  void a_node_on_an_older_version_is_reported_as_failed_rather_than_left_only_if_it_failed_recently(Duration ago) {
     NodeId node = n2.context().self();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.failures(node), new Failures(1, -ago.toMillis()).encode());

@@ -43,7 +43,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void joins_leaves_and_failures_are_delivered_in_order() {
+  void join_and_leave_and_failure_events_are_delivered_in_order() {
     ManualMember.join(n1, n2, n3);
     n3.driver().leave();
     ManualMember.advance(POLL, n1, n2, n3);
@@ -110,8 +110,9 @@ class ViewSyncTest {
   }
 
   @Test
-  void without_watches_a_new_view_is_seen_within_the_refresh_interval_and_a_new_primary_within_one_poll() {
-    // This member's probes are cut later, so it has no quorum and cannot learn of the new primary by campaigning.
+  void without_watches_a_member_sees_a_new_view_by_the_next_refresh_and_a_new_primary_by_the_next_poll() {
+    // The test later cuts this member's probes. Without a quorum it cannot campaign, which would reveal the new
+    // primary.
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember deaf = new ManualMember("n0", link, ManualMember.SETTINGS, probes);
     link.watches(watch -> new CompletableFuture<>());
@@ -128,7 +129,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void health_reports_since_when_the_cluster_has_had_no_primary() {
+  void the_health_report_shows_when_the_cluster_lost_its_primary() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember alone = new ManualMember("n4", store, ManualMember.SETTINGS, probes);
     ManualMember.join(n1, n2, alone);
@@ -189,7 +190,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_primary_replaced_while_paused_gets_the_primary_lost_event_before_the_lease_regained_event() {
+  void a_paused_and_replaced_primary_reports_the_loss_of_its_role_before_the_renewal_of_its_lease() {
     pauseN1UntilReplaced();
     n1.advance(SOON);
     assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
@@ -197,7 +198,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_former_primary_that_sees_the_new_primary_before_renewing_its_lease_delivers_each_event_once() {
+  void a_former_primary_delivers_no_duplicate_events_if_it_sees_its_successor_before_renewing_its_lease() {
     pauseN1UntilReplaced();
     NodeId self = NodeId.of("n1");
     Keys keys = new Keys("test");
@@ -273,7 +274,7 @@ class ViewSyncTest {
   }
 
   @Test
-  void a_primary_that_resigns_gets_the_primary_lost_event_immediately_even_if_watches_never_fire() {
+  void a_resigning_primary_notifies_its_listener_immediately_even_if_watches_never_fire() {
     SwitchedProbes probes = new SwitchedProbes();
     ManualMember alone = new ManualMember("n0", link, NO_REFRESH, probes);
     ManualMember.join(alone, n2);

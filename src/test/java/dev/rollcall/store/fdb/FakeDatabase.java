@@ -76,7 +76,7 @@ final class FakeDatabase {
     stopsInCommit = true;
   }
 
-  /** Returns a database that fails the test on any use of its default executor, which may be saturated in practice. */
+  /** Returns a database that fails the test if its default executor is used. A real one's executor may be saturated. */
   private Database database() {
     return proxy(Database.class, (method, args) -> {
       if (method.getName().equals("createTransaction") && args != null) {

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a store on the application's own database keeps its contract however that database is configured. */
+/** Tests that a store keeps its contract on an application-supplied database, regardless of the database's options. */
 @FdbCluster.Needed
 class FdbBorrowedDatabaseTest {
   private static final Executor SATURATED = task -> {};

@@ -32,7 +32,7 @@ public final class FdbCluster implements ExecutionCondition {
   private static final List<Bytes> USED = new ArrayList<>();
   private static final Set<String> SAID = ConcurrentHashMap.newKeySet();
 
-  /** Runs a test class once per available store implementation, passed to its constructor as a {@link Place}. */
+  /** Runs a test class once per available store. The constructor receives the store type as a {@link Place}. */
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedClass

@@ -38,7 +38,7 @@ class FdbErrorsTest {
   }
 
   @Test
-  void a_commit_error_missing_from_the_error_table_means_that_the_commit_may_still_be_in_flight() {
+  void an_unlisted_commit_error_means_that_the_commit_may_still_be_in_flight() {
     assertThat(FdbErrors.duringCommit(UNLISTED)).isEqualTo(Meaning.IN_FLIGHT);
     assertThat(FdbErrors.duringRead(UNLISTED)).isEqualTo(Meaning.UNAPPLIED);
   }

@@ -160,7 +160,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void opening_a_store_that_requires_an_existing_directory_fails_instead_of_creating_the_directory() {
+  void opening_a_store_with_the_existing_directory_option_fails_if_the_directory_is_missing() {
     String name = "rollcall-test-" + UUID.randomUUID();
     FdbOptions existing = FdbCluster.at(Bytes.EMPTY).withExistingDirectory(name, "place");
     assertThatExceptionOfType(DirectoryMissingException.class).isThrownBy(() -> FdbStore.open(existing))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the barrier transaction that keeps an abandoned commit from being applied later, on a fake database. */
+/** Tests barrier transactions on a fake database. A barrier prevents an abandoned commit from taking effect later. */
 class FdbPendingCommitsTest {
   private static final int TIMED_OUT = FdbErrors.TRANSACTION_TIMED_OUT.code();
   private static final int CONFLICT = FdbErrors.NOT_COMMITTED.code();
@@ -36,7 +36,9 @@ class FdbPendingCommitsTest {
     return database.transactions.get(index);
   }
 
-  /** Returns the unique read conflict key through which a barrier can abort the given transaction. */
+  /**
+   * Returns the transaction's unique read conflict key. A barrier aborts the transaction by conflicting on this key.
+   */
   private Bytes mark(int index) {
     assertThat(sent(index).readConflicts).hasSize(1);
     return sent(index).readConflicts.get(0);
@@ -74,7 +76,7 @@ class FdbPendingCommitsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1031, 1004, 1025, 1101, 1039, 1030, 1500})
-  void a_barrier_transaction_aborts_a_commit_that_may_still_be_in_flight_before_the_next_transaction(int code) {
+  void a_barrier_transaction_aborts_an_in_flight_commit_before_the_next_transaction_begins(int code) {
     database.failsCommitsWith(code);
     assertThat(write()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(database.transactions).hasSize(1);
@@ -119,7 +121,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void after_a_commit_times_out_no_transaction_begins_until_the_barrier_that_aborts_it_has_committed() {
+  void a_timed_out_commit_blocks_new_transactions_until_its_barrier_transaction_has_committed() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT, TIMED_OUT);
     write();
     for (int barriers = 1; barriers <= 2; barriers++) {

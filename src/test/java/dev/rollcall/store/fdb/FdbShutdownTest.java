@@ -59,7 +59,7 @@ class FdbShutdownTest {
     }
   }
 
-  /** An application that has a database of its own, and still reads from it while the process ends. */
+  /** An application that opens its own database handle and reads from it during JVM shutdown. */
   static final class Working {
     private Working() {}
 

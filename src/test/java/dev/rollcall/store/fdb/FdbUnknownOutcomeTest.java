@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests on a live cluster that the effect of a timed-out commit is final once the next transaction begins. */
+/** Tests that a timed-out commit cannot take effect after the next transaction begins. Uses a live cluster. */
 @FdbCluster.Needed
 class FdbUnknownOutcomeTest {
   private static final int ATTEMPTS = 1_000;

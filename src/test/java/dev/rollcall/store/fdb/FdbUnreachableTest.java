@@ -71,7 +71,7 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void no_transaction_begins_while_the_unknown_outcome_of_an_earlier_commit_cannot_be_resolved() {
+  void an_unresolved_commit_outcome_prevents_new_transactions_from_beginning() {
     try (Store store = FdbStore.open(options)) {
       endsInTime(() -> {
         try (Transaction transaction = store.begin(TIMEOUT)) {

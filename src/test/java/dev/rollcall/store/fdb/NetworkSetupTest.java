@@ -50,7 +50,7 @@ class NetworkSetupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "max_backoff=1", "other_future_version_retry_delay=1"})
-  void network_setup_lowers_the_future_version_retry_delay_of_the_foundationdb_client_by_default(String variable) {
+  void by_default_network_setup_shortens_the_retry_delay_after_a_future_version_error(String variable) {
     environment = Map.of("FDB_NETWORK_OPTION_KNOB", variable);
     apply(FdbNetwork.DEFAULT, false);
     assertThat(values).containsExactly("future_version_retry_delay=0.002");

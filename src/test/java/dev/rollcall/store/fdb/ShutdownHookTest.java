@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests, in virtual time, when the client stops during JVM shutdown and how its stores behave afterwards. */
+/** Tests the timing of the client's shutdown at JVM exit, and how stores behave afterwards. Uses virtual time. */
 class ShutdownHookTest {
   private final FakeDatabase database = new FakeDatabase();
   private final Connection connection = database.connection;
@@ -56,7 +56,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void a_store_used_during_shutdown_keeps_the_foundationdb_client_running_until_the_store_is_closed() {
+  void using_a_store_during_shutdown_keeps_the_foundationdb_client_running_until_the_store_is_closed() {
     events.put(100L, () -> connection.await(CompletableFuture.completedFuture("an answer")));
     hook.run();
     assertThat(stops).isEmpty();
@@ -73,7 +73,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void an_idle_store_on_a_database_owned_by_the_application_delays_client_shutdown_until_the_store_closes() {
+  void client_shutdown_waits_even_for_an_idle_store_to_close_if_the_application_owns_the_database() {
     Connection borrowed = new FakeDatabase(Connection::borrowed).connection;
     open.set(0, borrowed);
     hook.run();
@@ -84,7 +84,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void stopping_the_client_gives_a_pending_commit_an_unknown_outcome_and_makes_further_calls_fail() {
+  void after_the_client_stops_a_pending_commit_has_an_unknown_outcome_and_further_calls_fail() {
     database.stopsDuringTheNextCommit();
     try (Transaction transaction = store.begin(); Transaction other = store.begin()) {
       transaction.set(A, ONE);

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A reference model of one transaction's read and write conflicts. It tracks only the test keys and the key that sorts
- * immediately after each, which suffices because every generated conflict range begins at one of these.
+ * A reference model of one transaction's read and write conflicts. Every generated conflict range begins at a test key
+ * or its immediate successor, so the model tracks only those keys.
  */
 final class ConflictModel extends SerialModel {
 

@@ -53,7 +53,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void beginning_a_transaction_waits_for_a_read_version_unless_it_speculatively_reuses_a_cached_one() {
+  void a_normal_transaction_waits_for_a_read_version_but_a_speculative_one_reuses_the_cached_version() {
     takes(1, () -> store.begin().close());
     latency = new Latency(TRIP, TRIP.multipliedBy(4));
     takes(5, () -> store.begin(TIMEOUT).close());

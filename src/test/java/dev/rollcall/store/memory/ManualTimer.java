@@ -29,7 +29,7 @@ public final class ManualTimer implements DelayedStore.Timer {
     scheduled.add(new Scheduled(now + nanos, action));
   }
 
-  /** Returns how long the work takes. */
+  /** Runs the task and returns the elapsed virtual time. */
   public Duration time(Runnable work) {
     long began = now;
     work.run();

@@ -129,7 +129,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void selecting_one_action_runs_only_its_test_which_also_fails_if_another_action_diverges() throws IOException {
+  void if_one_action_is_selected_then_only_its_test_runs_and_any_divergence_fails_that_test() throws IOException {
     try {
       System.setProperty("rollcall.action", "Up");
       assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 0)))))
@@ -160,7 +160,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void a_wrong_initial_state_or_a_violated_property_fails_the_generated_test_for_the_model_as_a_whole() throws IOException {
+  void the_generated_test_for_the_whole_model_fails_on_a_wrong_initial_state_or_a_violated_property() throws IOException {
     List<String> expected = List.of("Down aborted", "Drop aborted", "Up aborted", "the whole model failed");
     assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(1, 3, 0))))).isEqualTo(expected);
     assertThat(results(ConformanceTests.perAction(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)))))
@@ -168,7 +168,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void the_test_of_an_action_that_is_never_taken_fails_but_is_only_aborted_if_the_action_is_marked_rare() throws IOException {
+  void if_an_action_is_never_taken_then_its_test_fails_or_is_aborted_if_the_action_is_marked_rare() throws IOException {
     Conformance small = of("Max = 2", () -> new Level(0, 2, 0));
     assertThat(results(ConformanceTests.perAction(small)))
         .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");

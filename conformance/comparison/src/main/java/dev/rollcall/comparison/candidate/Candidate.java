@@ -60,7 +60,7 @@ public final class Candidate {
     });
   }
 
-  /** Executes commands from the benchmark harness until it orders a graceful shutdown or exits. */
+  /** Executes the benchmark harness's commands until the harness exits or requests a graceful shutdown. */
   private void serve(BufferedReader instructions) throws Exception {
     report(Kind.READY, 0, System.nanoTime());
     for (String line = instructions.readLine(); line != null; line = instructions.readLine()) {
@@ -100,7 +100,7 @@ public final class Candidate {
     boolean wasLeader = false;
     long previous = System.nanoTime();
     while (working) {
-      // Read the clock first, so that a check made before a pause is never timestamped after it.
+      // Read the clock first. Otherwise a leadership check could run before a pause but get a timestamp after it.
       long now = System.nanoTime();
       boolean leader = recipe.isLeader();
       if (leader != wasLeader || now - previous > PAUSE) {

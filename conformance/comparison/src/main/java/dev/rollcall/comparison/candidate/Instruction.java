@@ -4,9 +4,9 @@ package dev.rollcall.comparison.candidate;
 public enum Instruction {
   /** Remain a candidate, but neither write nor check for leadership. */
   IDLE,
-  /** Make fenced writes while leader. */
+  /** Tells a candidate to make fenced writes while it is the leader. */
   WRITE,
-  /** Make fenced and unfenced writes while leader, and report each change of leadership. */
+  /** Tells a candidate to report each leadership change, and to make fenced and unfenced writes as the leader. */
   WRITE_AND_REPORT,
   /** Shut down gracefully, and exit. */
   LEAVE

@@ -20,7 +20,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
-/** Acquires locks through one member, session or lease, which lasts until the process exits. Thread-safe. */
+/** A lock client. It uses a single cluster member, session or lease until the process exits. Thread-safe. */
 interface LockClient {
   /** Waits for a lock. The same thread releases it by closing the result. */
   AutoCloseable acquire(String name) throws Exception;

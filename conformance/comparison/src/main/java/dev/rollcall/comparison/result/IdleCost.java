@@ -8,7 +8,7 @@ package dev.rollcall.comparison.result;
  * @param cpuPercent the CPU time of all candidates together, in percent of one core
  */
 public record IdleCost(double requestsPerSecond, double baselineRequestsPerSecond, double cpuPercent) {
-  /** Returns the store requests per second that the candidate processes cause, excluding the store's own. */
+  /** Returns the candidates' store requests per second, excluding the store's internal requests. */
   public double addedRequestsPerSecond() {
     return requestsPerSecond - baselineRequestsPerSecond;
   }

@@ -15,7 +15,7 @@ public final class MarkdownReport {
   private record Cell(double value, String text) {}
 
   private record Row(String title, Function<PeerResult, Optional<Cell>> cell) {
-    /** Returns whether the first product beats the second in this row, by enough to show in the rounded values. */
+    /** Returns whether the first product beats the second in this table row, even after rounding. */
     boolean prefers(PeerResult first, PeerResult second) {
       return cell.apply(first).flatMap(a -> cell.apply(second).filter(b -> a.value < b.value && !a.text.equals(b.text)))
           .isPresent();

@@ -8,19 +8,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The behaviour of a leader that resumes from a pause during which another candidate took over.
+ * How a paused leader behaves when it resumes after another candidate has taken over.
  *
- * @param overlapped whether it claimed leadership while another candidate did
- * @param staleFenced how many of its fenced writes the store accepted after a successor's first
- * @param staleUnfenced the same for unfenced writes
+ * @param overlapped whether both claimed leadership at the same time
+ * @param staleFenced the number of its fenced writes that succeeded after the new leader's first fenced write
+ * @param staleUnfenced the corresponding number of unfenced writes
  */
 public record PauseOutcome(boolean overlapped, long staleFenced, long staleUnfenced) {
   /**
    * Evaluates the events of one trial.
    *
-   * @param events those of all candidates, from a time at which only the paused leader wrote
+   * @param events the events of all candidates. They must start while the old leader is still the only writer
    * @param resumedNanos a time just before the leader was resumed
-   * @throws IllegalArgumentException if the leader reported nothing after the pause, which must not count as safe
+   * @throws IllegalArgumentException if the leader reported nothing after the pause; such a trial must not count as
+   *     safe
    */
   public static PauseOutcome of(List<Event> events, String paused, long resumedNanos) {
     List<Event> answers = events.stream().filter(event -> event.kind() == Kind.LEADER || event.kind() == Kind.FOLLOWER)

@@ -8,7 +8,7 @@ public record Results(Conditions conditions, List<PeerResult> peers) {
   /**
    * The settings and machine details needed to interpret or reproduce a run.
    *
-   * @param rounds how many rounds were run, which a time limit may have made fewer than were requested
+   * @param rounds the number of completed rounds; fewer than requested if the time limit ended the run
    * @param roundTripMillis the delay between the candidates and the stores, or 0 for direct connections
    * @param loadBefore the system's load average when the run started
    */

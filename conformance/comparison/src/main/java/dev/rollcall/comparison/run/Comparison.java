@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * Runs the comparison. Each round injects each fault into each product once per round-trip time. Candidates are
- * replaced only between faults, so that no JVM starts during a measurement.
+ * Runs the benchmark in rounds. A round covers every combination of fault, product and round-trip time. Candidate
+ * processes are replaced only between faults, so that no JVM starts during a measurement.
  */
 public final class Comparison {
   /**

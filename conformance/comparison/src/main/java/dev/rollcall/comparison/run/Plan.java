@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The products, scenarios and settings of a run.
  *
- * @param timeLimit no further round starts if it would probably end later than this after the start of the run
+ * @param timeLimit the time limit for the whole run. No further round starts if it would probably exceed the limit
  * @param roundTrips the delays between the candidates and the stores. A single zero means direct connections
  */
 public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optional<Duration> timeLimit,
@@ -27,7 +27,7 @@ public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optio
     return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE && scenario != Scenario.LOCKS).toList();
   }
 
-  /** Returns whether to start another round. The first ignores the time limit, so that the result table is complete. */
+  /** Returns whether to start another round. Round 1 ignores the time limit, so that the result table is complete. */
   boolean allowsRound(int completed, Duration elapsed, Duration longestRound) {
     return completed < rounds && !faults().isEmpty()
         && (completed == 0 || timeLimit.map(limit -> elapsed.plus(longestRound).compareTo(limit) <= 0).orElse(true));

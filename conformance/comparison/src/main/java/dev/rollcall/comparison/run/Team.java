@@ -128,7 +128,7 @@ final class Team {
     }
   }
 
-  /** Starts a workload, and returns the leader at a random point of its renewal period. */
+  /** Starts a workload, waits for a random fraction of the lease renewal period, and returns the leader. */
   CandidateProcess awaitLeader(Instruction workload) throws IOException, InterruptedException, TimeoutException {
     instruct(workload);
     Thread.sleep(random.nextLong(lease.toMillis() / 3));
@@ -143,13 +143,13 @@ final class Team {
     instruct(Instruction.WRITE);
     CandidateProcess leader = awaitSingleWriter();
     leader.send(Instruction.IDLE);
-    // Wait a third of a lease for the last write to end, and then until a random point between two pings of ZooKeeper's
-    // client, which are a third of a lease apart.
+    // Wait a third of a lease for the last write to end. Then add a random delay of up to one ZooKeeper ping interval,
+    // which is also a third of a lease.
     Thread.sleep(lease.toMillis() / 3 + random.nextLong(lease.toMillis() / 3));
     return leader;
   }
 
-  /** Waits for a period in which exactly one candidate writes. The event log then starts with that period. */
+  /** Waits until exactly one candidate writes during a sampling period, and discards all earlier events. */
   private CandidateProcess awaitSingleWriter() throws InterruptedException, TimeoutException {
     long deadline = System.nanoTime() + timeout().toNanos();
     while (System.nanoTime() - deadline < 0) {

@@ -35,7 +35,7 @@ public final class FdbServer implements Server {
       Engine engine) throws IOException, InterruptedException {
     String version = Loopback.find("\\(v([^)]+)\\)", processes.run(programs.fdbserver(), "--version"));
     int port = Loopback.freePort();
-    // Clients connect to the address that the server publishes, so that must be the proxy's.
+    // Make the server publish the proxy's address, because clients connect to the published address.
     String address = Loopback.HOST + ":" + proxy.route(port);
     Path clusterFile = Files.writeString(data.resolve("fdb.cluster"), "comparison:port" + port + "@" + address + "\n");
     Process process = processes.startLogged(List.of(programs.fdbserver(), "-C", clusterFile.toString(), "-p", address,

@@ -33,12 +33,12 @@ class PauseOutcomeTest {
   }
 
   @Test
-  void a_single_leadership_claim_by_the_old_leader_after_its_pause_counts_as_two_simultaneous_leaders() {
+  void leadership_overlaps_if_the_old_leader_claims_it_even_once_after_its_pause() {
     assertThat(outcome(answer("old", Kind.LEADER, 101), answer("old", Kind.FOLLOWER, 102)).overlapped()).isTrue();
   }
 
   @Test
-  void a_re_elected_old_leader_does_not_count_as_a_second_leader_even_if_events_arrive_out_of_order() {
+  void an_old_leader_that_is_elected_again_is_not_a_second_leader_even_if_events_arrive_out_of_order() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101), answer("old", Kind.LEADER, 120),
         answer("new", Kind.FOLLOWER, 110)).overlapped()).isFalse();
   }

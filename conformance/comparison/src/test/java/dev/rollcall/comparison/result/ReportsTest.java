@@ -62,7 +62,7 @@ class ReportsTest {
   }
 
   @Test
-  void both_reports_list_where_another_product_beats_rollcall() throws IOException {
+  void the_markdown_and_json_reports_list_the_measurements_in_which_another_product_beats_rollcall() throws IOException {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     PeerResult curator = new PeerResult(Peer.CURATOR, "ZooKeeper 3");
     Results delayed =
@@ -124,7 +124,7 @@ class ReportsTest {
   }
 
   @Test
-  void the_report_lists_where_rollcall_has_worse_lock_latency_throughput_or_fairness_than_a_competitor() {
+  void the_report_lists_each_lock_metric_in_which_a_competitor_beats_rollcall() {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     election.setLocks(new LockOutcome(2, List.of(90.0, 20.0, 24.0), List.of(3L, 1L, 3L, 3L), List.of(3000L, 2000L), 0));
     etcd.setLocks(new LockOutcome(2, List.of(11.0), List.of(20L, 20L, 20L, 20L), List.of(900L, 900L), 2));

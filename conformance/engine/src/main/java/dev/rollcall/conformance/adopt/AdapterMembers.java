@@ -84,7 +84,7 @@ final class AdapterMembers {
     return found;
   }
 
-  /** Returns the call for a member. If the member is inaccessible, records an error and returns null. */
+  /** Returns an invoker for a field or method. If the member is inaccessible, records an error and returns null. */
   MemberCall call(Member member) {
     try {
       return member instanceof Field field ? MemberCall.of(field)

@@ -56,7 +56,7 @@ record AdapterSpec(
     return adapter;
   }
 
-  /** Returns whether an adapter has a {@link SpecState}, valid or not. */
+  /** Returns whether an adapter has a {@link SpecState} annotation. Does not validate the annotation. */
   static boolean declaresState(Class<?> spec) {
     return Stream.<AnnotatedElement>concat(AdapterMembers.hierarchy(spec).stream(),
         AdapterMembers.allFields(spec).stream())

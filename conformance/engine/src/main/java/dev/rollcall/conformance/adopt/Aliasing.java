@@ -13,8 +13,9 @@ import java.util.Set;
  * Records which references in an object graph point to the same mutable object, and which collections are unmodifiable.
  * A copy must preserve both, or a step could succeed on the copy and fail on the original.
  *
- * <p>Two paths to the same state may differ in aliasing: a message that is sent once is one object in two inboxes, but
- * a resent one is two equal objects. That matters only if a step mutates one of them, and then that step diverges.
+ * <p>Two executions may reach the same state with different aliasing. For example, two inboxes share one message object
+ * after a single send, but hold two equal objects after a resend. The difference matters only if a step mutates the
+ * message, and that step then diverges from the spec.
  *
  * <p>Not thread-safe.
  */
@@ -83,8 +84,8 @@ final class Aliasing {
   }
 
   /**
-   * Returns whether the list contains both paths. If the two are equal, the list must contain that path twice, because
-   * different elements of a set have the same path.
+   * Returns whether the list contains both paths. All elements of a set share one path, so two equal paths need two
+   * list entries.
    */
   private static boolean containsBoth(List<Place> all, Place first, Place second) {
     return all.size() > 1 && (first.equals(second)

@@ -63,8 +63,8 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
   }
 
   /**
-   * Returns a function that reads a spec variable from the object under test. Where a TLA+ value has several notations,
-   * such as record and function, the result uses that of the sample value {@code like}.
+   * Returns a function that reads a spec variable from the object under test. Its results use the same TLA+ notation,
+   * such as record or function, as the sample value {@code like}.
    */
   private static Function<Object, Value> reader(SpecMember<SpecVariable> variable, Domains domains, Value like) {
     List<Domains.Choice> choices = domains.choices(variable.parameters());
@@ -116,7 +116,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     failures.inject(fault);
     try {
       StepResult result = perform(action, params, wanted);
-      // If the step retried after the injected conflict and succeeded, report the failure as not triggered.
+      // An injected conflict does not count as triggered if the step retried and succeeded.
       boolean isAffected = fault.kind() != Kind.CONFLICT || !(result instanceof StepResult.Performed);
       return new FaultedStep(result, isAffected && failures.thrown().isPresent());
     } catch (RuntimeException e) {

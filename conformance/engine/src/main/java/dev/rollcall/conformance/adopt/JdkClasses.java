@@ -73,8 +73,8 @@ final class JdkClasses {
   /** Functions that extract the state of mutable JDK classes. */
   private static final Map<Class<?>, Function<Object, Object>> MUTABLE = new LinkedHashMap<>();
   /**
-   * Functions that extract the state of JDK classes whose instances are immutable, or return to the same state by the
-   * end of every step.
+   * State extractors for effectively constant JDK classes. Their instances are immutable, or change only temporarily
+   * within a step.
    */
   private static final Map<Class<?>, Function<Object, Object>> CONSTANT = new LinkedHashMap<>();
 
@@ -133,8 +133,8 @@ final class JdkClasses {
   }
 
   /**
-   * Returns a function that extracts the state of an array or JDK object, or null if the class is unsupported. The
-   * inspector descends into a result that is an array, a collection or a map.
+   * Returns a function that extracts the state of an array or JDK object, or null if the class is unsupported.
+   * Extracted arrays, collections and maps are inspected recursively.
    */
   static Function<Object, Object> contents(Class<?> jdkClass) {
     if (Collection.class.isAssignableFrom(jdkClass) || Map.class.isAssignableFrom(jdkClass)) {

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field that no step depends on, so that its value may differ between two paths to the same specification
- * state. A refused step must still leave it unchanged. Annotate the field itself, at any depth of the {@link
- * SpecState}. For a field of a class that you cannot change, annotate the adapter's type, or the type of an object that
- * holds it. Classes listed in {@link SpecState#immutable} are compared only with {@code equals}.
+ * Marks a field that no step depends on. Its value may differ between two paths to the same specification state, but a
+ * refused step must still leave it unchanged. The field may be nested at any depth of the {@link SpecState}. If you
+ * cannot edit the field's class, put the annotation on the adapter's type or on the type of a containing object.
+ * Classes listed in {@link SpecState#immutable} are compared only with {@code equals}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})

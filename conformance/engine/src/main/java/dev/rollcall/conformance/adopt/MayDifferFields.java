@@ -40,7 +40,7 @@ final class MayDifferFields {
     return found;
   }
 
-  /** Returns whether {@link MayDiffer} occurs in a type or, recursively, its type arguments or record components. */
+  /** Returns whether a type uses {@link MayDiffer}. Searches its type arguments and record components recursively. */
   static boolean occurIn(Type type) {
     return occurIn(type, new HashSet<>());
   }

@@ -33,25 +33,24 @@ final class MemberCall {
     this(handle, arguments, UnaryOperator.identity());
   }
 
-  /** Returns a call of a method, which dispatches to overrides. */
+  /** Returns an invoker for a method. It uses virtual dispatch. */
   static MemberCall of(Method method) {
     MethodHandle handle = handle(method, () -> MethodHandles.lookup().unreflect(method));
     return Modifier.isStatic(method.getModifiers())
         ? ofStatic(handle, method.getParameterCount()) : new MemberCall(handle, method.getParameterCount());
   }
 
-  /** Returns a call that reads a field. */
+  /** Returns an invoker that reads a field. */
   static MemberCall of(Field field) {
     MethodHandle handle = handle(field, () -> MethodHandles.lookup().unreflectGetter(field));
     return Modifier.isStatic(field.getModifiers()) ? ofStatic(handle, 0) : new MemberCall(handle, 0);
   }
 
-  /** Returns a call of a static member, which needs no receiver and so ignores the object under test. */
+  /** Returns an invoker for a static member. It ignores the object under test. */
   static MemberCall ofStatic(MethodHandle handle, int arguments) {
     return new MemberCall(MethodHandles.dropArguments(handle.asFixedArity(), 0, Object.class), arguments);
   }
 
-  /** Returns a call that assigns its argument to a field. */
   static MemberCall setter(Field field) {
     return new MemberCall(handle(field, () -> MethodHandles.lookup().unreflectSetter(field)), 1);
   }

@@ -34,9 +34,9 @@ final class ObjectInspector {
   private final List<Object> ancestors = new ArrayList<>();
   /** The path to the current object: the root's name, then one field, index or key per level. */
   private final List<Object> steps = new ArrayList<>();
-  /** For each class whose state cannot be read, an error message about the first instance that was found. */
+  /** One error message per unreadable class. It describes the first instance found. */
   private final Map<Class<?>, String> uninspectable = new LinkedHashMap<>();
-  /** The fields marked {@link MayDiffer} by the classes on the path from the root to the current object. */
+  /** The {@link MayDiffer} fields in effect here. The classes of the enclosing objects declare them. */
   private final List<Field> ignoredByAncestors = new ArrayList<>();
   private boolean omitsIgnored;
   private boolean lenient;
@@ -57,13 +57,13 @@ final class ObjectInspector {
    * Returns a deep snapshot of an object.
    *
    * @param path the object's name in error messages
-   * @throws BadAdapterException if uninspectable objects are reachable; the message names one of each class
+   * @throws BadAdapterException if any reachable object cannot be inspected; the message gives one example per class
    */
   Object snapshot(String path, Object object) {
     return snapshot(path, object, null);
   }
 
-  /** Returns a deep snapshot, and records the aliasing outside {@link MayDiffer} fields. */
+  /** Returns a deep snapshot. Also records which references are aliases, except in {@link MayDiffer} fields. */
   Object snapshot(String path, Object object, Aliasing references) {
     return inspectRoot(path, object, false, false, references);
   }
@@ -73,7 +73,7 @@ final class ObjectInspector {
     return inspectRoot(path, object, true, false, null);
   }
 
-  /** Returns a deep snapshot of a supposedly constant object. Uninspectable parts are assumed not to change. */
+  /** Returns a deep snapshot of an object that must not change. Unreadable nested objects are assumed constant. */
   Object constant(String path, Object object) {
     return inspectRoot(path, object, false, true, null);
   }
@@ -124,8 +124,8 @@ final class ObjectInspector {
     } else if (shape.obstacle != null) {
       return opaque(object.getClass(), shape.obstacle);
     } else if (lenient && shape.extendsJdk) {
-      // Compare only the class: an object such as a test clock may change and be shared between copies, if its field is
-      // declared irrelevant or constant.
+      // Compare only the class. A field that is declared irrelevant or constant may hold an object such as a test
+      // clock, which changes and is shared between copies.
       return new ObjectSnapshot.Opaque(object.getClass());
     }
     for (int i = ancestors.size() - 1; i >= 0; i--) {
@@ -233,7 +233,7 @@ final class ObjectInspector {
   /** The shallow mutability of an object, ignoring its {@link MayDiffer} fields. */
   enum Mutability {
     IMMUTABLE,
-    /** An unmodifiable view, which rejects changes that its type otherwise allows. */
+    /** A read-only view of a collection or map. */
     UNMODIFIABLE,
     MUTABLE
   }
@@ -248,9 +248,9 @@ final class ObjectInspector {
   /**
    * Describes how to inspect the instances of one class. Immutable.
    *
-   * @param names labels for the contents, if any, and for each field; empty if there are only contents
+   * @param names the field names, plus a label for any contents; empty if the class has contents but no fields
    * @param contents extracts the contents of an array or JDK object; null for other classes
-   * @param obstacle why the class cannot be inspected, with a suggested fix; null if it can
+   * @param obstacle why the class cannot be inspected, with a suggested fix; null for an inspectable class
    * @param declared the {@link MayDiffer} fields that the class itself declares
    * @param extendsJdk whether the class extends a stateless abstract JDK class, such as {@code Clock}
    */

@@ -34,7 +34,7 @@ final class OwnedResources implements AutoCloseable {
     }
   }
 
-  /** Closes all objects, the latest first, even if one fails. Returns the failure, or null. */
+  /** Closes all objects in reverse order, and continues after a failure. Returns the failure, or null. */
   private BadAdapterException closeAll() {
     BadAdapterException failure = null;
     for (AutoCloseable object = open.poll(); object != null; object = open.poll()) {

@@ -30,7 +30,7 @@ public @interface SpecAction {
   /** The refusal reason to report if the method returns {@code false}. Refusals are counted by reason. */
   String refusal() default "";
 
-  /** Exceptions that count as a refusal; their message is the reason. */
+  /** The exceptions that the method throws to refuse a step. The exception's message is the refusal reason. */
   Class<? extends Exception>[] refusedBy() default {};
 
   /**
@@ -40,8 +40,8 @@ public @interface SpecAction {
   String[] chooses() default {};
 
   /**
-   * The name of the action parameter or spec variable that the method's return value must equal. A parameter is usually
-   * one that the class {@link #chooses}; a variable is read after the step. If this is set, the method can refuse a
+   * Names an action parameter or a spec variable. The method's return value must equal it. A parameter is usually one
+   * that the class {@link #chooses}; a variable is read after the step. With this attribute, the method can refuse a
    * step only by throwing an exception listed in {@link #refusedBy}.
    */
   String returns() default "";
@@ -53,8 +53,8 @@ public @interface SpecAction {
   String none() default "";
 
   /**
-   * Marks a step of the environment, such as a crash. The class cannot refuse such a step, so it runs only in states
-   * where the specification enables it.
+   * Marks a step of the environment, such as a crash. The class cannot refuse such a step, so the engine runs the step
+   * only if the specification enables it.
    */
   boolean environment() default false;
 }

@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field or parameterless method that provides a set or list of parameter values, which {@link In} refers to by
- * name. Use it for sets that the specification does not define. It is read once, when a system starts.
+ * Marks a field or parameterless method that provides a set or list of parameter values. {@link In} refers to the set
+ * by name. Use this annotation for sets that the specification does not define. The values are read once, when a system
+ * starts.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.FIELD})

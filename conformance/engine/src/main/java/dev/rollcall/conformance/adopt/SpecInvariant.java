@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method that checks a property of the specification directly on the objects, independently of the variables.
- * It is called after each step, for all values of its parameters, and must have no side effects. It returns a boolean,
- * or a String or Optional that describes the violation and is null or empty if the property holds.
+ * Marks a method that checks a property of the specification on the Java objects, not on the spec variables. The method
+ * is called after each step, for all values of its parameters, and must have no side effects. It returns a boolean, or
+ * describes the violation in a String or Optional. A null or empty description means that the property holds.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -34,16 +34,16 @@ import java.lang.annotation.Target;
 public @interface SpecState {
 
   /**
-   * The name of a method that returns a copy which shares no mutable state with the original. It is either a
-   * parameterless method of the object, or a method of the adapter that takes the object. Several threads may call it
+   * The name of the copy method. A copy must share no mutable state with the original. The method either belongs to the
+   * object and takes no parameters, or belongs to the adapter and takes the object. Several threads may call it
    * concurrently for the same object.
    */
   String copy() default "";
 
   /**
-   * Immutable classes, including their subtypes, that are compared with {@code equals} and are neither copied nor
-   * inspected. List your own value types here, and third-party immutable collections whose fields depend on the
-   * insertion order.
+   * Classes to treat as immutable, including their subtypes. Their instances are compared with {@code equals}, and are
+   * neither copied nor inspected. List your own value types here. Also list third-party immutable collections if their
+   * fields depend on the insertion order.
    */
   Class<?>[] immutable() default {};
 }

@@ -6,9 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field or parameterless method that provides the {@link StoreFailures} of the store that the object under test
- * uses. Every step is then also run with injected failures: at each call to the store, and with a commit whose outcome
- * is unknown.
+ * Marks a field or parameterless method that provides the test store's {@link StoreFailures}. The engine then also runs
+ * every step with a failure injected at each store call, and with an unknown commit outcome.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.FIELD})

@@ -128,8 +128,8 @@ final class TypeConversion {
   }
 
   /**
-   * Builds a TLA+ function that prints as the specification's does: as a record if its keys are strings, unless {@code
-   * like} is a function over model values; as a sequence if its keys are {@code 1..n}.
+   * Builds a TLA+ function in the spec's notation. String keys yield a record, unless the sample value {@code like} is
+   * a function over model values. The keys {@code 1..n} yield a sequence.
    */
   static Value function(Map<Value, Value> entries, Value like) {
     if (!(like instanceof Value.Fun) && entries.keySet().stream().allMatch(Value.Str.class::isInstance)) {
@@ -150,9 +150,9 @@ final class TypeConversion {
   }
 
   /**
-   * Returns the conversion from TLA+ values to a Java parameter type. On a mismatch, the conversion throws an {@link
-   * Unconvertible} that names the expected type. Collections are unmodifiable views, so that {@link Aliasing} can
-   * distinguish a retained argument from an immutable copy of it.
+   * Returns the conversion from TLA+ values to a Java parameter type. On a mismatch, the conversion throws an
+   * {@link Unconvertible} that names the expected type. Collections are passed as unmodifiable views, so that
+   * {@link Aliasing} can detect whether an object stored the argument itself or an immutable copy.
    *
    * @throws Unconvertible if the type is unsupported
    */
@@ -255,7 +255,7 @@ final class TypeConversion {
     throw new Unconvertible("the type " + type.getTypeName() + " is raw; give it type arguments");
   }
 
-  /** Returns whether a class is a JDK subtype of {@code kind}, and so has the same type parameters. */
+  /** Returns whether a class is a JDK subtype of {@code kind}. Such subtypes keep its type parameters. */
   private static boolean isJdkSubtype(Class<?> kind, Class<?> raw) {
     return kind.isAssignableFrom(raw) && raw.getName().startsWith("java.util.");
   }

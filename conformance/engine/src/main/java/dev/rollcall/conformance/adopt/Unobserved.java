@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the variables of the specification that the class does not expose. The engine tracks the states that are still
- * possible, and reports a divergence when none is left. Every other variable needs a {@link SpecVariable}.
+ * Lists the spec variables that the class does not expose. Every other variable needs a {@link SpecVariable}. The
+ * engine tracks which spec states match its observations, and reports a divergence if no state matches.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -6,10 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a parameter of a {@link SpecAction} as a hint rather than a parameter of the action. It receives the value that
- * a variable has in the successor state that the engine wants to reach. Use it for nondeterministic steps, to steer a
- * class that chooses randomly to each outcome. The value is null, or zero, if the specification does not allow the
- * step.
+ * Marks a parameter of a {@link SpecAction} as a hint rather than a parameter of the action. The engine picks a
+ * successor state, and passes the named variable's value in that state. A nondeterministic class can follow the hint
+ * instead of choosing randomly, so that every outcome is tested. The value is null, or zero, if the specification does
+ * not allow the step.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The sorted process names of a trace: step parameters that also index a function variable. Immutable. */
+/**
+ * The sorted process names of a trace. A step's argument counts as a process name if it is also in the domain of a
+ * function variable. Immutable.
+ */
 record Processes(List<String> names) {
 
   static Processes of(Trace trace) {

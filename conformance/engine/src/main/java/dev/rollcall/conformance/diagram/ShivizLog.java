@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * a step that reads the shared state follows all earlier steps that wrote it. Not thread-safe.
  */
 public final class ShivizLog {
-  /** The log's first line, which tells ShiViz how to parse events. The second, an execution delimiter, is empty. */
+  /** The log's first line, which tells ShiViz how to parse events. Line 2, the execution delimiter, stays empty. */
   private static final String PARSER = "(?<host>\\S+) (?<clock>\\S+) (?<event>.*) \\| (?<changes>.*)";
   private static final String ENVIRONMENT = "environment";
 

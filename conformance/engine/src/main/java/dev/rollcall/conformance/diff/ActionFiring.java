@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds changed actions that fire in no model, for which a comparison is inconclusive. Not thread-safe. */
+/** Finds changed actions that never fire in any model. They make a spec comparison inconclusive. Not thread-safe. */
 final class ActionFiring {
   private static final Pattern NAME = Pattern.compile("\\w+");
   /** Matches temporal operators, except the {@code []} that separates the arms of a CASE. */
@@ -27,7 +27,7 @@ final class ActionFiring {
   private final Map<String, IdleAction> idle = new TreeMap<>();
   private final Set<String> fired = new HashSet<>();
 
-  /** @param entryPoints definitions named by a configuration or the manifest, which never count as unused */
+  /** @param entryPoints the definitions that a configuration or the manifest names; they always count as used */
   ActionFiring(Set<String> entryPoints) {
     this.entryPoints = entryPoints;
   }

@@ -48,8 +48,8 @@ final class StepComparison {
 
   private final long maxStates;
   /**
-   * Whether states are identified by their fingerprints in the new spec version. True if the old version merges
-   * symmetric states and the new one does not.
+   * Whether to identify states by the new spec version's fingerprints. True if only the old version uses symmetry
+   * reduction or a VIEW.
    */
   private final boolean identifiedByAfter;
   private final Set<Long> seen = new HashSet<>();

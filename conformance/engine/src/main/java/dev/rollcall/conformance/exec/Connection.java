@@ -32,7 +32,7 @@ final class Connection {
   private static final int SHOWN_CHARS = 400;
   private static final int MAX_RECENT_BYTES = 1 << 18;
   private static final long POLL_NANOS = 100_000_000L;
-  /** How long to wait for the child to exit gracefully, or for its last line after it has exited. */
+  /** The timeout for the child's graceful exit, and for reading its last line of output afterwards. */
   private static final long GRACE_MILLIS = 2_000;
   /** How long to wait for the exit code and standard error of a terminating child; allows for an overloaded machine. */
   private static final long TERMINATION_MILLIS = 10_000;
@@ -54,7 +54,7 @@ final class Connection {
   private final ExecutorService threads = Executors.newCachedThreadPool(Connection::daemon);
   private final Thread errorReader = daemon(this::readErrors);
   private final StringBuilder errors = new StringBuilder();
-  /** Collected while the child runs, because its descendants cannot be listed after it has exited. */
+  /** The child's descendant processes. They are collected while it runs, as they cannot be listed after it exits. */
   private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
   /** Caches parsed responses. Refusals and replays repeat the same lines, and parsing would dominate a step's time. */
   private final Map<String, Answer> recent = new HashMap<>();
@@ -120,7 +120,7 @@ final class Connection {
       in.write(bytes);
       in.flush();
     } catch (IOException e) {
-      // The child has closed its input. answerTo reports that, with the exit code and standard error.
+      // The child has closed its input. answerTo() will report the failure, with the exit code and standard error.
     }
   }
 

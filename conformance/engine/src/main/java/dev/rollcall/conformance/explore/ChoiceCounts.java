@@ -14,11 +14,11 @@ public final class ChoiceCounts {
   private final SortedMap<String, Choice> counts = new TreeMap<>();
 
   /**
-   * The counts for those steps of one action that have several successors.
+   * The coverage of one action's nondeterministic steps.
    *
-   * @param allowed the number of transitions that the spec allows in the states that the system reached
+   * @param allowed the number of transitions that the spec allows from the visited states
    * @param produced how many of those transitions the system took
-   * @param missed an example of a transition that it never took, or an empty string
+   * @param missed an example of a transition that the system never took, or an empty string
    */
   public record Choice(long allowed, long produced, String missed) {
     private Choice plus(Choice other) {
@@ -34,7 +34,7 @@ public final class ChoiceCounts {
     add(step.action(), new Choice(allowed.size(), produced.size(), missed));
   }
 
-  /** Records how many initial states the spec allows, and in how many of them the system could start. */
+  /** Records the number of initial states in the spec, and how many of them the system produced. */
   void countInitial(int allowed, int started) {
     add(TraceState.INIT, new Choice(allowed, started,
         allowed == started ? "" : "it starts in " + started + " of " + allowed + " initial states"));

@@ -45,7 +45,7 @@ public final class ClosedExplorer implements AutoCloseable {
   public static final Set<Check> CHECKS =
       Collections.unmodifiableSet(EnumSet.of(Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE));
 
-  /** The checks that must run before equal state graph digests prove that the system conforms to the spec. */
+  /** Equal state graph digests prove conformance to the spec only if these checks have run. */
   public static final Set<Check> STEPS = Set.of(Check.TRANSITION, Check.REFUSAL);
 
   private static final int BATCH = 16;
@@ -106,7 +106,7 @@ public final class ClosedExplorer implements AutoCloseable {
     }
   }
 
-  /** Creates an explorer. The listener receives the system's transitions as it would otherwise receive TLC's. */
+  /** Creates an explorer. It takes the place of TLC in reporting transitions to the listener. */
   ClosedExplorer(ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions checks, Options options,
       Optional<TransitionListener> listener) {
     this.model = model;

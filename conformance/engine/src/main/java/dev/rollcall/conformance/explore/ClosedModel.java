@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parts of a model needed to explore a closed system, which is one that simulates its own environment. TLC reads
- * them without model checking. Immutable.
+ * The model data needed to explore a closed system: one that simulates its own environment. TLC reads this data without
+ * model checking. Immutable.
  *
  * @param header the trace header, with the model's constants
  * @param first the initial state
@@ -27,7 +27,7 @@ import java.util.Set;
 public record ClosedModel(
     TraceHeader header, TraceState first, List<String> actions, List<String> constraints,
     List<Map<Value, Value>> symmetry) {
-  // Keys for metadata that is stored among a trace's constants. They are TLC keywords, so no constant has these names.
+  // Metadata is stored among a trace's constants under these keys. As TLC keywords, they cannot clash with a constant.
   private static final String ACTIONS = "NEXT";
   private static final String CONSTRAINTS = "CONSTRAINT";
   private static final String SYMMETRY = "SYMMETRY";

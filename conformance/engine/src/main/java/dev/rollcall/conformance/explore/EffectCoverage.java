@@ -7,10 +7,9 @@ import java.util.TreeMap;
 /**
  * How well an exploration tested the {@linkplain StoreEffects store writes} of each action. Immutable.
  *
- * @param situations the coverage goals, such as taking an action while another node is alive, and whether each was
- *     reached
- * @param mutants each tested mutant, which drops or adds a write, with the step that killed it; an empty string if it
- *     survived
+ * @param situations whether each coverage goal was reached, such as taking an action while another node is alive
+ * @param mutants maps each tested mutant (a dropped or added write) to the step that killed it, or to an empty string
+ *     if it survived
  */
 public record EffectCoverage(Map<String, Boolean> situations, Map<String, String> mutants) {
   public static final EffectCoverage NONE = new EffectCoverage(Map.of(), Map.of());
@@ -20,12 +19,12 @@ public record EffectCoverage(Map<String, Boolean> situations, Map<String, String
     mutants = Collections.unmodifiableMap(new TreeMap<>(mutants));
   }
 
-  /** Returns the name of the coverage goal that an action is taken while another node is alive. */
+  /** Returns the name of a coverage goal: the action runs while another node is alive. */
   public static String withAnotherNode(String action) {
     return action + " while another node is alive";
   }
 
-  /** Returns the name of the coverage goal that an action leaves a variable unchanged at a non-initial value. */
+  /** Returns the name of a coverage goal: the action preserves a non-initial value of the variable. */
   public static String preserving(String action, String variable) {
     return action + " preserving a non-initial " + variable;
   }

@@ -49,18 +49,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Runs every transition of a model on an implementation as TLC finds it: restores the snapshot of the source state,
- * performs the step, and compares the result with the spec. All disabled steps are tried in each state too. The system
- * receives only steps and its own snapshots, so every explored state was reached by execution, even with SYMMETRY.
+ * Runs every transition of a model on an implementation while TLC explores the model. For each transition, it restores
+ * the source state's snapshot, performs the step, and compares the result with the spec. It also tries all disabled
+ * steps in each state. The implementation receives only steps and its own snapshots. It therefore reaches every
+ * explored state by real execution, even with SYMMETRY.
  */
 public final class Explorer implements TransitionListener {
   private final ExplorableSystem.Factory factory;
   private final ExploreOptions options;
   final Frontier frontier;
   private final Optional<HiddenStateCheck> audit;
-  /** Whether to record guard coverage. Off in the project's own verification, which tests each guard by mutation. */
+  /** Whether to record guard coverage. Rollcall's own verification tests each guard by mutation instead. */
   private final boolean readsGuards;
-  /** The properties that TLC checks. Empty in a run without TLC, which checks their Java equivalents instead. */
+  /** The properties that TLC checks. A run without TLC leaves this empty and checks their Java equivalents. */
   private volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
@@ -96,10 +97,10 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores a model to its end or its first divergence. A counterexample is a shortest one, unless its report says
-   * that this is not known.
+   * Explores a model to its end or its first divergence. A counterexample has minimal length, unless its report warns
+   * that a shorter one may exist.
    *
-   * @param run the model, which is named after its configuration; its own transition listener is not invoked
+   * @param run the model. Reports use its configuration's name, and its transition listener is ignored
    * @throws UnreplayableTraceException if the spec does not match the adapter
    * @throws OutOfMemoryException if the heap is too small even without snapshots
    */
@@ -115,14 +116,14 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores a model, which reports call by the given name. A failed parallel run is not repeated with one worker to
-   * find a shorter counterexample.
+   * Explores a model. Reports use the given model name. This overload does not rerun a failed parallel search with one
+   * worker to shorten the counterexample.
    */
   public static Exploration run(TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options) {
     return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run);
   }
 
-  /** Explores a model, which reports call by the given name, and tests the mutants. Records no guard coverage. */
+  /** Explores a model and tests the mutants, but records no guard coverage. Reports use the given model name. */
   public static Exploration run(
       TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
     return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run);
@@ -137,8 +138,8 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Runs the exploration. If {@code searches} is false, it searches for a shorter counterexample only if the failure
-   * came from a long walk without snapshots.
+   * Runs the exploration. {@code searches} enables the search for a shorter counterexample. That search always runs if
+   * the failure came from a long walk without snapshots.
    */
   private Exploration run(TlcRun run, boolean searches) {
     try {
@@ -172,8 +173,8 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
-    // The search may merge paths that end in equal internal states, unless only a walk without snapshots found the bug.
-    // Such a bug depends on state that snapshots do not capture.
+    // The search may merge paths that end in equal internal states. The exception is a bug that appeared only in a walk
+    // without snapshots: it depends on state that snapshots do not capture.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
     return new CounterexampleSearch(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
   }
@@ -238,8 +239,8 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores and builds the result. The explorer {@code closed} must stay open until then, because building a
-   * counterexample runs steps on its system.
+   * Runs the exploration and builds its result. The given explorer must stay open throughout, because building a
+   * counterexample runs more steps on the explorer's system.
    */
   private Exploration run(ClosedExplorer closed, ClosedModel model) {
     try {
@@ -252,8 +253,8 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores the states that were deferred because the system reached them by a different step than TLC. Returns an
-   * outcome only if the run is cancelled or times out.
+   * Explores the deferred states, which the system and TLC reached by different steps. Returns an outcome only if the
+   * run is cancelled or times out.
    */
   private Optional<Outcome> exploreDetours(TlcRun run, double seconds) {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
@@ -266,15 +267,12 @@ public final class Explorer implements TransitionListener {
         threadWorker.get().explore(state, state.steps());
       }
     } catch (Stop e) {
-      // The failed check that stopped the search has been recorded, and is reported with the result.
+      // A failed check stopped the search. The failure is already recorded, and will appear in the result.
     }
     return Optional.empty();
   }
 
-  /**
-   * Returns a function that reports whether the run was cancelled or has timed out. The {@code seconds} that TLC has
-   * already run count towards the time limit.
-   */
+  /** Returns a check for cancellation and timeout. TLC has already used {@code seconds} of the time limit. */
   private static Supplier<Optional<Outcome>> limits(TlcRun run, double seconds) {
     long start = System.nanoTime();
     double limit = run.timeLimit().map(Duration::toNanos).orElse(Long.MAX_VALUE) - seconds * 1e9;
@@ -354,7 +352,7 @@ public final class Explorer implements TransitionListener {
     }
   }
 
-  /** Starts a system for each of the spec's initial states, and queues the states in which they actually start. */
+  /** Asks a new system to start in each initial state of the spec, and queues the state that it actually starts in. */
   private synchronized void start() {
     if (first != null) {
       return;

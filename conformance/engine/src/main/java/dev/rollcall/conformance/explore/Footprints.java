@@ -3,14 +3,14 @@ package dev.rollcall.conformance.explore;
 import dev.rollcall.conformance.replay.ActionInstance;
 
 /**
- * A deterministic system that reports the footprint of a step: the part of the state that it reads or writes. A step
- * behaves the same in all states with an equal footprint, so store failures need to be injected in only one of them.
+ * A deterministic system that reports each step's footprint: the data that the step reads or writes. A step behaves
+ * identically in all states with an equal footprint, so injecting store failures in one such state is enough.
  */
 public interface Footprints extends ExplorableSystem {
   /**
-   * Returns the step's footprint: an immutable copy of the current values of all data that the step read or wrote while
-   * {@linkplain #track tracked}. Two footprints are equal only if they belong to the same step and cover the same part
-   * of the state.
+   * Returns the step's footprint, as an immutable copy of current values. It covers all data that the step read or
+   * wrote while {@linkplain #track tracked}. Two footprints are equal only if they belong to the same step and cover
+   * the same data.
    */
   Object footprint(ActionInstance step);
 

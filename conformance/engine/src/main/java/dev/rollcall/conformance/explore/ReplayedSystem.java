@@ -24,9 +24,9 @@ import java.util.function.Function;
  * Restoring is lazy: the next step closes the old system and replays the list on a new one. Every replayed step must
  * produce the same result and variables as the first time.
  *
- * <p>Only the variables are visible, so a refusal may have an unseen side effect. Once snapshots are in use, a system
- * is therefore discarded after a refusal. Without snapshots, as in a walk or the replay of a trace, one system takes
- * all steps. Not thread-safe.
+ * <p>Only the spec variables are visible, so a refused step may have an unseen side effect. If the caller uses
+ * snapshots, the system is therefore discarded after each refusal. Otherwise, as in trace replay, one system takes all
+ * steps. Not thread-safe.
  */
 public final class ReplayedSystem implements ExplorableSystem {
   private static final int EARLY_STEPS = 64;
@@ -38,11 +38,11 @@ public final class ReplayedSystem implements ExplorableSystem {
   private final Set<String> actionsWithoutStore = new HashSet<>();
   /** The latest step that was tried, whether it was performed, was refused or threw. */
   private History latest;
-  /** The current state as callers see it. The steps that lead to it are replayed only when they are needed. */
+  /** The logical current state. The running system catches up with it lazily, by replay. */
   private History at;
   /** The running system, or null if none is open. */
   private SystemUnderTest live;
-  /** The state that the running instance {@link #live} is in, or null if that instance must be discarded. */
+  /** The current state of {@link #live}, or null if that instance must be discarded. */
   private History liveAt;
   private boolean hasRefused;
   private boolean usesSnapshots;
@@ -233,7 +233,10 @@ public final class ReplayedSystem implements ExplorableSystem {
     return outcome.result();
   }
 
-  /** Runs a step and then reads the variables exactly once, even in a replay, as reading may have side effects. */
+  /**
+   * Runs a step, then reads the variables. Reading may have side effects, so it happens exactly once per step, even in
+   * a replay.
+   */
   private Outcome observe(Function<SystemUnderTest, Object> call) {
     try {
       return new Outcome(call.apply(live), live.project(), null);
@@ -304,8 +307,8 @@ public final class ReplayedSystem implements ExplorableSystem {
   }
 
   /**
-   * Closes the system and ignores any exception: either closing in this state was already tested, or a divergence was
-   * already found in it.
+   * Closes the system. Exceptions are ignored, because an earlier run has already either tested close() in this state
+   * or found a divergence here.
    */
   private void closeQuietly() {
     closeAfter(new IllegalStateException());
@@ -391,7 +394,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** Thrown if the same steps give a different outcome on a new instance, so that conformance cannot be decided. */
+  /** Thrown if the same steps give a different outcome on a new instance. Conformance then cannot be checked. */
   public static final class NotDeterministicException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 

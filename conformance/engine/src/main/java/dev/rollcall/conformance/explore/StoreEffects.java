@@ -15,12 +15,12 @@ public interface StoreEffects extends ExplorableSystem {
   boolean isOwn(String action);
 
   /**
-   * Returns the variables in the store that the action must be seen to leave unchanged while they hold a non-initial
-   * value. That shows that the action does not reset them.
+   * Returns the stored variables to check for accidental resets. For each one, exploration must find a step of this
+   * action that preserves a non-initial value.
    */
   Set<String> storedVariables(String action);
 
-  /** Returns whether a node is alive now, other than the one that would take this step. */
+  /** Returns whether any node other than the step's own node is currently alive. */
   boolean isAnotherNodeAlive(ActionInstance step);
 
   /** Returns the mutants that would change the writes of the latest step. Mutants are compared by identity. */

@@ -3,14 +3,15 @@ package dev.rollcall.conformance.explore;
 import java.util.Set;
 
 /**
- * A mutant of the explored system that differs in a few actions. Both are in the same state until their first differing
- * step, so a variant's steps start from the original's snapshots, and one exploration tests many variants. Immutable.
+ * A mutant that differs from the explored system in a few actions. The two behave identically until a mutated step. The
+ * mutant can therefore start its steps from the original's snapshots, and one exploration can test many mutants.
+ * Immutable.
  *
  * @param name the name in reports
- * @param factory starts the variant, which must accept the snapshots of the original
- * @param actions the actions in which it may differ
+ * @param factory starts the mutant, which must accept the snapshots of the original
+ * @param actions the actions in which the mutant may differ
  * @param checks the checks that may kill it
- * @param refusals if it differs only where the original refuses a step for certain reasons, those reasons; else empty
+ * @param refusals if not empty, the mutant differs only in steps that the original refuses for one of these reasons
  */
 public record Variant(String name, ExplorableSystem.Factory factory, Set<String> actions, Set<Check> checks,
     Set<String> refusals) {

@@ -11,7 +11,7 @@ public final class BadManifestException extends RuntimeException {
     super(file + ": " + problem);
   }
 
-  /** @param problems messages that each start with a file name */
+  /** @param problems the error messages, each starting with a file name */
   BadManifestException(List<String> problems) {
     super(String.join("\n", problems));
   }

@@ -60,7 +60,7 @@ public final class Counterexamples {
     return String.join("\n", lines);
   }
 
-  /** Returns the file that {@link #write} uses. The property is sanitized, because it may be a source location. */
+  /** Returns the output file of {@link #write}. Sanitizes the property's name, which may be a source location. */
   public static Path file(Manifest.Configured model, Outcome.Violated violated, Path directory) {
     return directory
         .resolve(model.name() + "." + violated.property().replaceAll("[^A-Za-z0-9_]+", "-") + ItfWriter.SUFFIX);

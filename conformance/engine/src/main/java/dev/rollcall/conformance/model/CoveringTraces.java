@@ -35,8 +35,8 @@ import java.util.function.Predicate;
  */
 public final class CoveringTraces implements TransitionListener {
   /**
-   * Selects which states of a trace list the steps that the spec enables. In such a state, a replay checks that the
-   * implementation refuses all other steps.
+   * Selects the trace states that get a list of enabled steps. In those states, a replay checks that the implementation
+   * refuses every unlisted step.
    */
   public enum Enabled {
     /** Every state of every trace lists its enabled steps. */

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Maintains {@code definitions.json}, which has a hash of each TLA+ definition from when the user last accepted a spec
- * change. The hashes show which definitions were edited since. They affect only messages and scheduling, never whether
- * a check passes. Stateless.
+ * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition. The hashes are recorded when the
+ * user accepts a spec change, so they reveal later edits. They affect only messages and scheduling, never whether a
+ * check passes. Stateless.
  */
 public final class Definitions {
   public static final String FILE = "definitions.json";
@@ -24,7 +24,7 @@ public final class Definitions {
   /** @param text the definition's name with its location or the kind of change, for display */
   public record Change(Path module, String name, String text) {}
 
-  /** Returns the definitions that were changed, added or removed; none if the spec was never accepted. */
+  /** Returns the definitions that were changed, added or removed. Returns an empty list if no hashes are recorded. */
   public static List<Change> changed(Path specDir) throws IOException {
     List<Change> changes = new ArrayList<>();
     if (Files.exists(specDir.resolve(FILE))) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Checks models with TLC and compares the results with the recorded expected results (pins). Stateless. */
 public final class ModelCheck {
-  /** State limit for witness and mutant searches, which is more than any of them needs. */
+  /** A generous state limit for TLC's searches for witness traces and for counterexamples to mutants. */
   private static final long MAX_QUERY_STATES = 200_000;
 
   /** State limit for a model whose state count has not been recorded yet, and which may therefore be infinite. */
@@ -38,11 +38,11 @@ public final class ModelCheck {
    *
    * @param properties the checked properties
    * @param pin the counts and digest that TLC found
-   * @param failures all problems other than differences from the pins
+   * @param failures all problems except differences from the expected results
    */
   public record Result(Manifest.Model model, List<String> properties, CheckResult result, Pin pin,
       List<String> failures) {
-    /** Returns all failures and, if TLC finished without error, the differences from the model's expected results. */
+    /** Returns all failures. If TLC finished without error, also returns any differences from the expected results. */
     public List<String> problems() {
       return Stream.concat(result.passed() ? pin.differences(model).stream() : Stream.empty(), failures.stream())
           .toList();
@@ -75,7 +75,7 @@ public final class ModelCheck {
     return run(model, model.specHash(specDir), runOf(specDir, model, progress));
   }
 
-  /** Checks a model except for the properties {@code known} to hold, with a configuration in {@code workDir}. */
+  /** Checks a model, skipping the properties in {@code known}. Writes the reduced configuration to {@code workDir}. */
   public static Result run(
       Path specDir, Manifest.Model model, ProgressListener progress, Set<String> known, Path workDir)
       throws IOException {

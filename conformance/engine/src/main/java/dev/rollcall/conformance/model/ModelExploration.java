@@ -19,11 +19,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The result of exploring an implementation within the bounds of a manifest model.
+ * The result of exploring an implementation within the bounds of a model.
  *
- * @param verdict the result for the model itself; inconclusive after a divergence, and without checked properties if
- *     TLC did not run
- * @param contradiction a message if the state graphs differ although no step diverges; otherwise empty
+ * @param verdict the result for the model itself. It is inconclusive after a divergence, and lists no properties if TLC
+ *     did not run
+ * @param contradiction a message if the spec and the implementation have different state graphs although no step
+ *     diverges; otherwise empty
  */
 public record ModelExploration(ModelCheck.Result verdict, Exploration exploration, String contradiction) {
   private static final String OTHER_GRAPH = "explored without TLC, the implementation has a different state graph "
@@ -50,9 +51,9 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   }
 
   /**
-   * Explores the implementation's states. TLC is not needed if the digest of the spec's state graph is known and the
-   * system under test models its own environment: the digests of the two graphs are then compared. Otherwise, or if the
-   * digests differ, each step is compared with TLC's to find the first divergence.
+   * Explores the implementation's states. If possible, it runs without TLC and compares the digest of the resulting
+   * state graph with the spec's digest. This requires a known spec digest, and a system under test that models its own
+   * environment. Otherwise, or if the digests differ, it runs in lockstep with TLC to find the first divergence.
    *
    * @param threads the number of threads that run the implementation
    * @param variants the mutants to try during exploration
@@ -63,8 +64,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long maxStates =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
-    // Check the Java versions of the spec's action properties, to detect outdated ones. If the state graph's digest is
-    // recorded, a run with mutants skips this check, because the run without mutants performs it.
+    // Check that the Java copies of the spec's action properties are up to date. A run with mutants leaves this check
+    // to the run without mutants, provided that a state graph digest is recorded.
     boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
     ConfigFile config = model.config(specDir);
     Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
@@ -85,7 +86,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
       // Report the divergence that was found without TLC, even if the exploration with TLC did not reproduce it.
       return new ModelExploration(cutShort(beside.verdict), alone.get(), "");
     }
-    // The run without TLC shows that the state graphs differ only if it finished, or exceeded the state limit.
+    // The exploration without TLC is conclusive only if it finished or exceeded the state limit.
     boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > maxStates;
     return hasOtherGraph && options.checks().containsAll(ClosedExplorer.STEPS) && beside.passed()
         && beside.exploration.choices().isComplete()

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record Pin(long distinct, long transitions, int depth, String digest, String specHash,
     SortedMap<String, Long> actions, SortedMap<String, Long> duplicates) {
-  /** Returns how these TLC results differ from the model's recorded ones, unless those are marked as stale. */
+  /** Returns the differences between these results and the model's expected results. Ignores stale expectations. */
   public List<String> differences(Manifest.Model model) {
     List<String> found = new ArrayList<>();
     // TLC counts a transition once for each disjunct that allows it, so a spec edit can change the transition counts

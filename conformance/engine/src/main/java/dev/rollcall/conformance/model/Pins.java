@@ -17,13 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads and writes pins, the recorded results that each model must reproduce: its counts, its depth, the digest of its
- * state graph and the hash of its spec. Pins are stored in {@code pins.json} by model name. If a model's manifest entry
- * contains its pins instead, they are updated there. Stateless.
+ * Reads and writes pins. A pin is the recorded result that a model must reproduce: counts, depth, state graph digest
+ * and spec hash. Pins are stored by model name in {@code pins.json}. A pin that is stored in the manifest instead is
+ * updated in place. Stateless.
  */
 public final class Pins {
   public static final String FILE = "pins.json";
-  /** The {@code specHash} of a model whose expected results were not recorded again after an accepted spec change. */
+  /** The {@code specHash} that marks outdated results: the user accepted a spec change without rerunning the model. */
   public static final String STALE = "stale";
   static final List<String> FIELDS =
       List.of("distinct", "transitions", "depth", "digest", "specHash", "actions", "duplicates");
@@ -35,7 +35,7 @@ public final class Pins {
 
   private Pins() {}
 
-  /** Returns the pins by model name; empty if the file does not exist. */
+  /** Returns the expected results by model name; empty if the file does not exist. */
   static ObjectNode read(Path specDir) throws IOException {
     return read(specDir.resolve(FILE), "check --pin");
   }
@@ -60,7 +60,7 @@ public final class Pins {
   }
 
   /**
-   * Records what TLC found for a model, and drops the pins of models that the manifest no longer lists.
+   * Records TLC's results for a model. Also deletes the results of models that are no longer in the manifest.
    *
    * @return the file that was written
    * @throws BadManifestException if the manifest does not list the model
@@ -69,7 +69,7 @@ public final class Pins {
     return write(specDir, found.model().name(), found.pin());
   }
 
-  /** Records a model's expected results. If they include no state graph digest, the recorded digest is kept. */
+  /** Records a model's expected results. Keeps the old state graph digest if the new results lack one. */
   public static Path write(Path specDir, String model, Pin pin) throws IOException {
     return update(specDir, "models", model, fields -> {
       fields.put("distinct", pin.distinct()).put("transitions", pin.transitions()).put("depth", pin.depth());

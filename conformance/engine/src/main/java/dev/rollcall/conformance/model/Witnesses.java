@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the shortest trace to a witness scenario, as TLC's counterexample to the claim that it never occurs. A single
- * worker makes the trace deterministic. Thread-safe.
+ * Finds the shortest trace that reaches a witness scenario. TLC checks the claim that the scenario never occurs, and
+ * its counterexample is the trace. TLC uses one worker, so the trace is deterministic. Thread-safe.
  */
 public final class Witnesses {
   private static final Pattern SUBSCRIPT = Pattern.compile("]_(\\w+|<<[^>]*>>)");
@@ -50,8 +50,8 @@ public final class Witnesses {
   }
 
   /**
-   * Has TLC replay a stored witness trace, and searches for a new one only if the stored trace no longer reaches the
-   * scenario at the expected depth. The replay does not detect that a shorter trace has become possible.
+   * Replays a stored witness trace with TLC. Searches for a new trace only if the stored one no longer reaches the
+   * scenario at the expected depth. A shorter trace may therefore go unnoticed.
    */
   public Result follow(Manifest.Witness witness, Trace earlier) {
     List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();

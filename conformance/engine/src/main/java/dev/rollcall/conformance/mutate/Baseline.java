@@ -19,15 +19,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Checks the property that refuted a mutant on the unmutated spec: if it fails there too, the refutation says nothing
- * about the mutation. The models of mutants may be too large to finish, so a safety property is checked up to the
- * length of the counterexample. Thread-safe.
+ * Checks that the unmutated spec satisfies the property that a mutant violated. Otherwise the violation says nothing
+ * about the mutation. The model may be too large to explore fully, so a safety property is checked only to the depth of
+ * the mutant's counterexample. Thread-safe.
  */
 final class Baseline {
   private static final int ALL = Integer.MAX_VALUE;
 
   private final Path specDir;
-  /** The number of steps up to which a property is known to hold, by module, configuration and property. */
+  /** The depth to which each property is known to hold, keyed by module, configuration and property. */
   private final Map<List<String>, Integer> holdsUpTo = new ConcurrentHashMap<>();
 
   Baseline(Path specDir) {

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Runs the proofs on spec mutants, each up to the first counterexample to induction. A proof that still holds does not
- * depend on the mutated guard. Thread-safe.
+ * Runs the proofs on spec mutants. Each proof stops at its first counterexample to induction. If a proof still holds,
+ * it does not depend on the mutated guard. Thread-safe.
  */
 public final class ProofMutants {
   private final Path specDir;
@@ -50,8 +50,8 @@ public final class ProofMutants {
   public record Result(Manifest.Mutant mutant, boolean passed, String finding) {}
 
   /**
-   * Runs the proofs and returns the results in mutant order. Mutants of modules that no proof uses are skipped. A
-   * result does not pass if the same part of the proof also fails without the mutation.
+   * Runs the proofs and returns the results in mutant order. Skips a mutant if no proof uses its module. A mutant does
+   * not count as killed if the same part of the proof also fails without the mutation.
    *
    * @param progress receives each result as soon as it is available
    */
@@ -132,7 +132,7 @@ public final class ProofMutants {
       Function<TlcRun, Spec> read, MutantProof original, Function<String, Optional<Gap>> baseline) {
     try {
       Spec spec = read.apply(run.withOverlay(written.overlay()));
-      // The manifest may expect the proof to hold for a mutant, if only TLC checks the property that it violates.
+      // The manifest may expect the proof to hold, because the mutant violates a property that only TLC checks.
       Optional<Gap> found = mutant.unproved().isEmpty()
           ? original.firstGap(spec, written.definition(), mutant.violates())
           : original.firstRequiredGap(spec, written.definition(), mutant.violates());

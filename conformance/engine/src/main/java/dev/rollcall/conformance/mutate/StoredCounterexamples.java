@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The stored counterexample of each spec mutant. It only saves a search: each run has TLC follow the steps with and
- * without the mutation, so stale or wrong steps never kill a mutant. Immutable.
+ * Stores a counterexample for each spec mutant, so that TLC need not search again. Every run replays the counterexample
+ * with and without the mutation, so a stale or wrong one never kills a mutant. Immutable.
  */
 public final class StoredCounterexamples {
   private static final JsonMapper JSON = new JsonMapper();

@@ -86,7 +86,7 @@ final class AdapterSource {
         + type + " " + javaName;
   }
 
-  /** Returns the set that a parameter ranges over in the spec, or else a matching constant or the sampled values. */
+  /** Returns a parameter's domain as written in the spec. Falls back to a matching constant or the sampled values. */
   private String domain(String action, String param, Samples samples) {
     Optional<String> written = actions.stream().filter(info -> info.name().equals(action))
         .flatMap(info -> Optional.ofNullable(info.sets().get(param)).stream()).findFirst();

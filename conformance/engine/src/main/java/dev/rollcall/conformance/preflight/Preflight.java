@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * obstacle to conformance checking, and a skeleton of the adapter interface. Immutable.
  */
 public final class Preflight {
-  /** At least this many steps run despite the time limit, so that even a busy machine explores small models fully. */
+  /** The minimum number of steps. It overrides the time limit, so even a busy machine explores small models fully. */
   private static final int MIN_STEPS = 1000;
   /** Extra time beyond the limit, for loading, the initial states and the minimum number of steps. */
   private static final Duration STARTUP = Duration.ofMinutes(1);

@@ -47,7 +47,10 @@ final class Samples {
     value.parts().forEach(parts::add);
   }
 
-  /** Returns the sentinel, such as {@code None}: the only string among values of another type. Otherwise empty. */
+  /**
+   * Returns the sentinel, such as {@code None}, or an empty string. A sentinel is a lone string among values of another
+   * type.
+   */
   String none() {
     Set<String> texts = examples.stream().filter(Value.Str.class::isInstance).map(Value::toString)
         .collect(Collectors.toCollection(TreeSet::new));

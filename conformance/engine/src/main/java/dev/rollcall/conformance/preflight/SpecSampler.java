@@ -23,7 +23,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
   private long steps;
   private long firstStepNanos;
 
-  /** Returns whether both the minimum number of steps and the given time since the first step have been reached. */
+  /** Returns whether sampling has run for enough steps and enough time. The clock starts at the first step. */
   synchronized boolean hasSampled(int minSteps, Duration time) {
     return steps >= minSteps && Duration.ofNanos(System.nanoTime() - firstStepNanos).compareTo(time) >= 0;
   }

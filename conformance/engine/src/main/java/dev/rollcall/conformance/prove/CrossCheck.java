@@ -19,19 +19,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a bounded TLC run on the module and configuration of a proof. It guards against faults in the
- * translation for Z3, and checks the properties that the prover leaves to TLC. Samples of TLC's steps must satisfy the
- * translation, and further runs try other constants. Immutable.
+ * The result of cross-checking a proof with a bounded TLC run. The run detects bugs in the Z3 translation, and checks
+ * the properties that the prover leaves to TLC. The translation must allow a sample of TLC's steps. Further runs try
+ * other constant values. Immutable.
  *
- * <p>The search is breadth-first with one worker and is bounded by a number of transitions, so its result does not
- * depend on the speed of the machine. The time limit is for specifications in which a single step is slow.
+ * <p>TLC searches breadth-first with one worker, up to a transition limit, so the result does not depend on machine
+ * speed. A time limit also applies, in case single steps are slow.
  *
- * @param states distinct states in which the invariants were checked
- * @param transitions steps on which the action properties were checked, including those that leave a CONSTRAINT
+ * @param states the number of distinct states checked against the invariants
+ * @param transitions the number of steps checked against the action properties, including steps that violate a
+ *     CONSTRAINT
  * @param spec the specification that TLC loaded
- * @param outcome TLC's outcome; {@link Outcome.Cancelled} if TLC was not run, or stopped at the bound. If one of the
- *     instances has a violation, the outcome and {@code spec} belong to that instance
- * @param instances the runs with other constants, including skipped ones
+ * @param outcome TLC's outcome; {@link Outcome.Cancelled} if TLC did not run or reached the transition limit. If a run
+ *     with other constant values finds a violation, the outcome and {@code spec} come from that run
+ * @param instances the runs with other constant values, including skipped ones
  */
 public record CrossCheck(Result result, long states, long transitions, double seconds, SpecInfo spec, Outcome outcome,
     Translation translation, List<Instance> instances) {
@@ -47,10 +48,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     instances = List.copyOf(instances);
   }
 
-  /**
-   * Creates the result of a cross-check that only ran TLC once, and did not test the Z3 translation or try other
-   * constant values.
-   */
+  /** Creates the result of a single TLC run, without a translation check or runs with other constant values. */
   public CrossCheck(Result result, long states, long transitions, double seconds, SpecInfo spec, Outcome outcome) {
     this(result, states, transitions, seconds, spec, outcome, new Translation(0, 0, ""), List.of());
   }
@@ -58,9 +56,9 @@ public record CrossCheck(Result result, long states, long transitions, double se
   /**
    * The limits of a cross-check.
    *
-   * @param bound the number of transitions after which TLC stops; each initial state counts as one
-   * @param samples how many initial states, and how many steps of each action, must satisfy the translation
-   * @param varied the total number of transitions for the runs with other constants; 0 disables those runs
+   * @param bound TLC's transition limit; each initial state counts as one transition
+   * @param samples the number of initial states, and of steps per action, to check against the Z3 translation
+   * @param varied the total transition limit of the runs with other constant values; 0 disables those runs
    */
   public record Effort(long bound, int samples, long varied) {
     public static final Effort QUICK = new Effort(QUICK_BOUND, 1, 0);
@@ -95,8 +93,8 @@ public record CrossCheck(Result result, long states, long transitions, double se
     /** TLC found no violation before it reached the time limit. Another run may explore more states. */
     TIMED_OUT,
     /**
-     * TLC found a violation or an error, or checked no state at all; or the Z3 translation excludes an initial state or
-     * a step that TLC found.
+     * TLC found a violation or an error, or checked no state. Also used if the Z3 translation excludes one of TLC's
+     * initial states or steps.
      */
     FAILED,
     NOT_RUN

@@ -35,11 +35,11 @@ public final class MutantProof {
   private final Set<Place> left = new HashSet<>();
   /** The names of the properties that use Cardinality or quantify over sets. */
   private final Set<String> counting = new HashSet<>();
-  /** The proof goals that may be left for TLC to check, and those that the proof of the unmutated spec leaves to it. */
+  /** The proof goals that may fall back to TLC, and the goals that did fall back for the unmutated spec. */
   private final Set<GoalId> optional = new HashSet<>();
   private final Set<GoalId> fallenBack = new HashSet<>();
 
-  /** Identifies a goal across the original and a mutant. The index distinguishes goals on the same line. */
+  /** A goal ID that is the same in the original spec and its mutants. The index distinguishes goals on one line. */
   private record GoalId(String property, Place at, long index) {
     static GoalId of(ProofGoal goal, List<ProofGoal> all) {
       Place at = goal.formula().at();
@@ -99,9 +99,8 @@ public final class MutantProof {
   }
 
   /**
-   * Returns the mutant's first unproved goal, without searching for a counterexample. Returns empty if every goal that
-   * is proved for the original spec is also proved for the mutant. A goal that is translatable only in the original
-   * counts as unproved.
+   * Returns the first goal that is proved for the original spec but not for the mutant, if any. A goal counts as
+   * unproved if the mutation makes it untranslatable. Does not search for a counterexample.
    *
    * @param definition the name of the mutated definition
    * @param likely the property to check first
@@ -111,10 +110,7 @@ public final class MutantProof {
     return firstGap(mutant, definition, likely, fallenBack);
   }
 
-  /**
-   * Returns the mutant's first unproved goal, or empty if the proof holds without the properties that may be left for
-   * TLC to check.
-   */
+  /** Returns the mutant's first unproved goal, if any. Ignores the properties that may fall back to TLC. */
   public Optional<Gap> firstRequiredGap(Spec mutant, String definition, String likely) {
     return firstGap(mutant, definition, likely)
         .flatMap(gap -> optional.isEmpty() ? Optional.of(gap) : firstGap(mutant, definition, likely, optional));

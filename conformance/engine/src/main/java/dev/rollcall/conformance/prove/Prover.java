@@ -122,7 +122,7 @@ public final class Prover {
     });
   }
 
-  /** The proof goals that may be left for TLC to check if Z3 cannot prove them, and those that actually are. */
+  /** The proof goals that may fall back to TLC if Z3 cannot prove them, and the goals that did fall back. */
   record Fallback(Set<ProofGoal> optional, Set<ProofGoal> left) {}
 
   static Fallback fallback(Spec spec) {
@@ -142,8 +142,9 @@ public final class Prover {
   }
 
   /**
-   * Returns the optional goals: those that may be left for TLC to check if Z3 cannot prove them. In an action property,
-   * or an invariant from an INSTANCE, all goals are optional as soon as one is optional or left to TLC.
+   * Returns the optional goals, which fall back to TLC if Z3 cannot prove them. Action properties and invariants from
+   * an INSTANCE are treated as a whole: if one goal is optional or left to TLC, all goals of that property are
+   * optional.
    */
   private static Set<ProofGoal> optional(List<Result> results) {
     Set<String> partly = results.stream().filter(result -> result.isOptional || result.status == Proof.Status.LEFT)
@@ -154,8 +155,8 @@ public final class Prover {
   }
 
   /**
-   * Repeats the proof until it assumes no unproved goal. A goal that is left to TLC for one step must be removed from
-   * the induction hypothesis of all steps.
+   * Repeats the proof until the induction hypothesis has no unproved goal. If a goal is left to TLC for one step, no
+   * step may assume it.
    */
   private List<Result> stableResults() {
     List<Result> results = results();
@@ -166,7 +167,7 @@ public final class Prover {
     return results;
   }
 
-  /** Leaves the unproved goals to TLC and proves the rest again, as long as all unproved goals are optional. */
+  /** Repeatedly leaves the unproved goals to TLC and proves the rest again. Stops if a required goal is unproved. */
   private List<Result> withoutOpen(Set<ProofGoal> optional, List<Result> first) {
     List<Result> results = first;
     Function<Result, String> reason = Result::whyOpen;
@@ -209,7 +210,7 @@ public final class Prover {
 
   private List<Result> results() {
     AtomicInteger done = new AtomicInteger();
-    // Copy the map: it changes when two constant sets are found to overlap, while other workers may still run.
+    // Copy the map, because finding two overlapping constant sets updates it while other workers may still be running.
     Map<String, String> known = Map.copyOf(sorts);
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
       try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
@@ -224,7 +225,7 @@ public final class Prover {
         // before.
         for (int i = worker; i < steps.size(); i += workers) {
           int index = i;
-          // The facts available for a step must not depend on which steps this worker proved before.
+          // Use a new scope, so that facts from this worker's earlier steps cannot affect this step.
           results.addAll(encoding.logic.scoped(() -> prove(encoding, steps.get(index), index)));
           progress.accept(done.incrementAndGet(), steps.size());
         }
@@ -294,7 +295,7 @@ public final class Prover {
         .toList());
   }
 
-  /** Returns whether the property has a liveness part, in which case proving its other parts is not enough. */
+  /** Returns whether the property has a liveness conjunct. If so, proving its safety conjuncts is not enough. */
   private static boolean hasLivenessPart(Symbol property) {
     return ProofGoal.ofBehavior(property).stream().anyMatch(goal -> goal.kind() == ProofGoal.Kind.LIVENESS);
   }

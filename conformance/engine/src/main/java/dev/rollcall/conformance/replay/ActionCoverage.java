@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts, by action, the steps that matched the spec and the disabled steps that were refused. Not thread-safe. */
+/** Counts each action's conforming steps, and its refusals in states where it is disabled. Not thread-safe. */
 public final class ActionCoverage {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final RefusalCounts refusals = new RefusalCounts();
@@ -33,7 +33,7 @@ public final class ActionCoverage {
     return Collections.unmodifiableMap(counts);
   }
 
-  /** Returns the given actions that were never performed, sorted. */
+  /** Returns which of the given actions were never performed, in sorted order. */
   public Set<String> missing(Collection<String> actions) {
     Set<String> missing = new TreeSet<>(actions);
     missing.removeAll(counts.keySet());
@@ -46,8 +46,8 @@ public final class ActionCoverage {
   }
 
   /**
-   * Counts refusals of disabled steps, by action and reason. If a reason never occurs, its guard was never tested. Not
-   * thread-safe.
+   * Counts refusals of disabled steps, by action and reason. Each reason identifies a guard, so a missing reason
+   * reveals an untested guard. Not thread-safe.
    */
   public static final class RefusalCounts {
     // A hash map for speed: it is updated dozens of times in every state.
@@ -73,7 +73,7 @@ public final class ActionCoverage {
       return total;
     }
 
-    /** Returns the given refusal reasons that never occurred, each as {@code Acquire for "it is taken"}. */
+    /** Returns which of the given refusal reasons never occurred, formatted like {@code Acquire for "it is taken"}. */
     public List<String> missing(Map<String, Set<String>> reasons) {
       return new TreeMap<>(reasons).entrySet().stream().flatMap(action -> action.getValue().stream().sorted()
           .filter(reason -> !counts.getOrDefault(action.getKey(), Map.of()).containsKey(reason))

@@ -27,7 +27,7 @@ public final class ActionInstance {
     this.step = TraceState.step(action, this.params);
   }
 
-  /** Returns the step to request from the system under test, omitting the parameters whose values it picks itself. */
+  /** Returns the step to request from the system under test. Omits the parameters that the system chooses itself. */
   public static ActionInstance asked(SystemUnderTest of, String action, Map<String, Value> params) {
     Map<String, Value> given = new LinkedHashMap<>(params);
     given.keySet().removeAll(of.chosenParameters(action));
@@ -35,7 +35,7 @@ public final class ActionInstance {
   }
 
   /**
-   * Returns the spec's steps that the adapter does not list, although it lists the same action with other parameter
+   * Returns the spec steps that the adapter omits. Considers only actions that the adapter lists with other parameter
    * values. Even if the spec never enables such a step, a test must check that the implementation refuses it.
    */
   public static List<ActionInstance> unlisted(SystemUnderTest in, Collection<ActionInstance> offered) {

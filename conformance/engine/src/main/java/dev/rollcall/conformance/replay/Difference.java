@@ -77,7 +77,7 @@ public record Difference(String path, String left, String right) {
     }
   }
 
-  /** Returns all differences between two states' variables, in the order of the first. */
+  /** Returns the variables that differ between two states, in the variable order of the expected state. */
   public static List<VariableDifference> betweenStates(Map<String, Value> expected, Map<String, Value> actual) {
     List<VariableDifference> found = new ArrayList<>();
     expected.forEach((name, value) -> {

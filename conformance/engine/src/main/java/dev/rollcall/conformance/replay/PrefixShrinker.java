@@ -52,7 +52,9 @@ public final class PrefixShrinker {
   /** The indices of two equal states. Removing the loop drops the states in {@code (from, to]}. */
   private record Loop(int from, int to) {}
 
-  /** Returns the loops, longest first. Each state is paired only with its first and its latest earlier visit. */
+  /**
+   * Returns the loops, longest first. When a state recurs, loops start only at its first visit and its previous visit.
+   */
   private static List<Loop> loops(Trace trace) {
     Map<Map<String, Value>, int[]> seen = new HashMap<>();
     List<Loop> loops = new ArrayList<>();

@@ -15,15 +15,15 @@ import java.util.function.Function;
  */
 public final class RefusalPass {
   /**
-   * Each replay pass after the first tries one disabled step per this many states of the trace. The number of passes is
-   * proportional to this value.
+   * After the first pass, each replay pass tries one disabled step in every Nth state, where N is this value. The
+   * number of passes is proportional to N.
    */
   private static final int SPACING = 5;
   private static final int ALL = -1;
 
   private final int offset;
   private final int index;
-  /** Entry i is the largest number of disabled steps in any state whose trace index is i modulo {@link #SPACING}. */
+  /** The maximum number of disabled steps per state, grouped by state index modulo {@link #SPACING}. */
   private final int[] widths = new int[SPACING];
   private final List<String> tried = new ArrayList<>();
   private int position;
@@ -48,7 +48,7 @@ public final class RefusalPass {
     return path.apply(first).or(() -> first.repeat(path));
   }
 
-  /** Tries the disabled steps that this pass selects in a state, and returns the first failure. Call once per state. */
+  /** Tries this pass's selection of a state's disabled steps, and returns the first failure. Call once per state. */
   public <T> Optional<T> tryDisabled(List<ActionInstance> disabled, Function<ActionInstance, Optional<T>> check) {
     for (ActionInstance step : select(disabled)) {
       Optional<T> failure = check.apply(step);
@@ -71,7 +71,7 @@ public final class RefusalPass {
     return List.of(disabled.get(index));
   }
 
-  /** After the first pass, replays the path with each selection of disabled steps, and returns the first failure. */
+  /** Runs the remaining replay passes, each with different disabled steps, and returns the first failure. */
   <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
     for (int start = 0; start < SPACING; start++) {
       for (int step = 0; step < widths[start]; step++) {
@@ -85,8 +85,8 @@ public final class RefusalPass {
   }
 
   /**
-   * Adds a note to the divergence that lists the disabled steps tried in this pass, because the trace does not show
-   * them. The first pass, which tries all disabled steps, adds no note.
+   * Adds a note to the divergence. The note lists the disabled steps that this pass tried, because the trace does not
+   * show them. The first pass tries all disabled steps, and adds no note.
    */
   public Diverged noted(Diverged found) {
     return tried.isEmpty() ? found : new Diverged(found.step(), found.kind(), found.expected(), found.tried(),

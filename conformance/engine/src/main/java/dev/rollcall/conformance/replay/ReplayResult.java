@@ -29,10 +29,11 @@ public sealed interface ReplayResult {
   /**
    * The implementation diverged from the spec.
    *
-   * @param step the index of the state that the implementation failed to reach, or in which the step {@code tried} was
-   *     attempted; the initial state is 0
+   * @param step the index of the state that the implementation failed to reach, or of the state where it attempted
+   *     {@code tried}; the initial state is 0
    * @param expected the spec's state at that index, with the action that leads to it
-   * @param tried the step that diverged if it is not in the trace: a disabled step, or one with a store failure
+   * @param tried the diverging step, if it is not part of the trace. It is a disabled step or a step with a store
+   *     failure
    */
   record Diverged(
       int step, Kind kind, TraceState expected, Optional<ActionInstance> tried, Details details)

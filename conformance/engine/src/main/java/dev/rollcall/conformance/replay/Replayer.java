@@ -21,10 +21,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Drives a new system through a trace, and compares its variables with the spec's after each step. If the trace lists
- * the enabled steps of a state, all other steps are tried there and must be refused. Otherwise a missing guard would go
- * undetected, because a trace contains only steps that the guard allows. The system receives only steps, never state.
- * Keeps one state in memory, unless the trace must be {@linkplain RefusalPass repeated}. Thread-safe if the factory is.
+ * Replays a trace on a new system under test, and compares the system's variables with the spec's after each step. The
+ * system receives only steps, never state.
+ *
+ * <p>A trace contains only allowed steps, so it cannot reveal a missing guard by itself. If a state lists its enabled
+ * steps, the replayer therefore tries all other steps, and the system must refuse them.
+ *
+ * <p>Keeps one state in memory, unless the trace must be {@linkplain RefusalPass repeated}. Thread-safe if the factory
+ * is.
  */
 public final class Replayer {
   private final SystemUnderTest.Factory factory;
@@ -35,8 +39,8 @@ public final class Replayer {
   }
 
   /**
-   * Creates a replayer that also tries each {@code offered} step in the states where the spec disables it, even if the
-   * adapter does not list that step.
+   * Creates a replayer that also tries the {@code offered} steps wherever the spec disables them. The adapter does not
+   * have to list these steps.
    */
   public Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered) {
     this.factory = factory;
@@ -84,7 +88,7 @@ public final class Replayer {
     private final TraceStream trace;
     private final ActionCoverage coverage;
     private final RefusalPass pass;
-    /** The states replayed so far. Recorded only if the trace must be replayed again to try disabled steps singly. */
+    /** The states replayed so far. They are kept only if later passes will try the disabled steps one at a time. */
     private final List<TraceState> kept = new ArrayList<>();
     private boolean keeps;
     private TraceState state;
@@ -151,7 +155,9 @@ public final class Replayer {
           : ActionInstance.asked(system, state.action(), state.params()).params();
     }
 
-    /** Takes the step from the last state back to the start of the trace's loop, unless the two are equal. */
+    /**
+     * Closes the trace's loop with a step from the last state to the loop's first state, unless those states are equal.
+     */
     private void close(TraceState loop, StepCheck check) {
       boolean isNamed = loop.index() > 0 && loop.hasAction();
       if (!loop.vars().equals(state.vars())
@@ -209,7 +215,7 @@ public final class Replayer {
           offered.stream().map(step -> ActionInstance.asked(system, step.action(), step.params())).distinct().toList());
     }
 
-    /** Returns whether the spec enables a step, for any value of the parameters that the system chooses. */
+    /** Returns whether the spec enables a step. Parameters that the system chooses itself may have any value. */
     private boolean isEnabled(ActionInstance instance, SystemUnderTest system) {
       SortedSet<String> enabled = state.enabled().orElseThrow();
       return enabled.contains(instance.step()) || !system.chosenParameters(instance.action()).isEmpty()

@@ -33,13 +33,12 @@ public final class StepCheck {
   }
 
   /**
-   * Marks a system whose fingerprint, the snapshot used to detect changes, covers only the state that the
-   * implementation declares. A spec variable or invariant may depend on undeclared state, so variables and invariants
-   * are also checked after a refused step.
+   * Marks a system whose fingerprint (a snapshot for detecting changes) covers only explicitly declared state. Spec
+   * variables and invariants may depend on undeclared state, so they are also checked after each refused step.
    */
   public interface DeclaredFingerprint extends SystemUnderTest {}
 
-  /** How the implementation's result of a step differs from the spec's. */
+  /** Describes how a step's result differs between the implementation and the spec. */
   public record Mismatch(Kind kind, Details details) {
     /** Returns a copy with a line appended to its note. */
     public Mismatch withNote(String more) {
@@ -180,8 +179,8 @@ public final class StepCheck {
   }
 
   /**
-   * Describes how the system differs from the spec's variables, as {@link #seen} does. If no variable differs, lists
-   * the changes to its internal state since the snapshot {@code before}.
+   * Describes how the system's variables differ from the spec's, like {@link #seen}. If they all match, lists how the
+   * system's internal state has changed since the snapshot {@code before}.
    */
   public Details changed(Object before, Map<String, Value> vars, String reason) {
     Details seen = seen(vars, reason);
@@ -195,7 +194,7 @@ public final class StepCheck {
             + (more > 0 ? "\n  and " + more + " more" : ""));
   }
 
-  /** Describes how the system differs from {@code vars}, or the exception if its state can no longer be read. */
+  /** Describes how the system's variables differ from {@code vars}. If reading them throws, describes the exception. */
   public Details seen(Map<String, Value> vars, String reason) {
     try {
       var differences = Difference.betweenStates(vars, system.project());
@@ -206,8 +205,8 @@ public final class StepCheck {
   }
 
   /**
-   * Converts an exception to a mismatch. Rethrows it if the implementation is not at fault, as with an out-of-memory
-   * error or an action that the adapter does not know.
+   * Converts an exception to a mismatch. Rethrows exceptions that are not the implementation's fault, such as an
+   * out-of-memory error or an action missing from the adapter.
    */
   public static Optional<Mismatch> crashed(Throwable crash) {
     if (crash instanceof UnreplayableTraceException misfit) {

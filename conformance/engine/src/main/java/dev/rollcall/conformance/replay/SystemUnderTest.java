@@ -37,8 +37,8 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
-   * Returns the action's parameters that this system chooses itself, and that requests therefore omit. For example, a
-   * cache's {@code Evict(k)} is requested as {@code Evict}, and may lead to the successor for any {@code k}.
+   * Returns the action parameters that this system chooses itself. Requests omit them. For example, a cache is asked
+   * for {@code Evict} instead of {@code Evict(k)}, and may pick any {@code k}.
    */
   default Set<String> chosenParameters(String action) {
     return Set.of();
@@ -51,16 +51,16 @@ public interface SystemUnderTest extends AutoCloseable {
   List<InvariantViolation> violatedInvariants();
 
   /**
-   * Returns all steps that the implementation can be asked for, whether enabled or not. Each is tried in every state in
-   * which the spec disables it. Environment steps are omitted, because they cannot be refused.
+   * Returns all steps that can be requested from the implementation. Each step is tried wherever the spec disables it.
+   * Environment steps are omitted, because they cannot be refused.
    */
   default List<ActionInstance> instances() {
     return List.of();
   }
 
   /**
-   * Returns an immutable snapshot that equals an earlier one if and only if the system is unchanged, including internal
-   * state that no spec variable shows. The default returns only the values of the spec variables.
+   * Returns an immutable snapshot of the system, including internal state outside the spec variables. Two snapshots
+   * must be equal if and only if the system is unchanged. The default returns only the values of the spec variables.
    */
   default Object fingerprint() {
     return project();
@@ -83,8 +83,8 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
-   * Returns what the adapter did in the latest step besides the action itself, such as heartbeats that it sent while
-   * time passed; one line each. A divergence at that step lists them, as the spec's action does not show them.
+   * Returns a line for each extra operation that the adapter ran in the latest step, such as a heartbeat while time
+   * passed. The spec's action does not show these operations, so a divergence report lists them.
    */
   default List<String> extraSteps() {
     return List.of();

@@ -53,13 +53,11 @@ public class UnreplayableTraceException extends RuntimeException {
     }
   }
 
-  /** The trace gives an action other parameters than the adapter expects. */
+  /** Thrown if an action's parameters in the trace differ from those that the adapter expects. */
   public static final class BadParameterException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception from the expected and actual values of a parameter. A missing one is given as "nothing".
-     */
+    /** Creates the exception from a parameter's expected and actual values. Pass "nothing" for a missing value. */
     public BadParameterException(String action, String parameter, String expected, Object found) {
       super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found " + found
           + ". Quantify it around the action in Next, and record it in traces, under this name");

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Checkout(String commit, boolean dirty) {
   public static final Checkout UNKNOWN = new Checkout("", false);
 
-  /** Returns the checkout that tracks files in this directory; {@link #UNKNOWN} if none does or Git is missing. */
+  /** Returns the Git checkout of the directory; {@link #UNKNOWN} if Git is missing or tracks no file there. */
   public static Checkout of(Path directory) throws InterruptedException {
     // If Git tracks no file here, the sources may have been unpacked inside an unrelated repository, whose commit does
     // not identify their version.

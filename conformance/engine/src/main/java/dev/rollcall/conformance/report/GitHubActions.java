@@ -54,8 +54,8 @@ public final class GitHubActions {
   }
 
   /**
-   * Locates a problem in the sources. In order of preference: the line that TLC or the prover names, the first Java
-   * class or TLA+ definition that the message mentions, or the manifest entry.
+   * Finds the source line of a problem. Prefers a line reported by TLC or the prover. Falls back to the first Java
+   * class or TLA+ definition in the message, and then to the manifest entry.
    */
   private static final class SourceLines {
     private static final Pattern NAMED_BY_TLC =

@@ -16,8 +16,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Writes a verdict as JUnit XML for Jenkins, GitLab and GitHub. Each stage is a test suite. Each proof, model, witness,
- * trace suite and mutant is a test case, and so is each problem that belongs to none of them.
+ * Writes a verdict as JUnit XML for Jenkins, GitLab and GitHub. Each stage becomes a test suite. Each check, such as a
+ * proof, model or mutant, becomes a test case. A problem outside any check gets its own test case.
  */
 final class JUnitReport {
   /** Characters that XML 1.0 cannot hold, however they are escaped. */
@@ -73,8 +73,8 @@ final class JUnitReport {
   }
 
   /**
-   * @param about a regular expression that matches the start of the failure messages that belong to this test case,
-   *     with {@code %s} in place of its name
+   * @param about a regular expression for the start of this test case's failure messages; {@code %s} stands for the
+   *     test case's name
    */
   private Case result(String name, double seconds, boolean passed, String about) {
     Pattern isAboutIt = Pattern.compile(about.formatted(Pattern.quote(name)), Pattern.DOTALL);

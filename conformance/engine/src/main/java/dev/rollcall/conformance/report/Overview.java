@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * The results of a run that has passed, in a few lines: the headline properties with their evidence, a line for each
- * kind of check, and everything that limits the result. {@link Summary} has the tables.
+ * A short summary of a passed run. It shows the main properties with their evidence, a line for each kind of check, and
+ * all caveats. {@link Summary} has the full tables.
  */
 final class Overview {
   private static final String OK = "ok   ";

@@ -44,9 +44,8 @@ public final class ReportPage {
   }
 
   /**
-   * A property that the HTML report shows first, with its evidence. The adapter must assert the property on the
-   * implementation in every model that checks it, because the report claims that it was asserted in all states of those
-   * models.
+   * A property that the HTML report shows first, with its evidence. If a model checks this property, the adapter must
+   * also assert it on the implementation, because the report claims that it was asserted in every state of that model.
    *
    * @param property its name in the spec
    * @param statement what it guarantees, in one sentence
@@ -54,7 +53,7 @@ public final class ReportPage {
   public record Guarantee(String property, String statement) {}
 
   /**
-   * A part of a guard that is false in a state in which the implementation took the step.
+   * A guard conjunct that was false when the implementation took the step.
    *
    * @param formula the source text of the conjunct
    * @param module the module that contains it
@@ -125,7 +124,7 @@ public final class ReportPage {
     }
   }
 
-  /** Encodes each state as the variables that differ from its predecessor. */
+  /** Delta-encodes the states: each holds only the variables that changed since its predecessor. */
   private static JsonNode states(Trace trace, IntUnaryOperator before) throws IOException {
     JsonNode written = JSON.readTree(ItfWriter.toString(trace, ItfWriter.Layout.COMPACT)).get("states");
     ArrayNode states = JSON.createArrayNode();

@@ -209,7 +209,7 @@ public final class Summary {
       long spec = verdict.specTaken().getOrDefault(action, 0L);
       long production = verdict.productionTaken().getOrDefault(action, 0L);
       Map<String, Long> refused = verdict.refusals().containsKey(action) ? verdict.refusals().get(action) : Map.of();
-      // A witness trace may use environment actions that no explored model has. These get no pass or fail mark.
+      // An environment action may occur only in witness traces, and in no explored model. It gets no pass or fail mark.
       boolean isExplored = verdict.specTaken().containsKey(action);
       table.row(isExplored ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
           refused.isEmpty() ? "" : refused.values().stream().mapToLong(Long::longValue).sum(),

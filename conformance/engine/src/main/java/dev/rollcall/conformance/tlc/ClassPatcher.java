@@ -40,9 +40,8 @@ final class ClassPatcher extends ClassVisitor {
       "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;");
 
   /**
-   * The instance method calls that are redirected to static hooks. Each key is "calling class.called method", and its
-   * value is the type as which the hook takes the receiver. That is a supertype, because the exact type differs between
-   * TLC versions.
+   * The instance method calls to redirect to static hooks. Maps "calling class.called method" to the type of the hook's
+   * receiver parameter. Hooks declare a supertype, because the exact type differs between TLC versions.
    */
   private static final Map<String, String> INSTANCE_CALLS = Map.of(
       "tlc2/tool/Worker.getNextStates", "tlc2/tool/ITool",
@@ -57,8 +56,8 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/value/impl/OpLambdaValue.eval", "tlc2/tool/ITool");
 
   /**
-   * A patch for a boolean TLC method: the method first calls the hook, whose parameters are {@code Object}s, and
-   * returns {@code result} at once if the hook returns true.
+   * A patch that adds an early return to a boolean TLC method. The method first calls the hook, with {@code Object}
+   * arguments. If the hook returns true, the method returns {@code result}.
    */
   private record Shortcut(String hook, boolean result) {}
 
@@ -73,7 +72,7 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
   private final String caller;
-  /** The places to patch that have been found in TLC's bytecode so far. */
+  /** The patch sites found in TLC's bytecode so far. */
   private final Set<String> matched;
 
   private ClassPatcher(ClassVisitor next, String caller, Set<String> matched) {

@@ -74,16 +74,16 @@ public final class Distributed {
   }
 
   /**
-   * A run whose states are expanded by workers in other processes, on this machine or on others. Immutable; every
-   * {@code with…} method returns a changed copy.
+   * A run whose states are expanded by workers in other processes, local or remote. Immutable; every {@code with…}
+   * method returns a changed copy.
    *
    * @param run the model to check; its worker count and transition listener are ignored
-   * @param host the address on which the server listens, and to which workers connect
+   * @param host the address on which the server listens for workers
    * @param port the port to listen on, or 0 for any free port
-   * @param localWorkers processes to start on this machine, each with one thread
-   * @param localHeap their heap, as Java's {@code -Xmx} takes it, such as {@code 1g}
-   * @param patience the timeout for running without any worker, and for a busy worker to answer a ping; a local process
-   *     may take any time to start
+   * @param localWorkers the number of single-threaded worker processes to start on this machine
+   * @param localHeap the {@code -Xmx} value of each local worker, such as {@code 1g}
+   * @param patience how long the server waits when it has no workers, or when a busy worker does not answer a ping. The
+   *     startup time of a local worker does not count
    */
   public record DistributedRun(
       TlcRun run, String host, int port, int localWorkers, String localHeap, Duration patience,

@@ -76,7 +76,7 @@ public sealed interface Expression {
       this.kind = kind;
     }
 
-    /** Gives a definition its parameters and body, once. A constant has no body. */
+    /** Sets a definition's parameters and body. Call it only once. Constants have no body. */
     public void define(List<Symbol> parameters, Expression definition) {
       params = List.copyOf(parameters);
       body = definition;
@@ -87,7 +87,10 @@ public sealed interface Expression {
       isExported = true;
     }
 
-    /** Returns false for a bound name, a local definition, and a definition that is only known inside an instance. */
+    /**
+     * Returns whether modules that extend the root module can use this symbol. Bound names, local definitions and
+     * definitions internal to an instance are not exported.
+     */
     public boolean isExported() {
       return isExported;
     }
@@ -151,7 +154,7 @@ public sealed interface Expression {
           List.of());
     }
 
-    /** Returns the constants on which the behaviour or a property depends, sorted by name. */
+    /** Returns the constants used by the spec's behaviour formula or its properties, sorted by name. */
     public List<Symbol> constantsInUse() {
       Set<Symbol> used = new HashSet<>();
       Stream.of(Stream.of(behavior, init, next), invariants.stream(), properties.stream()).flatMap(all -> all)

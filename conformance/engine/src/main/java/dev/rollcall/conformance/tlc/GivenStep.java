@@ -25,7 +25,10 @@ public record GivenStep(Map<Symbol, Value> constants, Set<String> modelValues, L
     INIT,
     /** A disjunct of the next-state relation. */
     ACTION,
-    /** An invariant evaluated in the last supplied state, or the action formula or initial condition of a PROPERTY. */
+    /**
+     * A checked property: an invariant, or a PROPERTY's action formula or initial condition. Invariants are evaluated
+     * in the last supplied state.
+     */
     PROPERTY
   }
 

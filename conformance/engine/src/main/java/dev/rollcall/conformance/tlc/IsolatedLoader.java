@@ -47,9 +47,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   private final URLClassLoader libraries;
   private final Queue<Class<?>> defined = new ConcurrentLinkedQueue<>();
 
-  /**
-   * @param libraries directories and jars of a spec, whose classes may override operators
-   */
+  /** @param libraries the spec's library directories and jars, which may contain Java operator overrides */
   IsolatedLoader(List<Path> libraries) {
     super(IsolatedLoader.class.getClassLoader());
     this.libraries = new URLClassLoader(
@@ -94,7 +92,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     }
   }
 
-  /** Defines a TLC or engine class, or a class that only TLC's jar or a spec library provides. */
+  /** Defines a class from TLC's jar, the engine or a spec library. */
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     byte[] bytes = classFile(name).or(() -> read(name, libraries)).orElseThrow(() -> new ClassNotFoundException(name));
@@ -190,8 +188,8 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   /**
-   * Checks once, lazily, that the TLC jar is compatible. For the bundled jar, it only looks for the bytecode to patch,
-   * because the compiler has already checked linkage.
+   * Checks once, lazily, that the TLC jar links and contains all patch sites. The bundled jar skips the linkage check,
+   * because the compiler has already done it.
    */
   private static final class Jar {
     static final List<String> MISSING = Stream.of(

@@ -18,8 +18,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Finds the classes, methods and fields that {@code engine} and {@code distributed} use but a TLC jar lacks. Without
- * this check, a run would fail midway with a linkage error, which TLC would report as an error in the spec.
+ * Checks that a TLC jar has every class, method and field used by {@code engine} and {@code distributed}. Without this
+ * check, a run would fail midway with a linkage error, and TLC would blame the spec.
  */
 final class LinkCheck extends Remapper {
   private final Set<String> seen = new HashSet<>();

@@ -14,8 +14,8 @@ public sealed interface Outcome {
   /**
    * A property does not hold.
    *
-   * @param property its name as in the configuration; {@code "Deadlock"} for a deadlock, the formula
-   *     or the name of the module for an assumption
+   * @param property the property's name in the configuration. A deadlock is named {@code "Deadlock"}. An assumption is
+   *     named by its formula or its module
    */
   record Violated(Kind kind, String property, Counterexample counterexample) implements Outcome {}
 
@@ -24,7 +24,7 @@ public sealed interface Outcome {
     INVARIANT,
     /** A PROPERTY of the form {@code [][A]_v}: the last step violates it. */
     ACTION_PROPERTY,
-    /** A temporal formula: the counterexample is infinite, by its loop or its stuttering. */
+    /** A temporal formula. Its counterexample ends in a loop or stutters forever. */
     TEMPORAL,
     /** A refinement: a PROPERTY that is a whole specification. The counterexample shows which part of it fails. */
     REFINEMENT,
@@ -53,8 +53,8 @@ public sealed interface Outcome {
   record Cancelled() implements Outcome {}
 
   /**
-   * A behaviour that violates a property. Each pair of consecutive states is a step of the spec, even under symmetry,
-   * where TLC's own printed trace does not guarantee that.
+   * A behaviour that violates a property. Each pair of consecutive states is a step of the spec. Unlike in TLC's
+   * printed trace, this holds even under symmetry.
    *
    * @param steps the states, the initial one first; empty for a violated assumption
    * @param loopStart for a temporal property: the index of the state that follows the last one

@@ -9,14 +9,14 @@ import java.util.Map;
 /**
  * Describes a spec and its configuration, as loaded by TLC. Immutable.
  *
- * @param constants the CONSTANTS, sorted by name, and the values of the run's {@linkplain TlcRun#sets sets} by their
- *     text; those without a finite value, such as operators and {@code Nat}, are left out
+ * @param constants the CONSTANTS, sorted by name, and the run's {@linkplain TlcRun#sets sets}, keyed by source text.
+ *     Omits anything without a finite value, such as operators and {@code Nat}
  * @param variables sorted by name
  * @param actions the actions of the next-state relation, in spec order
  * @param properties the names of the checked properties, invariants first
  * @param constraints the names under CONSTRAINT
- * @param symmetry the permutations of the configuration's SYMMETRY, each from value to value, without the identity
- * @param lacksStates whether TLC merges distinct states, because the configuration has a SYMMETRY or a VIEW
+ * @param symmetry the permutations of the configuration's SYMMETRY, excluding the identity
+ * @param lacksStates whether a SYMMETRY or a VIEW makes TLC merge distinct states
  */
 public record SpecInfo(
     Map<String, Value> constants, List<String> variables, List<ActionInfo> actions, List<String> properties,

@@ -41,21 +41,20 @@ public interface StateHandle {
   }
 
   /**
-   * Returns one map for each combination of values that the action's existential quantifiers can choose, such as
-   * {@code m} in {@code Ready /\ \E m \in inbox : ...}. Each map also has the step's parameters. The result is never
-   * empty.
+   * Returns the possible values of the action's existentially quantified variables, such as {@code m} in {@code Ready
+   * /\ \E m \in inbox : ...}. Each map holds one combination, plus the step's parameters. The result is never empty.
    *
-   * @param to the state that the choices must lead to; empty for all choices, whether or not the guards hold
+   * @param to the required next state; if empty, all combinations are returned and guards are ignored
    */
   default List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     return List.of(step.params());
   }
 
   /**
-   * Returns, for each guard of a step from {@link #offered}, whether it is the only guard that disables the step in
-   * this state. Guards are keyed by text and location. A guard that cannot be evaluated is assumed to hold.
+   * Evaluates the guards of a step from {@link #offered} in this state. A guard maps to true if it alone disables the
+   * step. Guards are keyed by text and location. A guard that cannot be evaluated is assumed to hold.
    *
-   * @param isWanted selects the guards that the caller is interested in, which are evaluated first
+   * @param isWanted selects the guards of interest, which are evaluated first
    */
   default Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
     return Map.of();

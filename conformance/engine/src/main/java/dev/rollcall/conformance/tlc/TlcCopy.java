@@ -68,12 +68,12 @@ final class TlcCopy implements AutoCloseable {
     return Arrays.stream(names.split(" ")).map(name -> prefix + "." + name);
   }
 
-  /** Returns a copy of TLC that is never shared or reused, for a run whose states are still used after it ends. */
+  /** Returns a copy of TLC that is never shared or reused. Use it if states must outlive their run. */
   static TlcCopy exclusive(List<Path> libraries) {
     return new TlcCopy(libraries, false);
   }
 
-  /** Borrows a loaded copy of TLC. Closing it returns it to the pool and invalidates all TLC objects of the run. */
+  /** Borrows a loaded copy of TLC. Closing the copy returns it to the pool and invalidates the run's TLC objects. */
   static TlcCopy borrow(List<Path> libraries) {
     if (!libraries.isEmpty() || !IsolatedLoader.isBundled()) {
       return exclusive(libraries);
@@ -83,8 +83,8 @@ final class TlcCopy implements AutoCloseable {
   }
 
   /**
-   * Starts the first thread of a run, whose thread group will contain all others. Must be called by the thread that
-   * acquired this copy of TLC, so that {@link #close} sees the new thread even before it is scheduled.
+   * Starts the first thread of a run. All later threads join its thread group. Call this on the thread that acquired
+   * this copy of TLC, so that {@link #close} sees the new thread even before it is scheduled.
    */
   void launch(Thread first) {
     threads = first.getThreadGroup();
@@ -128,7 +128,7 @@ final class TlcCopy implements AutoCloseable {
     }
   }
 
-  /** Returns whether a TLC class loaded since the last call has static state that is not reset between runs. */
+  /** Checks the TLC classes loaded since the last call. Returns true if one has static state that is never reset. */
   private boolean hasUnknownState() {
     return loader.takeDefined().stream().anyMatch(type -> !STATEFUL.contains(type.getName()) && !type.isEnum()
         && Arrays.stream(type.getDeclaredFields()).anyMatch(TlcCopy::isState));

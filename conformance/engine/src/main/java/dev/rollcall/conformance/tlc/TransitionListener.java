@@ -14,9 +14,9 @@ public interface TransitionListener {
   void onInitial(StateHandle state);
 
   /**
-   * Called with all transitions from a state; an action without one is disabled. Workers call this concurrently, but
-   * only after the transition that discovered the state was reported. Self-loops are included, except for the
-   * stuttering of {@code [Next]_vars}. A state at which TLC aborts the run is not reported.
+   * Receives all transitions from a state. An action without a transition is disabled. Workers call this concurrently,
+   * but the transition that discovered a state is always reported first. Self-loops are included, except for the
+   * stuttering of {@code [Next]_vars}. If TLC aborts the run at a state, that state is not reported.
    */
   void onExpanded(StateHandle state, List<Transition> steps);
 }

@@ -40,7 +40,7 @@ public final class UnpatchedTlc {
             + (run.workers() == 1 ? ", depth " + stats.depth() : "");
     Path scratch = Files.createTempDirectory("rollcall-unpatched");
     try {
-      // Limit the time, because unpatched TLC might not terminate on a model on which patched TLC does.
+      // Set a time limit, because unpatched TLC might run forever even though patched TLC finished.
       String found = check(run, scratch, 300 + 20 * (long) stats.seconds());
       return found.equals(expected) || (!patched.passed() && found.startsWith(expected)) ? Optional.empty()
           : Optional

@@ -18,7 +18,7 @@ public record ItfLimits(int depth, int textLength, int integerDigits, int tokens
   /** Limits that admit any realistic model-checker state, yet fit easily in a default heap. */
   public static final ItfLimits DEFAULT = new ItfLimits(300, 100_000, 1_000, 1_000_000, 16_000_000);
 
-  /** Returns these limits with some replaced, by name. Throws IllegalArgumentException for a bad name or value. */
+  /** Returns a copy with the named limits changed. Throws IllegalArgumentException for a bad name or value. */
   public ItfLimits with(Map<String, Integer> changed) {
     List<String> names = List.of("depth", "textLength", "integerDigits", "tokensPerState", "charsPerState");
     if (!names.containsAll(changed.keySet()) || changed.values().stream().anyMatch(limit -> limit < 1)

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Selects the state fields that identify a step, and those to ignore, when reading a trace. Immutable. Steps that Quint
- * records with {@code --mbt} are recognized by default.
+ * Tells the trace reader which state fields identify a step, and which to ignore. Immutable. By default, the reader
+ * recognizes the steps that Quint records with {@code --mbt}.
  *
- * @param action the field that names the action; empty for the producing tool's standard location
+ * @param action the field that names the action; empty to use the default of the tool that wrote the trace
  * @param params the field that holds the action's parameters; empty if the action's field holds them
- * @param ignored fields that are skipped
+ * @param ignored the fields to skip
  */
 public record ItfOptions(String action, String params, Set<String> ignored) {
 

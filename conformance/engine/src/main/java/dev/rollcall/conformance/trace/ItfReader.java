@@ -91,7 +91,7 @@ public final class ItfReader implements TraceStream {
       return header;
     }
 
-    /** Reads up to the states or to the end of the trace; returns whether it stopped inside the array of states. */
+    /** Reads header fields. Returns true on reaching the array of states, or false at the end of the trace. */
     boolean read() throws IOException {
       while (in.next() != JsonToken.END_OBJECT) {
         String key = in.text();
@@ -139,7 +139,7 @@ public final class ItfReader implements TraceStream {
       return new LinkedHashSet<>(in.names("a name as a string"));
     }
 
-    /** Returns whether {@code #meta} or {@code vars} is still missing, and so may follow the states. */
+    /** Returns whether {@code #meta} or {@code vars} is still missing. Either may appear after the states. */
     boolean isIncomplete() {
       return meta.isEmpty() || vars == null;
     }

@@ -175,12 +175,12 @@ final class ItfStates {
     return steps;
   }
 
-  /** Recognizes the state fields that describe the preceding step rather than spec variables. Immutable. */
+  /** Distinguishes step metadata from spec variables among a state's fields. Immutable. */
   private static final class StepFields {
-    /** The prefix of Quint's step metadata, which no spec variable has. */
+    /** The prefix of Quint's step metadata fields. No spec variable starts with it. */
     private static final String QUINT = "mbt::";
     /**
-     * The step metadata of older Quint versions, which declare both fields or neither. If a trace declares only one, it
+     * The two step metadata fields of older Quint versions. Quint always declares them together, so either name alone
      * is an ordinary spec variable.
      */
     private static final String OLD_ACTION = "action_taken";

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A trace that can be opened several times: to replay it, and again to report on it. Implementations
- * are safe for use by several threads, each with a stream of its own.
+ * A trace that can be opened repeatedly, for example for a replay and then for a report. Implementations are
+ * thread-safe, but each thread needs its own stream.
  */
 public interface TraceSource {
 
@@ -16,7 +16,7 @@ public interface TraceSource {
    * Opens the trace at its first state.
    *
    * @throws IOException if the trace cannot be read, for example because its file is missing
-   * @throws TraceFormatException if it is malformed up to its first state
+   * @throws TraceFormatException if the header or the first state is malformed
    */
   TraceStream open() throws IOException;
 

@@ -211,8 +211,8 @@ public sealed interface Value extends Comparable<Value> {
   }
 
   /**
-   * Returns the arguments and results of a function; sequences and records are functions of positions and of names.
-   * Empty for any other value.
+   * Returns a function's entries. A sequence is keyed by position, and a record by field name. Any other value gives an
+   * empty map.
    */
   default SortedMap<Value, Value> asFunction() {
     if (this instanceof Fun function) {
@@ -232,7 +232,7 @@ public sealed interface Value extends Comparable<Value> {
     return this instanceof Set set ? set.elements : asFunction().values();
   }
 
-  /** Like {@code toString}, but quotes strings other than plain names, so that different values read differently. */
+  /** Like {@code toString}, but unambiguous: a string is quoted unless it is a plain name. */
   default String literal() {
     // Do not quote twice: the prover already quotes a string that is spelled like a model value.
     return text(string -> string.matches("(\"?)(?!(TRUE|FALSE|-?\\d+)\\1$)[\\w.-]+\\1") ? string

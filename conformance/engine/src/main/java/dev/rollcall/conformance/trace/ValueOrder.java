@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The total order over values, and the hashes that agree with it. Sequences and records are functions in TLA+, so the
- * three kinds form one class here, ordered by their sorted entries.
+ * Defines a total order over values, and hash codes consistent with that order. As in TLA+, sequences and records count
+ * as functions. Functions are compared by their sorted entries.
  */
 final class ValueOrder {
   private ValueOrder() {}

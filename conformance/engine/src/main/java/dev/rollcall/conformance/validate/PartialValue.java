@@ -15,10 +15,7 @@ final class PartialValue {
 
   private PartialValue() {}
 
-  /**
-   * Returns whether {@code part} equals {@code whole}, or is a function with a subset of its entries, compared
-   * recursively.
-   */
+  /** Returns whether {@code part} matches {@code whole}. Its functions may omit entries, at any nesting depth. */
   static boolean isPart(Value part, Value whole) {
     if (part.equals(whole)) {
       return true;
@@ -54,12 +51,12 @@ final class PartialValue {
     return areNumerals(value) || value.parts().stream().anyMatch(PartialValue::hasNumerals);
   }
 
-  /** Returns whether all keys of a record are integers in canonical form, so that conversion cannot merge two. */
+  /** Returns whether all keys of a record are canonical integers. Keys like "1" and "01" would collide as numbers. */
   private static boolean areNumerals(Value of) {
     return of instanceof Value.Rec rec && rec.fields().keySet().stream().allMatch(NUMERAL.asMatchPredicate());
   }
 
-  /** Returns {@code whole} overwritten with the entries of {@code part}, which may add keys but removes none. */
+  /** Returns {@code whole} overwritten with the entries of {@code part}. Keys may be added, but are not removed. */
   static Value merged(Value part, Value whole) {
     SortedMap<Value, Value> all = new TreeMap<>(whole.asFunction());
     SortedMap<Value, Value> shown = part.asFunction();
@@ -72,7 +69,7 @@ final class PartialValue {
     return like(whole, all);
   }
 
-  /** Builds a function from the entries, as a record or sequence if the other value is one and the keys allow it. */
+  /** Builds a function from the entries. Keeps the other value's kind (record or sequence) if the keys allow it. */
   private static Value like(Value other, SortedMap<Value, Value> all) {
     if (other instanceof Value.Rec) {
       Map<String, Value> fields = new HashMap<>();

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The first event of a log that no behaviour of the spec matches, and how it differs from the most similar step of the
- * spec. Immutable.
+ * Explains why a log was rejected. Compares the first unmatched event with the most similar step of the spec.
+ * Immutable.
  *
  * @param recent the preceding events, oldest first
- * @param guards the false conjuncts of the event's action, in the searched state where the fewest are false
- * @param effects if no conjunct is false, the variables that differ between the spec and the log after the step
- * @param mismatch why no action of the spec matches the event; empty if one does
+ * @param guards the false conjuncts of the event's action, in the state that came closest to enabling it
+ * @param effects the variables that differ between spec and log after the step; empty if a conjunct is false
+ * @param mismatch why no action of the spec matches the event; empty if an action matches
  */
 public record Rejection(
     TraceState event, List<TraceState> recent, List<FalseConjunct> guards, List<VariableDifference> effects,
@@ -65,7 +65,7 @@ public record Rejection(
     return out.toString();
   }
 
-  /** Formats the latest events with one column per value of their first parameter, usually the acting process. */
+  /** Formats the latest events in columns, grouped by their first parameter (usually the acting process). */
   private List<String> lanes() {
     List<TraceState> shown = new ArrayList<>(recent);
     shown.add(event);

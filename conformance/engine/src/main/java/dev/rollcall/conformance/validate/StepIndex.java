@@ -23,7 +23,7 @@ final class StepIndex {
   private final Evaluator spec;
   private final Set<String> unlogged;
 
-  /** The spec's steps from which the lookup maps below were built. */
+  /** The spec steps indexed by the maps below. */
   private List<ActionLabel> actions = List.of();
   private final Map<String, List<ActionLabel>> byName = new HashMap<>();
   private final Map<Map<String, Value>, List<ActionLabel>> byParams = new HashMap<>();
@@ -36,8 +36,8 @@ final class StepIndex {
   }
 
   /**
-   * Returns the spec's steps with the event's action and parameter values. Ignores logged parameters that a step lacks,
-   * because they may name variables that are quantified inside the action.
+   * Returns the spec steps that match the event's action and parameters. Ignores extra logged parameters, because they
+   * may name quantified variables inside the action.
    */
   List<ActionLabel> named(TraceState event, StateHandle state) {
     read(state);
@@ -52,7 +52,10 @@ final class StepIndex {
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
   }
 
-  /** Returns whether the event has a parameter that its action neither declares nor existentially quantifies. */
+  /**
+   * Returns whether the event has an unknown parameter. Valid names are the action's declared parameters and its
+   * existentially quantified variables.
+   */
   boolean hasUnknownParameter(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> namesakes = byName.getOrDefault(event.action(), List.of());
@@ -60,7 +63,7 @@ final class StepIndex {
         .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
   }
 
-  /** Returns whether a transition agrees with the values that the event logs for variables quantified in its action. */
+  /** Returns whether the action's quantified variables can take their logged values in this transition. */
   boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))
         .stream().anyMatch(all -> has(all, event.params()));
@@ -70,7 +73,7 @@ final class StepIndex {
     return ofSpec.entrySet().containsAll(keyed(logged, ofSpec).entrySet());
   }
 
-  /** Applies {@link PartialValue#withIntegerKeys} to each logged value, and records the names of those it changes. */
+  /** Applies {@link PartialValue#withIntegerKeys} to each logged value, and records which values changed. */
   Map<String, Value> keyed(Map<String, Value> logged, Map<String, Value> ofSpec) {
     Map<String, Value> read = new HashMap<>(logged);
     read.replaceAll((name, value) -> PartialValue.withIntegerKeys(value, ofSpec.getOrDefault(name, value)));
@@ -89,8 +92,8 @@ final class StepIndex {
   }
 
   /**
-   * Returns the steps that the log may omit and in which every parameter contains one of the given values. An empty set
-   * of values matches any parameter.
+   * Returns the unlogged steps related to the given values. A step is related if each of its parameters contains one of
+   * the values. An empty set matches all unlogged steps.
    */
   List<ActionLabel> related(Set<Value> names, StateHandle state) {
     read(state);

@@ -21,7 +21,7 @@ public record Validation(long events, Map<String, Long> unlogged, Optional<Rejec
     given = Collections.unmodifiableMap(new TreeMap<>(given));
   }
 
-  /** Creates the result for a log in which no pseudo-event assigns variables directly. */
+  /** Creates the result for a log without direct variable assignments. */
   public Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection) {
     this(events, unlogged, rejection, Map.of());
   }

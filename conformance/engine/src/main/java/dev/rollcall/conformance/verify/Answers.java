@@ -116,7 +116,7 @@ final class Answers {
     return lines;
   }
 
-  /** Describes the guard that the implementation lacks, or else the mismatch, and names the Java class to edit. */
+  /** Describes the implementation's missing guard or other mismatch, and names the Java class to edit. */
   private List<String> divergence(Trace trace, int room) {
     Map<String, String> notes = trace.header().notes();
     String tried = notes.getOrDefault("tried", "");
@@ -141,8 +141,8 @@ final class Answers {
   }
 
   /**
-   * Describes how the results differ from the baseline: the recorded state and transition counts, summed over the
-   * changed models, and the checked-in witness traces.
+   * Describes how the results differ from the baseline. Compares the total state and transition counts of the changed
+   * models, and lists the changed witness traces.
    */
   List<String> behaviour(List<Problem> outdated, JobFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
@@ -168,8 +168,8 @@ final class Answers {
       lines.addAll(wrapped("Models: " + joinFirst(models)));
       lines.add(counts("states", states));
       lines.add(counts("transitions", transitions));
-      // Sort by relative change in transition count. Edited actions change most; the others only follow the state
-      // count.
+      // Sort by relative change in transition count, so that edited actions come first. The counts of other actions
+      // merely scale with the number of states.
       List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
           .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
               (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))

@@ -24,8 +24,8 @@ public final class CodeMutants {
   private CodeMutants() {}
 
   /**
-   * Tests the mutants in the models that a quick run uses for mutation testing, smallest first, until all mutants are
-   * killed.
+   * Tests the mutants in one model after another, smallest first, until all mutants are killed. Uses the same models as
+   * the mutation tests of a quick run.
    *
    * @param traces traces to replay on the mutants first; the unmutated code must pass them
    * @throws BadSpecException if the spec does not parse

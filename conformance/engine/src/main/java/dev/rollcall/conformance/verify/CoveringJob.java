@@ -25,14 +25,11 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Exports the traces of a model for replay on additional store backends: a suite that covers every transition or,
- * because those backends are slow, a sample of that suite. Stateless.
+ * Exports a model's traces for replay on additional store backends. The full suite covers every transition. Those
+ * backends are slow, so a run may export only a sample. Stateless.
  */
 final class CoveringJob {
-  /**
-   * The default number of sampled traces. More are added if needed to cover every action, and every reason for which
-   * the implementation refuses a step.
-   */
+  /** The default number of sampled traces. The sample grows until it covers every action and refusal reason. */
   private static final int SAMPLE = 50;
 
   private final VerifyOptions options;
@@ -74,10 +71,7 @@ final class CoveringJob {
         List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
-  /**
-   * Returns a seeded random sample of the suite's traces. Like the whole suite, it covers each action and each reason
-   * for which the implementation refuses a step.
-   */
+  /** Returns a seeded random sample of traces that covers the same actions and refusal reasons as the whole suite. */
   private List<Walk> sample(
       CoveringTraces traces, CoveringSuite suite, TraceHeader header, SystemUnderTest.Factory factory) {
     List<Walk> drawn = new ArrayList<>(suite.walks());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Combines, over all models of a system, how well exploration tested each action's store writes. Immutable. */
+/** The test coverage of each action's store writes, merged over all explored models of a system. Immutable. */
 final class EffectFindings {
   private final String system;
   private final EffectCoverage coverage;
@@ -29,8 +29,8 @@ final class EffectFindings {
   }
 
   /**
-   * Returns a problem for each missed coverage goal and each surviving mutant, and for each goal or mutant that was
-   * declared impossible but was reached or killed.
+   * Reports missed coverage goals and surviving mutants. Also reports wrong exemptions: an "unreachable" goal that was
+   * reached, or an "unkillable" mutant that was killed.
    */
   List<String> missing() {
     List<String> problems = new ArrayList<>();
@@ -57,7 +57,7 @@ final class EffectFindings {
     return problems;
   }
 
-  /** Returns the results of the mutants that drop or add a store write, except survivors declared unkillable. */
+  /** Returns the results of the mutants that drop or add a store write. Omits those that survived as expected. */
   List<Verdict.MutantRow> mutants() {
     List<Verdict.MutantRow> rows = new ArrayList<>();
     String check = Check.TRANSITION.title();

@@ -28,7 +28,7 @@ public record Implementation(
    */
   public record Mutant(Variant variant, boolean replayable) {
     /**
-     * @param name the name in reports; by convention that of the spec mutant with the same fault, if there is one
+     * @param name the name in reports; by convention, a spec mutant with the same fault has the same name
      * @param factory starts the mutant
      * @param actions the actions that the mutation affects
      * @param checks the checks that may kill the mutant

@@ -86,7 +86,7 @@ record JobFindings(
   record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeCached() {
-      // Do not cache the proof if TLC's cross-check of it timed out: the check may get further under less load.
+      // Do not cache the proof if the TLC cross-check timed out. TLC may get further on a less busy machine.
       return problems.isEmpty() && notRun.isEmpty() && !row.crossCheck().result().equals("timed_out");
     }
   }
@@ -99,7 +99,7 @@ record JobFindings(
     }
   }
 
-  /** Returns a copy with only the model-checking and exploration results of one system under test. */
+  /** Returns a copy whose model-checking and exploration results are limited to one system under test. */
   JobFindings of(String system) {
     return new JobFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
@@ -130,7 +130,7 @@ record JobFindings(
     return coverage;
   }
 
-  /** Returns, for each implementation mutant, the checks that killed it and the first step at which each did. */
+  /** Returns the first step that killed each implementation mutant, by mutant and check. */
   Map<String, Map<Check, String>> kills() {
     Map<String, Map<Check, String>> all = new TreeMap<>();
     explorations.forEach(explored -> explored.kills().forEach((mutant, checks) -> {

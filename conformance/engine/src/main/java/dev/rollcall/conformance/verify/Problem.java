@@ -19,11 +19,11 @@ record Problem(Kind kind, String subject, String text, String trace) {
     VIOLATED,
     UNPROVED,
     DIVERGED,
-    /** A mutant of the spec survives, a scenario that must be reachable is not, or an action never fires. */
+    /** A spec mutant survives, a required scenario is unreachable, or an action never fires. */
     WEAK_SPEC,
     /** A mutant of the implementation survives, or some of its code is never exercised. */
     UNTESTED,
-    /** A generated file differs from what the run has found. */
+    /** A generated file does not match this run's results. */
     OUTDATED;
 
     Problem of(String subject, String text) {

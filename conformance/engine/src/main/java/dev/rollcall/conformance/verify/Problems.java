@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects the problems of a run, and decides when a fail-fast run knows their root cause and can stop. An outdated
- * generated file never stops the run. After a failed proof, the run continues until TLC has searched for a
- * counterexample. If the code diverges from an edited spec, the run continues until the first proof ends, since the
- * spec may be at fault. Thread-safe.
+ * Collects the problems of a run, and stops a fail-fast run once the root cause is found. An outdated generated file
+ * never stops the run. After a failed proof, the run continues until TLC has searched for a counterexample. If the code
+ * diverges from an edited spec, the spec may be at fault, so the run waits for the first proof. Thread-safe.
  */
 final class Problems {
   private final boolean failFast;
@@ -69,8 +68,8 @@ final class Problems {
   }
 
   /**
-   * Returns the problems, likely causes first. If TLC found a violation, omits the problems that suggest exempting a
-   * property from its proof.
+   * Returns the problems, with likely root causes first. If TLC found a violation, omits any suggestion to leave a
+   * property unproved.
    */
   synchronized List<Problem> all() {
     return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && hasAnyUpTo(Kind.VIOLATED)))

@@ -96,8 +96,8 @@ final class ProofJob {
             VerificationJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
-    // Unless the manifest lists which properties may stay unproved, any property may fall back to model checking
-    // without failing the proof.
+    // By default, an unproved property may fall back to model checking without failing the proof. The manifest can
+    // restrict this fallback to a list of properties.
     List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
     for (Gap gap : gaps) {
       GapReport.write(entry, gap, options.counterexamplesDir(), command);

@@ -118,8 +118,7 @@ public final class RunPage {
    * The Java class that implements an action of the spec.
    *
    * @param type the class name
-   * @param refusals maps each guard, by the name that its mutants use, to the reason with which the class refuses a
-   *     step if the guard is false
+   * @param refusals the refusal reason that the class gives when a guard is false, keyed by the guard's mutant name
    */
   public record ActionCode(String action, String type, Map<String, String> refusals) {}
 
@@ -128,7 +127,7 @@ public final class RunPage {
         .map(action -> Map.of("code", action, "definitions", text.of(action.action()))).toList());
   }
 
-  /** Sets the properties that the page shows first, in this order. It omits those that the run did not check. */
+  /** Sets the properties to show at the top of the page, in order. The page omits unchecked properties. */
   public void addGuarantees(List<Guarantee> guarantees) {
     page.put("guarantees", guarantees);
   }
@@ -138,7 +137,7 @@ public final class RunPage {
   }
 
   private void addGraphs(Path outDir) throws IOException {
-    // Besides the small models, draw the state graph of the first witness trace's model, which is usually small too.
+    // Draw the state graphs of the small models. Include the model of the first witness, which is usually small.
     Stream<Manifest.Configured> small = Stream.concat(manifest.witnesses().stream().limit(1),
         manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
     ResultCache cache = new ResultCache(outDir.resolve("kept"));
@@ -263,7 +262,7 @@ public final class RunPage {
     }
   }
 
-  /** Returns the first spec guard that a trace in the report violates, with its source location; empty if none. */
+  /** Returns the first violated spec guard in the report, with its source location, or an empty string. */
   public String brokenGuard() {
     return brokenGuard;
   }
@@ -303,7 +302,7 @@ public final class RunPage {
       return definitions.stream().filter(d -> d.name().equals(name)).map(Definition::excerpt).toList();
     }
 
-    /** Returns the actions that use a definition, directly or transitively, or the definition if it is an action. */
+    /** Returns the actions that use a definition, directly or transitively. Given an action, returns that action. */
     Set<String> actionsWith(String name, Collection<String> actions) {
       Set<String> found = new TreeSet<>();
       Set<String> seen = new TreeSet<>(Set.of(name));

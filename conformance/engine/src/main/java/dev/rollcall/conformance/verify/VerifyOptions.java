@@ -25,7 +25,7 @@ public record VerifyOptions(
     Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command,
     boolean failFast, boolean fresh, boolean everyTransition) {
 
-  /** Creates options under which every transition, not just a sample, is replayed on additional store backends. */
+  /** Creates options that replay every transition on additional store backends, instead of a sample. */
   public VerifyOptions(
       Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command, boolean failFast,
       boolean fresh) {

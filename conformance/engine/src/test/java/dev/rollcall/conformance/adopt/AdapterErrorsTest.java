@@ -304,7 +304,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void a_parameter_whose_name_the_compiler_dropped_is_rejected() throws ReflectiveOperationException, IOException {
+  void an_adapter_is_rejected_if_a_parameter_name_is_missing_from_its_class_file() throws ReflectiveOperationException, IOException {
     Object nameless = withoutNames(Nameless.class).getConstructor().newInstance();
     assertHasErrors(nameless, "Nameless.take(String): parameter 1 has no name, as the class is compiled without"
         + " -parameters; put @SpecParam(\"name\") before it, or compile with -parameters");

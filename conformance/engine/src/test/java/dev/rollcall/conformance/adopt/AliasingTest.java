@@ -87,7 +87,7 @@ class AliasingTest {
   }
 
   @Test
-  void a_copy_method_is_rejected_if_it_turns_a_stored_unmodifiable_argument_into_a_modifiable_one() {
+  void a_copy_method_is_rejected_if_it_makes_an_unmodifiable_collection_modifiable() {
     ExplorableSystem system = start(Allocator::new);
     system.snapshot();
     Value resources = Value.setOf(Value.of("x"));

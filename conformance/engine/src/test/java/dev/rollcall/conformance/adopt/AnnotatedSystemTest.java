@@ -167,7 +167,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void the_adapter_lists_every_argument_combination_of_each_action_that_is_not_an_environment_action() {
+  void the_adapter_lists_all_argument_combinations_for_all_actions_except_those_of_the_environment() {
     assertThat(machine.instances()).extracting(ActionInstance::step).containsExactly(
         "Fail(c = a, n = 1)", "Fail(c = a, n = 2)", "Fail(c = b, n = 1)", "Fail(c = b, n = 2)", "Go", "Maybe(n = 1)",
         "Maybe(n = 2)", "Open(yes = FALSE)", "Open(yes = TRUE)", "Plain", "Shut(mode = OPEN)", "Shut(mode = SHUT)",
@@ -274,7 +274,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void the_error_for_a_null_in_a_set_of_parameter_values_names_the_field_that_holds_the_set() {
+  void a_null_in_a_parameter_domain_is_reported_with_the_name_of_the_domain_field() {
     class Holey extends Machine {
       @SpecDomain
       final List<String> names = Arrays.asList("a", null);
@@ -345,7 +345,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void each_started_system_gets_its_own_object_under_test_and_all_these_objects_must_have_the_same_class() {
+  void each_system_gets_its_own_object_under_test_and_the_supplier_must_always_return_the_same_class() {
     ExplorableSystem other = start(Machine::new);
     perform("Go");
     assertThat(other.project()).containsEntry("steps", Value.of(0));

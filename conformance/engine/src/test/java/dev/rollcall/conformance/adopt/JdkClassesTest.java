@@ -72,7 +72,6 @@ class JdkClassesTest {
     return inspector.snapshot("it", new Object[] {object});
   }
 
-  /** Returns a test case that compares a new object with a mutated one. */
   private static <T> Arguments changing(Supplier<T> made, Consumer<T> change) {
     return arguments(made.get().getClass().getSimpleName(), made, (Supplier<?>) () -> {
       T changed = made.get();
@@ -81,7 +80,6 @@ class JdkClassesTest {
     });
   }
 
-  /** Returns a test case that compares a new object with a different one. */
   private static Arguments constant(Supplier<?> made, Object other) {
     return arguments(made.get().getClass().getSimpleName(), made, (Supplier<?>) () -> other);
   }

@@ -76,7 +76,7 @@ class NestedStateTest {
   }
 
   @Test
-  void the_hidden_state_check_ignores_only_those_fields_of_a_nested_object_that_are_annotated_may_differ() {
+  void the_hidden_state_check_ignores_exempt_fields_of_a_nested_object_but_compares_its_other_fields() {
     assertThat(hidden(new Counted(true, 1))).isEqualTo(hidden(new Counted(true, 2)))
         .isNotEqualTo(hidden(new Counted(false, 1)));
     assertThat(inspector.snapshot("state", new Counted(true, 1)))
@@ -84,20 +84,20 @@ class NestedStateTest {
   }
 
   @Test
-  void a_may_differ_annotation_on_a_class_exempts_fields_from_comparison_only_within_its_instances() {
+  void a_field_exemption_on_a_class_applies_only_inside_instances_of_that_class() {
     assertThat(hidden(new Declaring(true, 1, new Count(1)))).isEqualTo(hidden(new Declaring(true, 2, new Count(2))))
         .isNotEqualTo(hidden(new Declaring(false, 1, new Count(1))));
     assertThat(hidden(new Count(1))).isNotEqualTo(hidden(new Count(2)));
   }
 
   @Test
-  void a_may_differ_annotation_on_a_nested_class_is_rejected_if_it_names_an_unknown_field() {
+  void an_annotation_on_a_nested_class_is_rejected_if_it_exempts_an_unknown_field_from_comparison() {
     assertThatThrownBy(() -> hidden(new Misnaming(1))).isInstanceOf(BadAdapterException.class)
         .hasMessageContainingAll("flops", "[flips]");
   }
 
   @Test
-  void the_hidden_state_check_ignores_a_field_annotated_may_differ_even_inside_an_immutable_object() {
+  void the_hidden_state_check_ignores_an_exempt_field_even_inside_an_immutable_object() {
     ExplorableSystem system = AnnotatedSystem.of((Supplier<?>) Lamps::new).start(
         TraceHeader.of("Lamp", "Lamp", "test", List.of("on")), new TraceState(0, TraceState.INIT, Map.of(), Map.of()));
     Object off = system.hiddenState();

@@ -102,7 +102,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void plain_values_are_compared_by_their_own_equals() {
+  void simple_values_such_as_strings_and_numbers_are_compared_with_their_equals_method() {
     for (Supplier<Object> value : List.<Supplier<Object>>of(() -> "a", () -> 1, () -> 1.5, () -> 'c', () -> true,
         () -> Level.HIGH, () -> Value.of("a"), () -> new UUID(1, 2), () -> Instant.EPOCH, () -> String.class)) {
       assertSame(new Holder(value.get()), new Holder(value.get()));
@@ -216,7 +216,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void an_unreadable_object_in_a_field_annotated_may_differ_is_compared_only_by_its_class() throws NoSuchFieldException {
+  void an_unreadable_object_in_an_exempt_field_is_compared_only_by_its_class() throws NoSuchFieldException {
     ObjectInspector lenient = new ObjectInspector(Set.of(Holder.class.getDeclaredField("held")), Set.of(), null);
     Thread thread = new Thread();
     Object seen = lenient.snapshot("it", new Holder(new Pair(thread, 1)));

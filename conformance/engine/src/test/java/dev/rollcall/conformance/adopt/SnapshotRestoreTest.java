@@ -123,7 +123,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
-  void the_adapter_proxy_delegates_object_methods_to_the_object_under_test() {
+  void the_adapter_proxy_forwards_the_methods_of_java_lang_object_to_the_object_under_test() {
     class Reversed extends Log {
       @Override
       boolean add() {
@@ -339,7 +339,7 @@ class SnapshotRestoreTest {
     void add() {
       mutex.lock();
       Stamp stamp = new Stamp(stamps.size());
-      // Makes the Stamp cache its hash code, as a hash map would. A copied Stamp then differs in that field.
+      // Make the Stamp cache its hash code, as inserting it into a hash map would. A copy lacks the cached value.
       stamp.hashCode();
       stamps.add(stamp);
       mutex.unlock();
@@ -417,7 +417,7 @@ class SnapshotRestoreTest {
   interface LenientSpec extends LogSpec {}
 
   @Test
-  void a_field_annotated_may_differ_is_saved_and_restored_but_excluded_from_the_hidden_state_check() {
+  void a_field_is_still_saved_and_restored_if_it_is_exempt_from_the_hidden_state_check() {
     Log log = new Log();
     log.reader = new Thread();
     ExplorableSystem.Factory factory = AnnotatedSystem.of(LenientSpec.class, () -> log);

@@ -121,7 +121,7 @@ class TypeConversionTest {
   }
 
   @Test
-  void null_and_an_empty_optional_convert_to_the_declared_none_value() {
+  void null_and_an_empty_optional_convert_to_the_tla_value_that_is_declared_for_missing_values() {
     assertThat(value("string", null)).isEqualTo(NONE);
     assertThat(value("optional", Optional.empty())).isEqualTo(NONE);
     assertThat(value("optional", null)).isEqualTo(NONE);

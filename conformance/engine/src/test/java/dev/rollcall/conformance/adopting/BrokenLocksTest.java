@@ -63,7 +63,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_can_be_stolen_fails_the_check_that_disabled_steps_are_refused() throws IOException {
+  void a_lock_that_can_be_stolen_is_reported_for_performing_a_disabled_step() throws IOException {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);

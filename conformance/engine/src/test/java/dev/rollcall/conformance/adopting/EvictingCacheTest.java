@@ -110,7 +110,7 @@ class EvictingCacheTest {
   }
 
   @Test
-  void a_cache_with_a_fixed_eviction_order_fails_if_it_must_produce_every_outcome_that_the_spec_allows() {
+  void a_cache_with_a_fixed_eviction_order_fails_when_the_check_requires_every_allowed_outcome() {
     assertThatThrownBy(() -> of(EvictingCache::new).withEverySuccessor().check()).isInstanceOf(AssertionError.class)
         .hasMessageContaining("the class never did what the spec allows: Put(k = ");
   }

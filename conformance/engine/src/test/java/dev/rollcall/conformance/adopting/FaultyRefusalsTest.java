@@ -76,7 +76,7 @@ class FaultyRefusalsTest {
     }
   }
 
-  /** A faulty queue: a refused item is kept in a field that snapshots omit, and shows up in the spec variable. */
+  /** A faulty queue that keeps a refused item. The item appears in the spec variable, but not in snapshots. */
   static class Leaking {
     @SpecState
     List<Integer> items = List.of();

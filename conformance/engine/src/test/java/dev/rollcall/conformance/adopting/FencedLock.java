@@ -3,7 +3,7 @@ package dev.rollcall.conformance.adopting;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A lock that expires and gives each holder a higher token; the class under verification. */
+/** The class under test: an expiring lock that gives each new holder a higher fencing token. */
 class FencedLock {
   private String holder;
   private long token;

@@ -73,7 +73,7 @@ class FifoTest {
     List<Integer> held();
   }
 
-  /** An adapter that omits the spec's item 8 from the arguments of put, so the guard would go untested for 8. */
+  /** An adapter that never calls put(8), although the spec does. The guard would go untested for that value. */
   interface NarrowFifo extends FifoSpec {
     @Override
     @SpecAction(refusal = "it is full")

@@ -178,7 +178,7 @@ class MeterTest {
     Conformance.of(SPEC, CFG, MeterSpec.class, Thorough::new).without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP).check();
   }
 
-  /** An adapter whose action method receives the value that the spec expects the counter to have after the step. */
+  /** An adapter whose action method receives the counter's expected next value as a hint. */
   @SpecState(copy = "copy")
   interface HintedMeterSpec {
     @SpecAction(value = "Count", refusal = "it is full")
@@ -192,7 +192,7 @@ class MeterTest {
   }
 
   @Test
-  void the_desired_next_value_of_a_variable_is_also_passed_to_steps_with_injected_store_failures() {
+  void a_step_still_receives_the_expected_next_value_as_a_hint_when_a_store_failure_is_injected() {
     class Hinted extends Meter {
       @SuppressWarnings("unused") // Called by reflection through the adapter interface.
       boolean countTo(Integer next) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the engine tries argument values that a guard in Next always rejects, even if the adapter does not list
- * those values.
+ * Checks that the engine also tries arguments that the adapter does not list. Here, a guard in Next always rejects
+ * those arguments.
  */
 class OfferedStepsTest {
   @TempDir

@@ -130,7 +130,7 @@ class OfficeTest {
   }
 
   @Test
-  void a_class_that_lets_the_engine_steer_its_choices_reaches_every_next_state_that_the_spec_allows() {
+  void a_class_reaches_every_allowed_next_state_if_the_engine_can_steer_its_choices() {
     Exploration found =
         Conformance.of(SPEC, CFG, SteeredOffice.class, Office::new).withEverySuccessor().check();
     assertThat(found.choices().counts().values()).allSatisfy(

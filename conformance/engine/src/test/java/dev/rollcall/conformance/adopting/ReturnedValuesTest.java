@@ -88,7 +88,7 @@ class ReturnedValuesTest {
   }
 
   @Test
-  void an_adapter_is_rejected_if_it_maps_a_return_value_to_neither_a_parameter_nor_a_variable() {
+  void an_adapter_is_rejected_if_it_maps_a_return_value_to_an_unknown_parameter_or_variable() {
     assertThatThrownBy(() -> tickets(Misspelt.class, 0).check()).isInstanceOf(UnreplayableTraceException.class)
         .hasMessageContaining("returns u, which is neither");
   }

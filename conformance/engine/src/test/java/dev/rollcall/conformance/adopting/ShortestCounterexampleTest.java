@@ -51,8 +51,8 @@ class ShortestCounterexampleTest {
     }
 
     /**
-     * Advances the position. The deliberate bug: a turn by 1 is ignored at one configured position, or at every fourth
-     * position after a configured number of turns.
+     * Advances the position, but with a deliberate bug that ignores some turns by 1. The bug occurs at one configured
+     * position, or at every fourth position after a configured number of turns.
      */
     private void turn(int by) {
       int steps = WORN.merge(this, 1, Integer::sum);
@@ -113,8 +113,8 @@ class ShortestCounterexampleTest {
 
   @Test
   void the_counterexample_is_shortest_even_if_the_bug_depends_on_the_path_taken_to_a_state() throws IOException {
-    // The bug can occur from step 6 on, at positions 3, 7, 11 and so on. Exploration reaches these in 2, 4 and 6 steps,
-    // so it first hits the bug at step 7.
+    // The bug needs at least 6 steps, and occurs at positions 3, 7, 11 and so on. Exploration reaches those positions
+    // after 2, 4 and 6 steps, so it first hits the bug at step 7, from position 11.
     assertShortest(Explorer.run(model(), AnnotatedSystem.of(Replayed.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
         Check.TRANSITION, 6);
   }
@@ -177,9 +177,9 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void the_counterexample_is_shortest_even_if_the_class_reaches_states_in_another_order_than_tlc() throws IOException {
-    // TLC first reaches rung 7 by Climb, but the class reaches it only by Leap. The shortest path to the bug leads
-    // through rung 7, and is therefore explored last.
+  void the_shortest_counterexample_is_found_even_if_the_class_and_tlc_reach_states_in_different_orders() throws IOException {
+    // TLC first reaches rung 7 by the action Climb, but the class gets there only by Leap. Rung 7 is therefore explored
+    // last, although it is on the shortest path to the bug.
     Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",
         "VARIABLE rung", "Init == rung = 0", "Climb == rung < 5 /\\ rung' \\in IF rung = 0 THEN {1, 7} ELSE {rung + 1}",
         "Leap == rung \\in {0, 7} /\\ rung' = IF rung = 0 THEN 7 ELSE 4", "Next == Climb \\/ Leap", "===="));

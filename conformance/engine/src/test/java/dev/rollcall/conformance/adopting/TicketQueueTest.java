@@ -22,7 +22,7 @@ class TicketQueueTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/TicketQueue.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/TicketQueue.cfg");
 
-  /** The class under verification: a full queue drops its oldest ticket. */
+  /** The class under test: a queue that drops its oldest ticket when it is full. */
   static class TicketQueue {
     final Deque<Integer> items = new ArrayDeque<>();
     private final Map<String, Integer> tickets = new HashMap<>();

@@ -108,7 +108,7 @@ class UnobservedTest {
   @SpecState(copy = "copy")
   interface Copied extends Replayed {}
 
-  /** An adapter whose Peek action returns no door, so only attempts to open a door reveal where the prize is. */
+  /** An adapter whose Peek action does not reveal the prize. Only an attempt to open a door does. */
   @Unobserved("prize")
   interface Blind {
     @SpecAction
@@ -180,12 +180,12 @@ class UnobservedTest {
   }
 
   @Test
-  void a_state_that_the_class_may_be_in_is_still_tracked_if_it_violates_the_state_constraint() throws IOException {
+  void a_possible_spec_state_is_still_tracked_if_it_violates_the_state_constraint() throws IOException {
     assertThat(game(Copied.class, Fault.NONE, "CONSTRAINT NotRight").check().passed()).isTrue();
   }
 
   @Test
-  void a_class_diverges_if_it_refuses_two_steps_and_no_state_that_it_may_be_in_disables_both() {
+  void a_class_diverges_if_it_refuses_two_steps_although_the_spec_must_enable_one_of_them() {
     assertThatThrownBy(() -> game(Blind.class, Fault.OPENS_NEITHER).check()).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 2, Open(d = right)", "the implementation refuses it",
             "In state 1 the implementation refused Open(d = left), which ruled out 1 of 2 possible states");
@@ -202,7 +202,7 @@ class UnobservedTest {
   }
 
   @Test
-  void a_class_diverges_if_it_performs_a_step_that_is_disabled_in_every_state_that_it_may_be_in() {
+  void a_class_diverges_if_it_performs_a_step_that_is_disabled_in_every_possible_current_state() {
     assertDiverges(Fault.OPENS_UNHIDDEN, "in state 0, trying Open(", "did what the spec forbids");
   }
 
@@ -223,7 +223,7 @@ class UnobservedTest {
         .hasMessageContaining("but changes its");
   }
 
-  /** A correct game that ignores the door that the engine requests for the prize, and varies its own choice. */
+  /** A correct game that ignores the engine's hint about where to hide the prize. Its own choice of door varies. */
   static class Unsteerable extends Game {
     private static final AtomicInteger LOTS = new AtomicInteger();
 

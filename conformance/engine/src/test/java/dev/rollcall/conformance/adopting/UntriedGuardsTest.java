@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a passing result lists each guard that was never the only reason for refusing a step. */
+/**
+ * Checks that a passing result lists the untested guards. A guard counts as tested once it is the only false guard of a
+ * refused step.
+ */
 class UntriedGuardsTest {
   @TempDir
   Path directory;

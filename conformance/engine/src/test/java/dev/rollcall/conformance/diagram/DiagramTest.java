@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Tests diagrams of a trace in which two processes each have a private counter and share a third. */
+/** Tests trace diagrams. The sample trace has two processes, a private counter for each, and a shared counter. */
 class DiagramTest {
   private static final Value A = Value.of("a");
   private static final Value B = Value.of("b **");
@@ -65,7 +65,7 @@ class DiagramTest {
   }
 
   @Test
-  void a_sequence_diagram_draws_the_note_for_a_step_that_involves_three_processes_across_all_lifelines() {
+  void a_sequence_diagram_note_spans_all_lifelines_if_its_step_involves_three_processes() {
     List<Value> three = List.of(Value.of("a"), Value.of("b"), Value.of("c"));
     Value counters =
         Value.funOf(Map.of(three.get(0), Value.of(0), three.get(1), Value.of(0), three.get(2), Value.of(0)));

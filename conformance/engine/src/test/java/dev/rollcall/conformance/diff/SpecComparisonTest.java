@@ -40,7 +40,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void removing_a_guard_from_the_spec_is_reported_as_a_newly_allowed_step_that_the_implementation_refuses() throws IOException {
+  void if_a_guard_is_removed_from_the_spec_then_the_report_shows_the_new_step_and_the_resulting_divergence() throws IOException {
     after.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     SpecDiff diff = compare();
     Path trace = temp.resolve("out/Acquire-after.itf.json");
@@ -112,7 +112,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void rewriting_a_tlc_configuration_to_extend_another_counts_as_a_change_only_if_its_constants_differ() throws IOException {
+  void a_tlc_configuration_that_now_extends_a_base_counts_as_changed_only_if_its_constants_differ() throws IOException {
     Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
     Files.createDirectory(after.file("configs"));
     after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base");
@@ -192,7 +192,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void an_action_outside_the_next_state_relation_is_reported_as_never_firing_but_a_property_is_not() throws IOException {
+  void the_report_of_actions_that_never_fire_includes_unused_actions_but_not_properties() throws IOException {
     after.replacing("Door.tla", "Next == ", kick("TRUE") + "Forgotten == holder' = {} /\\ UNCHANGED uses\n"
         + "Grows == uses' # uses\nLive == []<><<Grows>>_vars\nNext == (\\E c \\in {} : Kick(c)) \\/ ")
         .replacing("Door.tla", "SomeoneComesOut == ", "SomeoneComesOut == TRUE /\\ ");

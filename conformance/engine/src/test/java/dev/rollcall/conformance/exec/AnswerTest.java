@@ -51,7 +51,7 @@ class AnswerTest {
   }
 
   @Test
-  void a_randomly_corrupted_response_is_either_rejected_or_parsed_to_a_value_that_survives_serialization() {
+  void a_randomly_corrupted_response_is_either_rejected_or_survives_a_serialization_round_trip() {
     int rejected = 0;
     int runs = 5_000;
     for (int seed = 0; seed < runs; seed++) {

@@ -76,7 +76,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_follows_requested_choices_reaches_every_state_and_is_not_sent_the_terminating_action(boolean hides)
+  void a_child_process_reaches_every_state_if_it_obeys_requested_choices_and_pluscal_termination_is_skipped(boolean hides)
       throws IOException {
     Exploration found = explore(AT_THE_END, hides, GUARDS, "k");
 
@@ -106,7 +106,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_missing_guard_is_detected_even_if_the_child_refuses_all_requests_that_specify_no_choice(boolean hides) throws IOException {
+  void a_missing_guard_is_detected_even_if_the_child_requires_a_nondeterministic_choice_in_each_request(boolean hides) throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $k -ne 0 -a $k -ne 2 ]", "k").divergence().orElseThrow();
 
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
@@ -122,7 +122,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void nondeterministic_choices_are_left_out_of_requests_if_the_child_process_crashes_on_all_of_them(boolean hides) throws IOException {
+  void requests_omit_a_nondeterministic_choice_if_the_child_process_crashes_on_each_of_its_values(boolean hides) throws IOException {
     TlcRun run = run(AT_THE_END);
     try (ChildProcess child = child(run, hides, "[ $k -eq 0 ] || exit 1; [ $n -lt 4 ]", "3")) {
       Exploration found = Explorer.run(run, child, ExploreOptions.ALL);
@@ -140,7 +140,6 @@ class ChildChoicesTest {
         .isInstanceOf(ChildProcessException.class).hasMessageContaining("{\"#bigint\":\"" + k + "\"}");
   }
 
-  /** Returns a model in which Add is enabled with the first value, and always disabled with the second. */
   private TlcRun offering(String enabled, String disabled) throws IOException {
     TlcRun run = run(AT_THE_END);
     Files.writeString(directory.resolve("Sum.tla"), """
@@ -156,7 +155,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_argument_is_not_sent_to_the_child_if_no_enabled_step_has_an_argument_of_that_type(boolean hides) throws IOException {
+  void an_argument_is_not_sent_to_the_child_process_if_its_type_occurs_only_in_disabled_steps(boolean hides) throws IOException {
     TlcRun run = offering("1", "\"none\"");
     try (ChildProcess child = child(run, hides, "[ $k -eq 1 ] || exit 1", "0")) {
       assertThat(Explorer.run(run, child, ExploreOptions.ALL).passed()).isTrue();

@@ -90,7 +90,7 @@ class ChildProcessTest {
     assertThat(found.passed()).isTrue();
     assertThat(found.performed()).isEqualTo(2);
     assertThat(found.coverage().refusals().total()).isEqualTo(1);
-    // The final walk without snapshots may start a second process, because exploration may still hold the first.
+    // Exploration may still hold one child process when the final walk through the state graph starts a second.
     assertThat(log()).containsOnly("started").hasSizeLessThanOrEqualTo(2);
   }
 
@@ -101,7 +101,7 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_missing_guard_is_detected_unless_the_child_declares_that_the_environment_takes_the_action() throws IOException {
+  void a_missing_guard_is_detected_unless_the_child_process_declares_the_action_as_an_environment_action() throws IOException {
     assertThat(explore(UP, "", "true").divergence().orElseThrow().trace().steps()).isEqualTo(2);
     assertThat(explore(UP, "\"environment\":[\"Up\"]", "true").passed()).isTrue();
   }
@@ -113,7 +113,7 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_value_that_the_child_returns_is_checked_against_a_spec_variable_that_it_does_not_expose() throws IOException {
+  void a_return_value_from_the_child_process_is_checked_against_an_unobserved_spec_variable() throws IOException {
     String spec = "VARIABLES n, r\nInit == n = 0 /\\ r = 0\nUp == n < 2 /\\ n' = n + 1 /\\ r' = n'\nNext == Up";
     String child = COUNTER.formatted("\"unobserved\":[\"r\"]", GUARD)
         .replace("echo '{}'; else", "echo '{\"returned\":{\"r\":'RESULT'}}'; else");

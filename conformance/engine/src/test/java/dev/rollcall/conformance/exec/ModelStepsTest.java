@@ -47,7 +47,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void the_cap_on_extra_argument_combinations_is_reported_and_drops_no_step_of_the_spec() throws IOException {
+  void extra_argument_combinations_are_capped_with_a_notice_but_all_spec_steps_are_kept() throws IOException {
     ModelSteps steps = steps("\\E i \\in 1..40 : B(i, i)");
 
     assertThat(steps.asked()).hasSize(1040).containsAll(steps.instances());
@@ -56,7 +56,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void arguments_that_a_set_intersection_or_difference_removes_from_a_quantifier_domain_are_still_tried() throws IOException {
+  void an_argument_is_still_tried_if_a_set_operation_excludes_it_from_the_quantifier_domain() throws IOException {
     assertThat(asked(steps("\\E u \\in on \\cap {\"a\"} : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in {\"a\"} \\cap on : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in on \\ {\"b\"} : A(u)"))).contains("A(x = b)");
@@ -99,7 +99,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void steps_with_an_argument_type_that_no_enabled_step_has_are_skipped_and_reported_as_not_checked() throws IOException {
+  void a_step_is_skipped_and_reported_if_its_argument_type_occurs_only_in_disabled_steps() throws IOException {
     ModelSteps steps = steps("\\E u \\in Users \\cup {None} : u = \"a\" /\\ A(u)");
 
     assertThat(asked(steps)).containsExactly("A(x = a)", "A(x = b)");
@@ -107,7 +107,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void a_step_is_tried_even_if_no_step_with_its_argument_type_is_enabled_in_the_initial_state() throws IOException {
+  void an_argument_type_is_tried_even_if_its_steps_are_enabled_only_after_the_initial_state() throws IOException {
     assertThat(asked(steps("A(1) \\/ (holder # None /\\ A(None))"))).containsExactly("A(x = 1)", "A(x = None)");
   }
 }

@@ -37,7 +37,7 @@ public final class Door implements ClosedSystem {
   private int releases;
   /** Whether a step's commit outcome is currently unresolved. */
   private boolean inDoubt;
-  /** Snapshots omit this counter, so only a walk that never restores one can expose {@link Flaw#WEARS_OUT}. */
+  /** Snapshots omit this counter, so {@link Flaw#WEARS_OUT} appears only in a run that never restores a snapshot. */
   private int entriesSinceRestore;
 
   private Door(Set<Flaw> flaws) {

@@ -11,7 +11,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rollcall.conformance.replay.DivergenceReport;
 
-/** Checks the dependencies between the packages of exploration, so that the comparison can be reviewed on its own. */
+/** Enforces the explorer's package dependencies, so that the code that checks steps can be reviewed in isolation. */
 @AnalyzeClasses(packages = "dev.rollcall.conformance.explore", importOptions = ImportOption.DoNotIncludeTests.class)
 class ExploreArchitectureTest {
   @ArchTest

@@ -61,11 +61,11 @@ class ExplorerTest {
     // Four steps are tried in each of 21 states. The spec enables 24 of these attempts; the rest are refused.
     assertThat(found.coverage().refusals().total()).isEqualTo(4 * 21 - 24);
     assertThat(found.coverage().refusals().counts().get("Acquire")).containsOnlyKeys("OCCUPIED", "TOO_OFTEN");
-    // Each of the 24 transitions gets an unknown commit outcome three times: it is resolved immediately, after the
-    // other client tries Acquire, and after the other client tries Release.
+    // Each of the 24 transitions runs three times with an unknown commit outcome. The outcome is resolved (1) at once,
+    // (2) after the other client tries Acquire, and (3) after it tries Release.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_COMMITTED)).isEqualTo(24 + 2 * 24);
-    // If the commit was not applied, only enabled steps of the other client are interleaved. They exist only in the
-    // four states in which both clients can take Acquire.
+    // If the commit was not applied, only the other client's enabled steps are interleaved. Both clients have an
+    // enabled step (Acquire) in just four states.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_NOT_COMMITTED)).isEqualTo(24 + 2 * 4);
     assertThat(found.faults().total(StoreFault.Kind.UNAVAILABLE)).isEqualTo(2 * 24);
     assertThat(found.faults().counts()).containsOnlyKeys("Acquire", "Release");
@@ -123,7 +123,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_divergence_report_names_the_injected_store_failure_or_shows_the_path_dependent_internal_state() {
+  void a_divergence_report_shows_the_injected_store_failure_or_the_internal_states_that_differ() {
     assertThat(report(divergence(Flaw.TORN)))
         .contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
@@ -133,7 +133,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_report_names_the_step_that_ran_before_an_unknown_outcome_was_resolved() {
+  void a_report_names_the_step_that_was_interleaved_while_a_commit_outcome_was_unknown() {
     assertThat(report(divergence(Flaw.OVERWRITES)))
         .contains("in state 1, trying Release(c = ", "and Acquire(c = ", "ran before the outcome was resolved");
     assertThat(report(divergence(Flaw.RESTLESS_IN_DOUBT))).contains("serial execution: 0", "resolved late: 1");
@@ -157,7 +157,7 @@ class ExplorerTest {
   }
 
   @Test
-  void exploration_with_two_threads_counts_the_same_steps_refusals_and_faults_as_with_one() {
+  void exploration_yields_the_same_counts_with_two_threads_as_with_one() {
     Exploration one = explore(ExploreOptions.ALL);
     Exploration two = Explorer.run(run().withWorkers(2), Door.factory(), ExploreOptions.ALL);
     assertThat(two.coverage().counts()).isEqualTo(one.coverage().counts());

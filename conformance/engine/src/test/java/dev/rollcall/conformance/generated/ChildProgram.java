@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a {@link Program} as a child process. Like a database snapshot, its snapshot holds only committed values. Each
- * reset reads from a file which program to run, so that one JVM can run all faulty programs of a model.
+ * Runs a {@link Program} as a child process. Its snapshots hold only committed values, as a database's would. On each
+ * reset, the process reads the program's id from a file, so one JVM can run all faulty programs of a model.
  */
 final class ChildProgram {
   private ChildProgram() {}

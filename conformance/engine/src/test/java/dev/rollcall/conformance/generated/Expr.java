@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * An expression, both as TLA+ for the engine and as a Java function for the oracle. The two share only {@link Value}.
+ * An expression in two forms: TLA+ text for the engine, and a Java function for the test oracle. The two forms share no
+ * code except {@link Value}.
  *
  * @param meaning evaluates the expression, given the values of constants, variables and bound names
  */

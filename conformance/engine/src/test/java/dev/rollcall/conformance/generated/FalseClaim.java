@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * False properties that the prover must not prove: the reference interpreter finds a violation for some constants that
- * satisfy the assumptions. Each fails only in a few cases, so an unsound translation to Z3 that omits states, steps or
- * constant values would prove it.
+ * False properties that test the prover's soundness. For each, the reference interpreter finds a violation under valid
+ * constants. The violations are rare, so the prover would miss them if its translation to Z3 omitted states, steps or
+ * constant values.
  *
  * @param formulas the properties by name
  * @param checks the configuration lines that list the properties and their supporting invariants
@@ -26,7 +26,7 @@ record FalseClaim(Map<String, String> formulas, String checks) {
   enum Fault {
     /** False claims that an action is never taken. They are action properties, so proving them needs no induction. */
     NEVER_TAKEN,
-    /** Type invariants that falsely claim that an optional variable is never None. */
+    /** False type invariants: each claims that an optional variable is never None. */
     ALWAYS_A_NODE, ALWAYS_A_SET,
     /** An invariant that holds with the configured constants, but not with one more node. */
     MORE_NODES,
@@ -45,8 +45,8 @@ record FalseClaim(Map<String, String> formulas, String checks) {
   }
 
   /**
-   * Claims falsely that two actions are never taken; {@link RandomModel#of} ensures that every action is. Claims about
-   * more actions would slow the test.
+   * Claims that two of the actions are never taken. This is false, because {@link RandomModel#of} ensures that every
+   * action is taken. More than two claims would slow the test.
    */
   private static FalseClaim neverTaken(Model model) {
     Map<String, String> formulas = new TreeMap<>();

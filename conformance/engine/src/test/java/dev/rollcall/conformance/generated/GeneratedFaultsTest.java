@@ -45,8 +45,8 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A mutation test of the engine. With every way of checking (a route), a correct implementation of a generated
- * specification must pass, and one with a single fault must fail. {@code -Dspecs=200} tries more specifications, and
+ * A mutation test of the engine on generated specifications. Every verification method (a route) must accept a correct
+ * implementation, and reject one with a single fault. {@code -Dspecs=200} tries more specifications, and
  * {@code -Dseed=N -Dspecs=1} repeats one.
  */
 class GeneratedFaultsTest {
@@ -59,7 +59,7 @@ class GeneratedFaultsTest {
   @TempDir
   Path directory;
 
-  /** The number of cases that got the expected verdict, by checking method and injected fault. */
+  /** Counts the correct verdicts for each pair of verification method and injected fault. */
   private final Map<String, Integer> exercised = new TreeMap<>();
   private final List<AssertionError> failures = new ArrayList<>();
   /** For failure messages: the current generated specification, and the command that reruns the test on it. */
@@ -108,7 +108,7 @@ class GeneratedFaultsTest {
     assertAll(failures.stream().map(failure -> () -> {
       throw failure;
     }));
-    // Skip this coverage check for a few specs from a custom seed, which may not exercise every kind of fault.
+    // A short run with a custom seed may miss some kinds of fault, so it skips this coverage check.
     if (specs >= (SEED == 1 ? quick : MANY_SPECS)) {
       assertThat(exercised.keySet()).as("routes and faults that were exercised").containsAll(required.toList());
     }
@@ -215,8 +215,8 @@ class GeneratedFaultsTest {
             expect("proof", fault, property.name() + " == " + claim.formulas().get(property.name()),
                 () -> isProved ? Optional.empty() : Optional.of(property.reason()));
           } else if (fault == FalseClaim.Fault.NEVER_TAKEN) {
-            // TypeOK must be proved. Otherwise even an unsound prover would prove nothing, and the test would be
-            // vacuous.
+            // Require a proof of TypeOK. Without it, even an unsound prover proves nothing, and the test passes
+            // vacuously.
             expect("proof", Program.Fault.NONE, "TypeOK",
                 () -> isProved ? Optional.empty() : Optional.of(proof.text()));
           }

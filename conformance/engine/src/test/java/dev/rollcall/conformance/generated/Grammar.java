@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Generates random guards and effects from the names in scope. Each is defined in every type-correct state. */
+/** Generates random guards and effects from the names in scope. They can be evaluated in any type-correct state. */
 final class Grammar {
   private static final Expr MAX = name("Max");
 
@@ -29,7 +29,7 @@ final class Grammar {
   private final List<Expr> messages = new ArrayList<>();
   private int bound;
 
-  /** A variable's next value, with the guards that keep the variable type-correct and the state space finite. */
+  /** A variable's next value and its guards. The guards ensure type correctness and a finite state space. */
   record Update(Expr value, List<Expr> guards) {
     Update(Expr value, Expr... guards) {
       this(value, List.of(guards));
@@ -75,7 +75,7 @@ final class Grammar {
         () -> guard(depth - 1).and(guard(depth - 1)).not(), () -> quantified(NODES, nodes, p -> guard(depth - 1)));
   }
 
-  /** Returns a guard that reads no state variable, so that any step it disables is disabled in every state. */
+  /** Returns a guard that depends only on parameters and constants, so its result is the same in every state. */
   Expr parameterGuard() {
     return either(() -> node().op(one("\\in", "\\notin"), name("Admins")), () -> node().op(one("=", "#"), node()),
         () -> model.constants().containsKey("Zone") ? name("Zone").at(node()).op("=", literal(random.nextInt(2)))

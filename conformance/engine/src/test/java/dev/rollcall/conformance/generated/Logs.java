@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Writes logs of a model that omit parameters, variables and entries of functions, and decides which are valid. */
+/**
+ * Generates partial logs of a model, and decides which are valid. The logs omit some parameters, variables and function
+ * entries.
+ */
 final class Logs {
   private static final int LENGTH = 10;
   private static final int ATTEMPTS = 40;
@@ -24,8 +27,8 @@ final class Logs {
   enum Fault {
     NONE, WRONG_EVENT, WRONG_STATE, MISSING_EVENT,
     /**
-     * A {@code Given} log event states the value of only one entry of a function variable, and the step logged after it
-     * is disabled.
+     * The log contains a disabled step after a partial state: a {@code Given} event that specifies only one entry of a
+     * function variable.
      */
     DISABLED_AFTER_PARTIAL_GIVEN
   }

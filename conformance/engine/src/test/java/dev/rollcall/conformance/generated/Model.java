@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A generated specification with its constants: its text for the engine, and its interpreter, which is the oracle. It
- * has one initial state, and a step has at most one successor.
+ * A generated specification with its constants. It provides TLA+ text for the engine, and an interpreter as the test
+ * oracle. It has one initial state, and a step has at most one successor.
  *
  * @param seed the seed from which {@link RandomModel#candidate} regenerates the model
  * @param quoted whether node names are strings rather than model values
@@ -111,7 +111,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
         .map(action -> action.apply(state, scope));
   }
 
-  /** Returns all steps, enabled or not: each action with all arguments that it ranges over in any of these states. */
+  /** Returns all steps, enabled or not. Each parameter takes every value that its domain has in any of these states. */
   List<Step> steps(List<Map<String, Value>> states) {
     List<Step> steps = new ArrayList<>();
     for (Action action : actions) {

@@ -22,13 +22,13 @@ final class Program {
 
   enum Fault {
     NONE, DROPPED_GUARD, DROPPED_GUARD_OF_NEXT, WEAKENED_GUARD, EXTRA_GUARD, WRONG_EFFECT, MISSING_EFFECT,
-    /** A guard is missing, and the only effect is to accept arguments that the specification rejects in every state. */
+    /** A guard is missing. This affects only arguments that the specification rejects in every state. */
     DROPPED_GUARD_OF_PARAMETERS,
     /** A refused step still applies one of the action's effects. */
     MISSING_ROLLBACK,
     /**
-     * Refusing a step toggles a hidden flag that suppresses the effects of later steps. Each state has an even number
-     * of such steps, so trying them all hides the bug.
+     * Each refusal toggles a hidden flag, which suppresses the effects of later steps. Every state has an even number
+     * of such refusals, so they cancel out if all are tried.
      */
     CANCELLING_REFUSALS
   }
@@ -46,7 +46,7 @@ final class Program {
   private final String variable;
   private final Action faulty;
 
-  /** Creates a program whose injected fault may not change its behaviour; {@link #withObservable} ensures it does. */
+  /** Creates a program with an injected fault. The fault might be harmless; {@link #withObservable} rules that out. */
   Program(Model model, Fault fault, long seed) {
     this.model = model;
     this.fault = fault;
@@ -76,7 +76,7 @@ final class Program {
     faulty = new Action(action.name(), action.parameters(), guards, effects);
   }
 
-  /** Returns a program in which a fault of this kind causes behaviour that differs from the model, if one is found. */
+  /** Searches for a program that has this kind of fault and visibly diverges from the model. */
   static Optional<Program> withObservable(Fault fault, Model model) {
     List<Map<String, Value>> states = model.states();
     List<Step> steps = model.steps(states);
@@ -127,7 +127,7 @@ final class Program {
         isFaulty && fault == Fault.CANCELLING_REFUSALS ? new State(state.variables, !state.toggled) : state);
   }
 
-  /** Returns an id made of the injected fault and the seed, from which {@link ChildProgram} recreates this program. */
+  /** Returns the injected fault and the seed as an id. {@link ChildProgram} recreates this program from the id. */
   String id() {
     return fault + " " + seed;
   }

@@ -49,7 +49,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void a_generated_tlc_configuration_equals_a_cfg_file_with_the_same_entries_in_another_layout() throws IOException {
+  void a_generated_tlc_configuration_equals_a_cfg_file_that_differs_only_in_layout() throws IOException {
     DoorSpec earlier = DoorSpec.in(Files.createDirectory(temp.resolve("earlier")))
         .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
     Configurations plain = Configurations.in(earlier.directory());

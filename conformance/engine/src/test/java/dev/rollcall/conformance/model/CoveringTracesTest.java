@@ -104,7 +104,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void an_option_lists_the_enabled_steps_of_a_state_only_where_it_first_occurs_in_the_traces() throws IOException {
+  void traces_can_list_enabled_steps_only_at_the_first_occurrence_of_each_state() throws IOException {
     List<Map<String, Value>> listed = new ArrayList<>();
     Set<Map<String, Value>> met = new HashSet<>();
     for (List<TraceState> states : read(
@@ -118,7 +118,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void generating_traces_that_cover_every_transition_rejects_a_model_with_symmetry() {
+  void the_generator_of_covering_traces_rejects_a_model_with_symmetry() {
     Path specs = Path.of("src/test/resources/tlc");
     assertThatThrownBy(() -> new CoveringTraces().explore(TlcRun.of(specs, "Lock", specs.resolve("LockSymmetric.cfg"))))
         .isInstanceOf(IllegalArgumentException.class)

@@ -45,7 +45,7 @@ class ManifestTest {
   }
 
   @Test
-  void selecting_a_model_set_also_selects_the_manifest_entries_of_smaller_sets_but_not_of_larger_ones() {
+  void a_model_set_includes_the_manifest_entries_of_smaller_sets_but_not_of_larger_ones() {
     door.replacing("models.json", "\"set\": \"quick\", \"violates\": \"Mutual",
         "\"set\": \"standard\", \"violates\": \"Mutual")
         .replacing("models.json", "\"set\": \"quick\", \"count\"", "\"set\": \"full\", \"count\"");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ModelExplorationTest {
-  /** Creates Door implementations, of which only the second is faulty. The exploration without TLC uses that one. */
+  /** Creates Door instances. Only the second one is faulty, so the fault appears only in the run without TLC. */
   private static final class BrokenOnce implements ExplorableSystem.Factory {
     private final Door.Flaw flaw;
     private final ExplorableSystem.Factory right = Door.factory();
@@ -69,7 +69,7 @@ class ModelExplorationTest {
   }
 
   @Test
-  void a_state_graph_digest_mismatch_is_reported_even_if_a_stepwise_comparison_with_tlc_then_passes() throws IOException {
+  void exploration_reports_differing_state_graph_digests_even_if_every_step_then_matches_tlc() throws IOException {
     ModelExploration explored = explore(new BrokenOnce(Door.Flaw.TOO_STRICT));
     assertThat(explored.exploration().divergence()).isEmpty();
     assertThat(explored.contradiction()).contains("a different state graph");
@@ -77,7 +77,7 @@ class ModelExplorationTest {
   }
 
   @Test
-  void exploration_tolerates_steps_that_the_spec_forbids_if_only_enabled_steps_are_checked() throws IOException {
+  void exploration_misses_an_absent_guard_if_it_checks_only_enabled_steps() throws IOException {
     assertThat(explore(Door.factory(Door.Flaw.NO_LIMIT), Set.of(Check.TRANSITION)).passed()).isTrue();
   }
 

@@ -48,7 +48,7 @@ class PinsTest {
   }
 
   @Test
-  void expected_results_are_recorded_in_a_separate_file_and_match_until_the_base_configuration_changes() throws IOException {
+  void expected_results_go_to_a_separate_file_and_become_outdated_when_the_base_configuration_changes() throws IOException {
     String manifest = Files.readString(door.file("models.json"));
     assertThat(Pins.write(door.directory(), check())).isEqualTo(door.file(Pins.FILE));
     assertThat(door.file("models.json")).hasContent(manifest);

@@ -33,7 +33,7 @@ class WitnessesTest {
   }
 
   @Test
-  void the_trace_of_a_witness_that_is_defined_by_an_action_ends_with_a_step_of_that_action() {
+  void if_an_action_defines_a_witness_then_its_trace_ends_with_that_action() {
     Witnesses.Result found = find("SomeoneComesOut", Manifest.Kind.step, 3);
     assertThat(found.passed()).isTrue();
     assertThat(found.trace().orElseThrow().states()).extracting(TraceState::step)
@@ -53,7 +53,7 @@ class WitnessesTest {
   }
 
   @Test
-  void a_witness_trace_whose_length_differs_from_the_manifest_is_reported_but_still_returned() {
+  void the_witness_search_reports_an_unexpected_trace_length_but_still_returns_the_trace() {
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 5);
     assertThat(found.problems()).containsExactly("reached in 4 states, the manifest says 5");
     assertThat(found.trace()).isPresent();
@@ -82,7 +82,7 @@ class WitnessesTest {
   }
 
   @Test
-  void a_stored_witness_trace_is_reused_while_valid_and_otherwise_searched_again() {
+  void a_stored_witness_trace_is_reused_while_valid_and_otherwise_replaced_by_a_new_search() {
     Witnesses.Result searched = find("EachWasInside", Manifest.Kind.state, 4);
     Witnesses witnesses = new Witnesses(door.directory(), temp.resolve("work"));
     Witnesses.Result followed = witnesses.follow(searched.witness(), searched.trace().orElseThrow());

@@ -46,7 +46,7 @@ class ProofMutantsTest {
   }
 
   @Test
-  void a_proof_that_still_holds_for_a_mutant_is_reported_as_a_failure_unless_the_manifest_explains_why() {
+  void a_mutant_must_break_the_proof_unless_the_manifest_explains_why_the_proof_still_holds() {
     Manifest.Mutant unlisted = mutant("Acquire.limit", "UsesAreLimited", null);
     Manifest.Mutant listed = mutant("Acquire.limit", "UsesAreLimited", "not in this proof");
     assertThat(run(unlisted))
@@ -55,14 +55,14 @@ class ProofMutantsTest {
   }
 
   @Test
-  void a_failure_is_reported_if_the_manifest_expects_a_proof_to_hold_for_a_mutant_but_it_does_not() {
+  void a_failure_is_reported_if_a_mutant_breaks_a_proof_that_the_manifest_expects_to_hold() {
     Manifest.Mutant listed = mutant("Acquire.free", "OneIsInside", "counts");
     assertThat(run(listed)).containsExactly(new Result(listed, false,
         "OneIsInside may not hold after Acquire, though models.json says why it is proved: counts"));
   }
 
   @Test
-  void an_unproved_property_of_a_mutant_is_left_for_tlc_to_check_unless_the_manifest_requires_a_proof() {
+  void an_unproved_property_of_a_mutant_falls_back_to_tlc_unless_the_manifest_requires_a_proof() {
     door.replacing("Door.tla", "UsesAreLimited ==", """
         Nested(S) == []((\\A a, b \\in S : a = b) /\\ \\A c \\in Clients : uses[c] > MaxUses => holder = {})
         NotInductive == Nested(holder)

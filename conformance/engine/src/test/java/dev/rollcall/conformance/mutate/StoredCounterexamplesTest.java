@@ -35,7 +35,7 @@ class StoredCounterexamplesTest {
   }
 
   @Test
-  void replaying_a_stored_counterexample_kills_the_mutant_for_which_it_was_found() throws IOException {
+  void replaying_a_stored_counterexample_kills_its_mutant() throws IOException {
     door.with(FILE, "{\"Gone.guard\": [], \"Acquire.limit\": [\"Release(c = c1)\"]}");
     Outcome.Violated found = (Outcome.Violated) mutants.run(free).result().outcome();
     StoredCounterexamples.read(door.directory())

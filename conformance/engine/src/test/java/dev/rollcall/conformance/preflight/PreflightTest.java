@@ -64,7 +64,7 @@ class PreflightTest {
   }
 
   @Test
-  void the_adapter_annotates_action_names_that_differ_from_their_java_method_names() throws IOException {
+  void the_generated_adapter_annotates_a_method_if_its_name_differs_from_the_action_name() throws IOException {
     Files.write(classes.resolve("Lamp.tla"),
         List.of("---- MODULE Lamp ----", "VARIABLE on", "Press == on' = ~on", "===="));
     Files.write(classes.resolve("Room.tla"), List.of("---- MODULE Room ----", "VARIABLE light",
@@ -154,7 +154,7 @@ class PreflightTest {
   }
 
   @Test
-  void a_closed_spec_sampler_records_no_further_steps() {
+  void the_spec_sampler_records_no_steps_after_it_is_closed() {
     SpecSampler sampler = new SpecSampler();
     Map<String, Value> vars = Map.of("x", Value.of(0));
     ExplorableSystem system = sampler.start(

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operator constants that the configuration overrides with a definition that uses no variable. */
+/** Tests operator constants that the configuration overrides. The overriding definition uses no state variable. */
 class ActionConstantTest {
   @TempDir
   private Path temp;
@@ -32,7 +32,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void the_prover_uses_the_configured_definition_of_an_operator_constant_that_gets_a_primed_argument() throws IOException {
+  void the_prover_uses_the_configured_definition_of_an_operator_constant_if_an_argument_is_primed() throws IOException {
     Proof proof = prove("Put(x, x')", "new = old + 1");
     assertThat(proof.holds()).isTrue();
     assertThat(proof.constants()).isEmpty();
@@ -41,7 +41,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void the_prover_treats_an_operator_constant_as_uninterpreted_if_it_gets_no_primed_argument() throws IOException {
+  void the_prover_treats_an_operator_constant_as_uninterpreted_if_no_argument_is_primed() throws IOException {
     assertThat(prove("\\E n \\in {x - 1, x + 1} : Put(x, n) /\\ x' = n", "new = old + 1").holds()).isFalse();
   }
 }

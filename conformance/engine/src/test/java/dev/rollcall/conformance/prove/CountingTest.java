@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Claims about the sizes of any subsets A, B and C of a set U, and an element x of it. The prover decides them with the
- * laws of finite sets, and TLC by trying all cases for four elements. {@code -Dclaims=100 -Dseed=N} tries more.
+ * Tests cardinality claims about a set U, its subsets A, B and C, and an element x. The prover uses the finite-set
+ * axioms, while TLC tries all cases for four elements. Pass {@code -Dclaims=100 -Dseed=N} to try more claims.
  */
 class CountingTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -53,7 +53,7 @@ class CountingTest {
     return IntStream.range(0, claims.size()).mapToObj(text).collect(joining(separator));
   }
 
-  /** Returns the proved claims. They are stated as initial-state properties, so that none can assume another. */
+  /** Returns the proved claims. Each is an initial-state property, so its proof cannot assume the other claims. */
   private List<String> proved(String universe, List<String> claims) throws IOException {
     Proof proof = Prover.prove(run(universe, claims, """
         VARIABLES a, b, c, e
@@ -139,7 +139,7 @@ class CountingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAMES, NUMBERS})
-  void tlc_confirms_every_random_cardinality_claim_that_is_proved(String universe) throws IOException {
+  void a_random_cardinality_claim_is_proved_only_if_tlc_also_finds_it_true(String universe) throws IOException {
     System.out.println("CountingTest: -Dseed=" + SEED + " -Dclaims=" + CLAIMS);
     Claims random = new Claims(new Random(SEED + universe.length()));
     List<String> claims = Stream.generate(random::next).distinct().limit(CLAIMS).toList();

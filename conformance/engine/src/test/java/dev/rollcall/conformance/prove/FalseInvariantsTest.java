@@ -128,7 +128,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_checks_a_step_whose_cardinality_guard_holds_only_for_sets_larger_than_configured() throws IOException {
+  void the_prover_checks_a_step_that_is_enabled_only_if_a_constant_set_exceeds_its_configured_size() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLE x
@@ -336,7 +336,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_allows_two_sets_of_records_to_be_equal_if_only_one_record_type_has_an_optional_field() throws IOException {
+  void the_prover_allows_two_sets_of_records_to_be_equal_even_if_their_types_differ_in_an_optional_field() throws IOException {
     assertThat(gaps("""
         VARIABLES few, many, bad
         vars == <<few, many, bad>>
@@ -348,7 +348,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_finds_a_violation_that_uses_a_nested_function_whose_inner_domains_differ() throws IOException {
+  void the_prover_finds_a_violation_when_nested_functions_have_different_domains() throws IOException {
     assertThat(gaps("""
         VARIABLE bad
         Type == bad \\in BOOLEAN
@@ -371,7 +371,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_keeps_the_elements_of_a_union_over_a_set_from_which_model_values_were_filtered_out() throws IOException {
+  void the_prover_keeps_all_elements_of_a_union_after_a_filter_removes_model_values_from_its_operand() throws IOException {
     assertThat(gaps("""
         CONSTANT None
         VARIABLE x
@@ -392,7 +392,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void an_invariant_that_a_variable_is_positive_is_not_proved_if_the_variable_can_become_a_model_value() throws IOException {
+  void the_prover_cannot_prove_that_a_variable_is_positive_if_it_can_become_a_model_value() throws IOException {
     assertThat(gaps("""
         CONSTANTS Nodes, None
         VARIABLES x, f

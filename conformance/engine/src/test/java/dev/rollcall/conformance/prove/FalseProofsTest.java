@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The translation interprets a module and its configuration as TLC does, or rejects them. No cross-check runs here. An
- * action named Bad… is enabled and violates the invariant; an action named Good… preserves it.
+ * Tests that the prover either interprets a spec as TLC does, or rejects it. These tests skip the TLC cross-check.
+ * Actions named Bad… are enabled and violate the invariant. Actions named Good… preserve it.
  */
 class FalseProofsTest {
   /** Definitions shared by the test modules: the spec formula, and the invariant that the variable x stays 0. */
@@ -47,8 +47,8 @@ class FalseProofsTest {
   }
 
   /**
-   * Asserts that the prover agrees with TLC that each guard is true: a step with the guard is enabled, and a step with
-   * its negation is not.
+   * Asserts that the prover treats each guard as true, as TLC does. The guard must enable a step, and its negation must
+   * not.
    */
   private void assertTrue(String definitions, String config, String... guards) throws IOException {
     StringBuilder text = new StringBuilder(definitions);
@@ -89,7 +89,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void translated_sets_lose_no_elements_with_nested_bound_variables_or_a_name_that_the_prover_also_uses() throws IOException {
+  void nested_bound_variables_and_name_clashes_do_not_make_the_prover_lose_set_elements() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers
         CONSTANTS Nodes, sample
@@ -135,7 +135,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void the_prover_checks_an_action_that_the_configuration_substitutes_for_a_constant_definition() throws IOException {
+  void the_prover_checks_an_action_that_overrides_a_constant_definition_in_the_configuration() throws IOException {
     assertThat(prove("""
         EXTENDS Integers
         VARIABLE x
@@ -186,7 +186,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void a_let_that_saves_the_old_value_in_an_except_expression_keeps_that_value_inside_a_nested_except() throws IOException {
+  void a_nested_except_expression_does_not_change_an_old_value_saved_in_a_let_definition() throws IOException {
     assertTrue("""
         EXTENDS Integers
         ASSUME Positive == 1 > 0

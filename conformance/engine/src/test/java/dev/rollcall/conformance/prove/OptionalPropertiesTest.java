@@ -109,7 +109,7 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void a_proved_conjunct_is_still_assumed_when_another_on_the_same_source_line_is_left_for_tlc_to_check() throws IOException {
+  void the_prover_still_assumes_a_proved_conjunct_if_another_conjunct_on_its_line_falls_back_to_tlc() throws IOException {
     assertThat(prove("Both PROPERTY Held").properties()).extracting(Property::status)
         .containsExactly(Status.PROVED, Status.LEFT, Status.PROVED);
   }

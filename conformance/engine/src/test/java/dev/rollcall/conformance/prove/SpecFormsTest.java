@@ -78,7 +78,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void a_value_chosen_by_a_step_proves_an_existential_property_only_if_it_is_in_the_quantified_set() throws IOException {
+  void the_prover_accepts_a_witness_for_an_existential_property_only_if_it_is_in_the_quantified_set() throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][\\E i \\in 1 .. 3 : x' = x + i]_x
@@ -143,7 +143,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void types_are_inferred_for_variables_of_an_instance_even_if_the_range_of_one_depends_on_another() throws IOException {
+  void type_inference_handles_an_instantiated_module_in_which_one_variable_bounds_another() throws IOException {
     module("Cursor", """
         VARIABLES items, at
         Set(target, value) == target = value
@@ -162,7 +162,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void the_proof_result_states_the_type_of_a_constant_if_it_was_inferred_from_the_configured_value() throws IOException {
+  void the_proof_result_lists_a_constant_type_that_was_inferred_from_the_configured_value() throws IOException {
     Proof proof = prove("""
         CONSTANT Range
         VARIABLE x

@@ -47,7 +47,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_prover_does_not_assume_that_the_domain_of_a_function_constant_keeps_its_configured_elements() throws IOException {
+  void the_prover_does_not_limit_the_domain_of_a_function_constant_to_its_configured_elements() throws IOException {
     assertThat(proved("""
         CONSTANTS Nodes, Ids, Zone, Rank
         ASSUME DOMAIN Zone = Nodes /\\ DOMAIN Rank = Ids
@@ -88,7 +88,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void action_properties_are_checked_for_a_step_that_assigns_the_same_values_as_the_initial_predicate() throws IOException {
+  void the_prover_checks_action_properties_for_a_step_that_resets_the_variables_to_their_initial_values() throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][x' = 0 \\/ x' = x + 1]_x
@@ -112,7 +112,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_type_that_an_assume_statement_gives_a_constant_overrides_the_type_of_its_configured_value() throws IOException {
+  void an_assume_statement_takes_precedence_over_the_configured_value_in_determining_a_constant_type() throws IOException {
     assertThat(proved("""
         CONSTANTS Drift, Limit, Unset, None
         ASSUME Drift \\in Int /\\ Limit \\in Nat \\cup {None} /\\ Unset \\in Nat \\cup {None}

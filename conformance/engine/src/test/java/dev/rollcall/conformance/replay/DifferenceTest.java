@@ -38,7 +38,7 @@ class DifferenceTest {
   }
 
   @Test
-  void a_key_that_only_one_of_two_compared_functions_has_is_reported_as_absent_in_the_other() {
+  void a_diff_of_two_functions_shows_a_missing_key_as_absent() {
     Value left = Value.funOf(Map.of(Value.of("n1"), ONE));
     Value right = Value.funOf(Map.of(Value.of("n2"), ONE));
     assertThat(Difference.between("v", left, right))

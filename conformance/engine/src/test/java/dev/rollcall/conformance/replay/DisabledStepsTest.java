@@ -39,7 +39,7 @@ class DisabledStepsTest {
 
   @Test
   void replay_passes_if_the_implementation_refuses_every_step_that_the_spec_disables() {
-    // Of the lock's five possible steps, the trace's six states disable 2, 2, 3, 2, 2 and 1, which makes 12 refusals.
+    // The lock has five possible steps. The six states disable 2, 2, 3, 2, 2 and 1 of them, for a total of 12 refusals.
     assertThat(replay(ToyLock.Fault.NONE, handOver())).isEqualTo(new Conforms(5, 12));
     assertThat(coverage.refusals().total()).isEqualTo(12);
     assertThat(coverage.refusals().counts().get("Release"))
@@ -100,7 +100,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void replay_ignores_a_step_that_the_trace_lists_as_enabled_but_the_adapter_does_not_offer() {
+  void replay_ignores_an_enabled_step_that_the_adapter_does_not_offer() {
     Trace trace = handOver();
     List<String> enabled = new ArrayList<>(trace.states().get(0).enabled().orElseThrow());
     enabled.add("LightningStrikes");

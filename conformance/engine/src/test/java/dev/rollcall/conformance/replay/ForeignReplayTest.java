@@ -106,7 +106,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void a_lasso_trace_returns_to_the_start_of_its_loop_with_the_action_recorded_for_that_state() throws IOException {
+  void replay_closes_the_loop_of_a_lasso_trace_with_the_action_recorded_at_the_start_of_the_loop() throws IOException {
     String around = HEAD + on(12, PICKS) + "," + OFF + "], \"loop\": ";
     assertThat(replay(ItfOptions.DEFAULT, around + "1}")).isEqualTo(new Conforms(2));
     assertThat(replay(ItfOptions.DEFAULT, around + "0}")).as("the last state is the first again")

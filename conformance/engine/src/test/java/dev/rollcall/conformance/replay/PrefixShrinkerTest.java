@@ -79,7 +79,7 @@ class PrefixShrinkerTest {
   void shrinking_a_trace_removes_a_loop_that_is_not_needed_to_reproduce_the_failure() {
     Replayer replayer = Switch.replayer(500);
     List<TraceState> states = new ArrayList<>(flicker(40).states());
-    // The switch under test handles the action Toggle like Off, so this step diverges whatever steps precede it.
+    // The switch under test treats Toggle as Off, so this step diverges regardless of the earlier steps.
     states.add(new TraceState(41, "Toggle", Map.of(), Map.of("on", Value.of(true))));
     Trace trace = new Trace(flicker(40).header(), states);
     var diverged = (Diverged) replayer.replay(trace.stream("t"), new ActionCoverage());

@@ -47,7 +47,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void the_set_of_a_quantifier_causes_no_error_behind_a_false_guard_that_follows_a_primed_conjunct() throws IOException {
+  void a_false_guard_protects_an_undefined_quantifier_range_even_after_a_conjunct_with_primed_variables() throws IOException {
     configure("INIT Init", "NEXT Next");
     CheckResult result = check("VARIABLES q, clock",
         "Init == q = <<1, 2>> /\\ clock = 0",
@@ -77,7 +77,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_guard_that_the_configuration_replaces_with_an_action_formula_is_evaluated_as_an_action() throws IOException {
+  void the_configuration_can_override_a_guard_with_an_action_formula() throws IOException {
     configure("INIT Init", "NEXT Next", "CONSTANT Time <- Tick");
     CheckResult result = check("VARIABLES x, y", "Init == x = 0 /\\ y = 0", "Time == TRUE", "Tick == y' = 1 - y",
         "Up == x' = 1", "Down == x' = 0", "Next == Time /\\ (Up \\/ Down)");

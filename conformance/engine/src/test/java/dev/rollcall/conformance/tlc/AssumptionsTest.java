@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that every feature that bypasses TLC's search still reports a false ASSUME. */
+/** Tests that a false ASSUME is also reported by the features that bypass TLC's search. */
 class AssumptionsTest {
   @TempDir
   Path directory;
@@ -46,7 +46,7 @@ class AssumptionsTest {
   }
 
   @Test
-  void a_false_assumption_fails_loading_a_model_for_exploration_of_the_implementation() {
+  void a_model_with_a_false_assumption_cannot_be_loaded_for_exploration() {
     assertThatThrownBy(() -> ClosedModel.read(run, "Small", Set.of())).hasMessageContaining("ASSUME is false");
   }
 
@@ -57,7 +57,7 @@ class AssumptionsTest {
   }
 
   @Test
-  void a_false_assumption_fails_trace_replay_on_an_implementation_that_runs_in_a_child_process() throws IOException {
+  void trace_replay_against_a_child_process_fails_if_an_assumption_is_false() throws IOException {
     TraceSource trace = TraceSource.file(
         Files.writeString(directory.resolve("one.itf.json"), "{\"vars\": [\"n\"], \"states\": [{\"n\": 0}]}"));
     ChildProcess.Options options = ChildProcess.Options.forTraces(trace, header -> Optional.of(run));

@@ -59,7 +59,7 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INIT Pairs NEXT PutUnsorted INVARIANT SetIsIntact",
       "SPECIFICATION Marking PROPERTY BoundSetIsIntact"})
-  void a_set_loses_no_elements_when_several_tlc_workers_share_it_before_it_is_sorted(String config) throws IOException {
+  void an_unsorted_set_loses_no_elements_when_several_tlc_workers_share_it(String config) throws IOException {
     CheckResult result = faults(config, 4);
     assertThat(result.outcome().getClass()).isEqualTo(Outcome.Passed.class);
     assertThat(result.stats().distinct()).isEqualTo(16);
@@ -75,7 +75,7 @@ class CorrectionsTest {
   }
 
   @Test
-  void an_evaluation_error_in_an_invariant_points_to_the_invariant_even_if_an_action_also_has_an_error()
+  void an_evaluation_error_in_an_invariant_is_located_correctly_even_if_an_action_also_has_an_error()
       throws IOException {
     Outcome.SpecError error = Specs.error(faults("INIT Init NEXT BrokenBeside INVARIANT Undefined", 1));
     assertThat(error.message()).contains("Tail");

@@ -26,7 +26,7 @@ class RepeatedRunsTest {
           Specs.counter("RefinementViolated"), Specs.counter("EvaluationError"),
           Specs.counter("LoopViolated"), Specs.run("Undefined", "InitNext"));
 
-  /** Returns the parts of a result that must not depend on earlier runs. */
+  /** Summarizes the outcome, counts and coverage. Earlier runs must not affect any of them. */
   private static String summary(CheckResult result) {
     RunStats s = result.stats();
     return result.outcome() + " " + s.generated() + " " + s.distinct() + " " + s.depth() + " "
@@ -56,7 +56,7 @@ class RepeatedRunsTest {
 
   @Test
   void consecutive_runs_reuse_a_loaded_copy_of_tlc() {
-    // Allow a few copies of TLC: a copy is not reused if a thread of its last run happens to exit late.
+    // Tolerate a few extra copies of TLC, because a thread that exits late prevents reuse of its copy.
     Set<ClassLoader> copies = new HashSet<>();
     for (int i = 0; i < 4; i++) {
       Stream.of("Symmetric", "InvariantViolated", "OnlyTemporalViolated")

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a run that could miss a violation is either rejected or passes with a warning. */
+/** Tests configurations in which TLC could miss a violation. Each must be rejected or produce a warning. */
 class SoundnessTest {
   @TempDir
   private Path temp;
@@ -35,7 +35,7 @@ class SoundnessTest {
   }
 
   @Test
-  void a_deadlock_check_disabled_in_the_configuration_overrides_the_run_option() throws IOException {
+  void the_configuration_can_disable_the_deadlock_check_even_if_the_run_options_enable_it() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CHECK_DEADLOCK FALSE");
     assertThat(Tlc.check(run.withDeadlockCheck(true)).passed()).isTrue();
   }

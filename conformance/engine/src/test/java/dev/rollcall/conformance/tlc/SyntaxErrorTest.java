@@ -30,7 +30,7 @@ class SyntaxErrorTest {
   }
 
   @Test
-  void every_tlc_entry_point_names_the_character_when_a_module_contains_a_non_breaking_space() throws IOException {
+  void every_tlc_entry_point_reports_a_non_breaking_space_in_a_module_by_its_character_name() throws IOException {
     String expected = "Inner.tla, line 3, column 8: syntax error: the character U+00A0 (NO-BREAK SPACE) is not allowed"
         + " here. Replace it with an ordinary space";
     TlcRun run = run(NO_BREAK_SPACE + "x = 0", CONFIG);

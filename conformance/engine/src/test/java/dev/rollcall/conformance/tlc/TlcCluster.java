@@ -25,7 +25,7 @@ final class TlcCluster implements ClusterListener {
   static CheckResult check(TlcRun run) {
     TlcCluster cluster = new TlcCluster(2);
     CheckResult result = Distributed.check(cluster.of(run).withLocalWorkers(0, "1g"));
-    // Stop late workers from retrying a port that another test may get.
+    // Stop late workers from reconnecting, because another test may reuse the port.
     cluster.over.set(true);
     // Ignore worker failures if the run was cancelled or timed out: it may have ended before any worker connected.
     boolean isStopped = result.outcome() instanceof Outcome.Cancelled || result.outcome() instanceof Outcome.TimedOut;

@@ -43,7 +43,7 @@ class WorkerProcessesTest {
     reserved.close();
   }
 
-  /** Finds workers by their JVM options: the JDK truncates a long command line before it names the main class. */
+  /** Finds workers by their JVM options, because the JDK cuts the main class off a long command line. */
   private static List<ProcessHandle> workers() {
     return ProcessHandle.current().children()
         .filter(child -> child.info().commandLine().orElse("").contains("-Xmx1g -XX:+UseSerialGC"))

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The keys of a JSON object are integers where the spec's function has only integer keys, and nowhere else. */
+/** Tests that JSON object keys are read as integers exactly when the spec's function has only integer keys. */
 class IntegerKeysTest {
   private static final String SPEC = """
       ---- MODULE Keys ----
@@ -59,7 +59,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void numeric_json_keys_are_read_as_integers_in_logged_states_parameters_choices_and_assignments() throws IOException {
+  void numeric_json_keys_are_read_as_integers_in_logged_variables_and_parameters() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Init", "", "'f': {'0': 7}"), event("Bump", "", "'f': {'-1': 8}"))).isEmpty();
       assertThat(verdict(log, event("Given", "", "'f': {'1': 3}"), event("Bump", "", "'f': {'0': 0, '1': 4}")))

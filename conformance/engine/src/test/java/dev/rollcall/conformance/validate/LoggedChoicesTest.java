@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests log events whose parameters include values chosen by existential quantifiers inside the action. */
+/** Tests events that log the value of an existentially quantified variable inside their action. */
 class LoggedChoicesTest {
   private static final String SPEC = """
       ---- MODULE Pick ----
@@ -66,7 +66,7 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void a_logged_value_of_a_quantified_variable_is_checked_wherever_the_quantifier_is_in_the_action() throws IOException {
+  void the_validator_checks_the_logged_value_of_a_quantified_variable_at_any_position_in_the_action() throws IOException {
     with(log -> {
       for (String action : List.of("Guarded", "Nested", "Branch", "Arm", "Primed", "Either")) {
         assertThat(verdict(log, action, Map.of("m", 2), Map.of("y", 2))).as(action).isEmpty();
@@ -80,7 +80,7 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void a_rejected_event_is_attributed_to_a_logged_nondeterministic_choice_only_if_that_is_the_cause() throws IOException {
+  void a_rejection_blames_the_logged_value_of_a_quantified_variable_only_if_that_value_is_the_cause() throws IOException {
     with(log -> {
       assertThat(verdict(log, "Blocked", Map.of("m", 1), Map.of())).contains("x = 9").doesNotContain("no parameter");
       assertThat(verdict(log, "Guarded", Map.of("m", 1, "p", 5), Map.of())).contains("No step of Guarded has p = 5");
@@ -90,7 +90,7 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void only_existentially_quantified_variables_outside_guards_count_as_the_choices_of_an_action() throws IOException {
+  void an_existential_quantifier_counts_as_a_nondeterministic_choice_only_outside_guards() throws IOException {
     List<String> choices = Tlc.evaluate(run(), spec -> {
       StateHandle state = spec.initialStates().get(0);
       return spec.actions(state).stream().filter(step -> Set.of("Nested", "Arm", "Exists").contains(step.action()))

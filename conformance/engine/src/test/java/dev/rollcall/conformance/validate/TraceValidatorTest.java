@@ -58,8 +58,8 @@ class TraceValidatorTest {
       """;
 
   /**
-   * The task queue of a validator that the tests share, because loading the spec is slow. This validator allows logs to
-   * omit the OpenDoor action.
+   * The task queue of the shared validator. The tests share one validator because loading the spec is slow. Their logs
+   * may omit the OpenDoor action.
    */
   private static final BlockingQueue<Consumer<TraceValidator>> LOGS = new LinkedBlockingQueue<>();
   private static Thread loaded;
@@ -205,7 +205,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_rejected_log_event_with_an_unknown_action_or_parameter_or_value_is_reported_with_that_name() throws IOException {
+  void a_log_rejection_names_the_unknown_action_or_parameter_or_value() throws IOException {
     assertThat(logged("Rob").validate().rejection().orElseThrow().text())
         .contains("The spec has no action Rob. It has Choose, Enter,");
     log.clear();
@@ -217,7 +217,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void log_validation_fails_on_an_unknown_variable_or_an_unknown_name_among_the_actions_a_log_may_omit() {
+  void log_validation_fails_if_a_logged_variable_or_an_omittable_action_is_not_in_the_spec() {
     assertThatThrownBy(() -> logged("Choose", Map.of(), Map.of("coin", Value.of(1))).validate())
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("event 1 shows coin, but the variables");
     assertThatThrownBy(() -> validateSafe(SAFE, "OpenDoors")).isInstanceOf(IllegalArgumentException.class)
@@ -283,7 +283,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void several_log_events_in_a_row_can_each_restrict_an_earlier_nondeterministic_choice() throws IOException {
+  void consecutive_log_events_can_each_narrow_down_an_earlier_nondeterministic_choice() throws IOException {
     assertThat(validate("""
         Init == x = 0
         Choose == x = 0 /\\ x' \\in 1..9

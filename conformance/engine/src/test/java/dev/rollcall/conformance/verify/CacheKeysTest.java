@@ -55,7 +55,7 @@ class CacheKeysTest {
   }
 
   @Test
-  void the_cache_key_depends_on_imported_modules_the_configuration_tlc_and_the_engine() throws IOException {
+  void editing_an_imported_module_or_the_configuration_or_tlc_or_the_engine_changes_the_cache_key() throws IOException {
     assertThat(ofTlc()).isEqualTo(ofTlc()).isNotEqualTo(withCode());
     for (String file : List.of("door/Door.tla", "door/Hall.tla", "door/Bell.tla", "door/Small.cfg", "tlc.jar",
         "engine/Engine.class")) {

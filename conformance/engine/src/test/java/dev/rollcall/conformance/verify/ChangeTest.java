@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the three outcomes of a spec edit: the spec is wrong, the code diverges from it, or both agree on a new
- * behaviour. Only the last can be accepted as the new baseline.
+ * Tests the three outcomes of a spec edit: the spec is wrong, the code diverges from the spec, or the code implements
+ * the new behaviour. Only the last can be accepted as the new baseline.
  */
 class ChangeTest extends DoorVerification {
   private static final Implementation STRICT = new Implementation(Door.factory(Door.Flaw.TOO_STRICT),
@@ -77,7 +77,7 @@ class ChangeTest extends DoorVerification {
     return all;
   }
 
-  /** Adds to the spec the guard that so far only the {@link #STRICT} implementation enforces. */
+  /** Adds the extra guard of the {@link #STRICT} implementation to the spec. */
   private void addGuard() {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
         "  /\\ uses[c] < MaxUses\n  /\\ \\A other \\in Clients \\ {c} : uses[c] + uses[other] # 3");
@@ -97,7 +97,7 @@ class ChangeTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_spec_guard_that_the_code_lacks_is_reported_with_its_variable_and_the_java_class_to_edit(boolean failFast) throws Exception {
+  void the_report_of_a_missing_guard_shows_its_variable_and_the_java_class_to_edit(boolean failFast) throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
     Verdict.Answer answer = refused(CORRECT, failFast);
     assertThat(answer.kind()).isEqualTo("implementation");
@@ -144,7 +144,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_violation_of_a_property_that_only_the_configuration_of_a_mutant_checks_is_still_found() throws Exception {
+  void a_violated_property_is_found_even_if_it_is_listed_only_in_the_tlc_configuration_of_a_mutant() throws Exception {
     door.with("Unchecked.cfg", Files.readString(door.file("Small.cfg")).replace("  MutualExclusion\n", ""))
         .replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
     Files.writeString(door.file("models.json"),
@@ -154,7 +154,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_large_model_is_compared_directly_with_tlc_until_its_stale_recorded_results_are_updated() throws Exception {
+  void a_large_model_is_still_explored_while_its_recorded_results_are_stale() throws Exception {
     addGuard();
     verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
@@ -169,7 +169,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void outdated_expected_counts_are_no_error_if_a_spec_edit_affects_only_a_model_outside_the_quick_run() throws Exception {
+  void a_spec_edit_may_change_the_state_counts_of_a_model_outside_the_quick_set_without_failing_the_run() throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems()).isEmpty();

@@ -34,7 +34,7 @@ class CodeMutantsTest {
   }
 
   @Test
-  void a_model_kills_no_mutant_if_even_the_unmutated_code_diverges_from_the_spec_in_that_model()
+  void mutants_do_not_count_as_killed_in_a_model_where_the_unmutated_code_also_fails()
       throws IOException, InterruptedException {
     assertThat(run(DoorSpec.in(temp), Door.Flaw.TOO_STRICT)).noneMatch(MutantRow::killed)
         .allMatch(row -> row.by().contains("Small (fails without the mutation"));

@@ -21,7 +21,7 @@ class EffectFindingsTest {
   }
 
   @Test
-  void a_coverage_goal_for_store_writes_that_no_model_reaches_is_reported() {
+  void a_store_write_coverage_goal_is_reported_if_no_model_reaches_it() {
     assertThat(new EffectFindings("door", List.of(BLIND), Map.of()).missing()).satisfiesExactly(
         problem -> assertThat(problem).contains("door never took Release preserving a non-initial uses"),
         problem -> assertThat(problem).contains("Release.wipes-uses (door) survived"));
@@ -38,7 +38,7 @@ class EffectFindingsTest {
   }
 
   @Test
-  void a_coverage_goal_declared_unreachable_is_reported_as_a_problem_only_if_a_model_reaches_it() {
+  void a_supposedly_unreachable_coverage_goal_is_reported_only_if_a_model_reaches_it() {
     Map<String, String> impossible = Map.of(SITUATION, "nobody enters", MUTANT, "nobody enters");
     EffectFindings excused = new EffectFindings("door", List.of(BLIND), impossible);
     assertThat(excused.missing()).isEmpty();

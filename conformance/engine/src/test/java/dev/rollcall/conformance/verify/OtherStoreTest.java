@@ -40,8 +40,7 @@ class OtherStoreTest extends DoorVerification {
             "witnesses of door", "walks Wander", "Elsewhere witnesses of door", "Elsewhere covering Small");
     Verdict.SuiteRow covering = verdict.suites().get(3);
     assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
-    // Replay tries the disabled steps once in each of the 21 states, so it counts as many refused steps as exhaustive
-    // exploration does.
+    // Replay tries each disabled step once in each of the 21 states. Exhaustive exploration gives the same count.
     assertThat(covering.refused()).isEqualTo(60);
     assertThat(covering.note()).contains("once per state");
   }
@@ -62,7 +61,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_traces_covering_every_transition_are_needed_from_a_model_with_a_tlc_view() throws IOException {
+  void exporting_traces_for_every_transition_fails_if_the_model_has_a_tlc_view() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
         .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
     assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).problems())

@@ -38,7 +38,7 @@ class ProblemsTest {
   }
 
   @Test
-  void a_violation_stops_a_fail_fast_run_at_once_and_hides_the_suggestion_to_leave_a_property_unproved() {
+  void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_skip_a_proof() {
     problems.awaitProof(true);
     stopsAfter(Kind.DIVERGED, "step");
     stopsAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);

@@ -155,7 +155,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_proof_fails_with_a_trace_if_tlc_refutes_a_property_that_the_prover_left_to_model_checking() throws IOException {
+  void a_proof_fails_with_a_trace_if_tlc_refutes_one_of_its_unproved_properties() throws IOException {
     write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
     JobFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
@@ -176,7 +176,7 @@ class ProofsTest {
   }
 
   @Test
-  void the_cache_key_of_a_proof_lists_the_models_to_which_the_proof_applies_in_sorted_order() {
+  void the_model_names_in_the_cache_key_of_a_proof_are_sorted() {
     Set<String> covers = Set.of("f", "b", "Z", "ab", "a", "zz", "k");
     assertThat(new Manifest.Proof("Safety", "Room", "Room.cfg", ModelSet.QUICK, null, covers).toString())
         .contains("[Z, a, ab, b, f, k, zz]");
@@ -279,7 +279,7 @@ class ProofsTest {
   }
 
   @Test
-  void a_proof_that_fails_on_a_spec_mutant_is_reported_if_the_manifest_expects_the_proof_to_still_hold() {
+  void a_problem_is_reported_if_a_spec_mutant_unexpectedly_breaks_a_proof() {
     VerifyOptions options = options(temp, false);
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
     Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(
@@ -322,7 +322,7 @@ class ProofsTest {
     }
   }
 
-  /** Reloads the project's classes, either without Z3 or with Z3's classes but empty native libraries. */
+  /** Reloads the project's classes with Z3 broken: either its classes are missing or its native libraries are empty. */
   private static final class WithoutZ3 extends ClassLoader {
     private final boolean hasClasses;
 

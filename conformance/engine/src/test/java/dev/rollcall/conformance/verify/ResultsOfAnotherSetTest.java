@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests cache reuse between quick and standard verification runs. A standard run has all checks of a quick run, and
- * also runs long step sequences on an implementation that is never restored from a snapshot.
+ * Tests cache reuse between quick and standard verification runs. A standard run includes all quick checks. It also
+ * runs long step sequences without restoring the implementation from snapshots.
  */
 class ResultsOfAnotherSetTest {
   private static final String JOB = "Small with faults and mutants";

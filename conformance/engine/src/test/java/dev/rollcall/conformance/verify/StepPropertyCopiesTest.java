@@ -20,7 +20,7 @@ class StepPropertyCopiesTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void an_outdated_java_version_of_a_spec_property_is_reported_with_or_without_a_recorded_graph_digest(boolean isPinned)
+  void an_outdated_java_copy_of_a_spec_property_is_reported_whether_or_not_a_state_graph_digest_is_recorded(boolean isPinned)
       throws IOException {
     if (isPinned) {
       Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
@@ -35,7 +35,7 @@ class StepPropertyCopiesTest extends DoorVerification {
   }
 
   @Test
-  void an_outdated_java_version_of_a_spec_property_fails_only_the_models_that_check_that_property() {
+  void an_outdated_java_copy_of_a_spec_property_causes_a_failure_only_if_the_model_checks_the_property() {
     assertThat(besideTlc().exploration().divergence().orElseThrow().text("")).contains("UsesNeverFall");
     door.replacing(door.small().cfg(), "UsesNeverFall", "");
     assertThat(besideTlc().passed()).isTrue();

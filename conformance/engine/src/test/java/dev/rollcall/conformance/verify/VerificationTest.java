@@ -122,7 +122,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_the_implementation_never_refuses_a_step_for_one_of_its_declared_reasons() throws IOException {
+  void verification_fails_if_a_declared_refusal_reason_is_never_exercised() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
     assertOnlyProblem(verify(promising),

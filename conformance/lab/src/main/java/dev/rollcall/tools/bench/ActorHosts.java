@@ -26,7 +26,7 @@ import org.HdrHistogram.Histogram;
 final class ActorHosts implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(10);
 
-  /** The timeout of every wait. It is long enough to expire only if an actor never starts on any member. */
+  /** The timeout of every wait. It is so long that it expires only if an actor never starts. */
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final StoreTraffic traffic = new StoreTraffic();
@@ -123,13 +123,13 @@ final class ActorHosts implements AutoCloseable {
     }
   }
 
-  /** Closes a member without leaving, which the other members cannot distinguish from a crash. */
+  /** Closes a member without a graceful leave. To the other members, this looks like a crash. */
   void crash(NodeId node) {
     Objects.requireNonNull(members.remove(node)).close();
   }
 
   /**
-   * Runs an action and measures until all actors are running.
+   * Runs an action, waits until all actors are running, and returns the measurements for that period.
    *
    * @throws IllegalStateException if some actor is not running within {@link #TIMEOUT}
    */

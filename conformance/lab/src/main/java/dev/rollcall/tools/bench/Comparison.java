@@ -107,7 +107,7 @@ public final class Comparison {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
-  /** Tracks peak live heap by sampling the usage after garbage collections. A run without one is not measured. */
+  /** Tracks the peak live heap by sampling it after garbage collections. Records nothing if no collection occurs. */
   private static final class HeapWatch implements AutoCloseable {
     private final Thread sampler = new Thread(this::sample, "heap-watch");
     private volatile boolean closed;

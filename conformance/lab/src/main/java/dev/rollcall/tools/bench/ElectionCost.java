@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures a cluster's idle store traffic with and without many elections, and the failover time when the member that
- * leads the most elections crashes. Uses the default settings and virtual time, in which steps are instantaneous.
- * Single-use.
+ * Measures the cost of many elections. First compares a cluster's idle store traffic with and without the elections.
+ * Then crashes the member that leads the most elections, and times the failover. Uses the default settings and virtual
+ * time, so steps are instantaneous. Single-use.
  */
 public final class ElectionCost {
   /** The maximum ratio of idle store traffic with elections to that without. */

@@ -82,7 +82,7 @@ public final class Failover {
     }
   }
 
-  /** Starts, kills and inspects one member, in real or virtual time. Only the primary supplies a fence. */
+  /** Starts, kills and inspects one member, in real or virtual time. The fence is empty unless it is the primary. */
   private record Member(Runnable start, Runnable kill, BooleanSupplier isHealthy, Supplier<Optional<Fence>> fence) {}
 
   /**
@@ -124,8 +124,8 @@ public final class Failover {
   /**
    * Runs all rounds and returns their failover times.
    *
-   * @param round called with the index of each round before it starts
-   * @throws NotInTimeException if waiting for a healthy cluster or a new primary times out in real time
+   * @param round called before each round, with its index
+   * @throws NotInTimeException if a real-time cluster takes too long to become healthy or to elect a primary
    */
   public MeasuredTimes run(IntConsumer round) {
     List<Duration> took = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures how time and store traffic grow with the number of actors, on in-process members in real time. The scenarios
- * are placement while every activation fails on one node, an idle period with that node, lock contention, and a rolling
+ * Measures how time and store traffic grow with the number of actors. Runs in-process members in real time. One node is
+ * broken: it fails every activation. The scenarios are actor placement, an idle period, lock contention and a rolling
  * restart. Single-use.
  */
 public final class Growth {
@@ -31,10 +31,7 @@ public final class Growth {
   /** The number of members that contend for each lock, unless the cluster is smaller. */
   public static final int CONTENDERS = 4;
 
-  /**
-   * How long the node on which all activations fail stays in the cluster, in lease durations. This is longer than the
-   * delay before rebalancing begins.
-   */
+  /** How many lease durations the broken node stays in the cluster: long enough for rebalancing to begin. */
   private static final int BROKEN_NODE_LEASES = 4;
 
   private final Options options;
@@ -43,10 +40,7 @@ public final class Growth {
   private final Random random;
   private final LongAdder acquired = new LongAdder();
 
-  /**
-   * The benchmark's parameters. The seed selects the node on which activations fail, the members that contend for each
-   * lock, and the restart order.
-   */
+  /** The benchmark's parameters. The seed selects the broken node, each lock's contenders, and the restart order. */
   public record Options(MembershipConfig config, int members, int locks, long seed) {}
 
   /**
@@ -58,10 +52,7 @@ public final class Growth {
   public record Row(
       String name, double seconds, StoreTraffic.Counts counts, long failedStarts, long moves, long acquisitions) {}
 
-  /**
-   * A scenario's costs in a run with more actors, divided by its costs in a run with fewer. {@code work} is the ratio
-   * of the two actor counts.
-   */
+  /** A scenario's cost ratios between a larger and a smaller run. {@code work} is the ratio of their actor counts. */
   public record Ratio(
       String name, double work, double seconds, double transactions, double keysRead, double keysWritten) {
     public boolean isFine() {
@@ -71,7 +62,7 @@ public final class Growth {
 
   /** The costs of all scenarios for one number of actors. */
   public record Result(int actors, List<Row> rows) {
-    /** Compares each scenario with the same one in another run. */
+    /** Returns each scenario's costs relative to the smaller run. */
     public List<Ratio> over(Result smaller) {
       return IntStream.range(0, rows.size()).mapToObj(i -> {
         Row row = rows.get(i);
@@ -100,7 +91,7 @@ public final class Growth {
   public Result run() {
     try (hosts) {
       List<NodeId> nodes = IntStream.rangeClosed(1, options.members).mapToObj(i -> NodeId.of("n" + i)).toList();
-      // The node on which activations fail comes first in the rolling restart, as if an operator were repairing it.
+      // The rolling restart begins with the broken node, as if an operator were repairing it.
       List<NodeId> order = shuffled(nodes);
       for (NodeId node : nodes) {
         if (node.equals(order.get(0))) {

@@ -20,7 +20,7 @@ public final class IdleMembers {
   private static final String NODE_PREFIX = "idle-";
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  /** The CPU use of one member's threads. 10,000 microseconds per second are 1 % of a processor. */
+  /** The CPU use of one member's threads. A rate of 10,000 microseconds per second equals 1 % of a processor. */
   public record Result(double leaseSeconds, double heartbeatSeconds, double pollSeconds, double cpuMicrosPerSecond) {
     public double percentOfOneProcessor() {
       return cpuMicrosPerSecond / 1e4;

@@ -21,7 +21,7 @@ public final class IdleObservers {
 
   private IdleObservers() {}
 
-  /** The total store traffic, {@code calm}, that the observers of an idle cluster caused in the given virtual time. */
+  /** The result of a run. {@code calm} is the total store traffic of all observers while the cluster was idle. */
   public record Result(int observers, double seconds, Counts calm) {
     /** Returns the transactions per observer and second. */
     public double transactions() {

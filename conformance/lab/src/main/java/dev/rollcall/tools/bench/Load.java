@@ -21,9 +21,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the load that an idle cluster puts on a store. The nodes join one by one, read the view, and then run as
- * idle members, which write only heartbeats. Finally all nodes increment one shared key, to show the conflicts that
- * per-node heartbeat keys avoid.
+ * Measures the load that an idle cluster puts on a store. The nodes join one by one, read the view, and then stay idle,
+ * writing only heartbeats. Finally, all nodes increment one shared key. This shows how often heartbeats would conflict
+ * if they shared a key.
  */
 public final class Load {
   private static final int JOINS_PER_PROGRESS_UPDATE = 100;
@@ -50,9 +50,9 @@ public final class Load {
   /**
    * The throughput and latency of one kind of step, such as heartbeats.
    *
-   * @param steps number of attempted steps; transactions that a member runs at the same scheduled time count as one
-   *     step
-   * @param failed number of steps that failed because the store was not reached in time
+   * @param steps number of attempted steps; if a member runs several transactions at one scheduled time, they count as
+   *     one step
+   * @param failed number of steps that did not reach the store in time
    */
   public record Row(
       String name, double seconds, long steps, long failed, StoreTraffic.Counts counts, double medianMillis,
@@ -179,8 +179,8 @@ public final class Load {
   }
 
   /**
-   * Increments a key that all nodes share, to model heartbeats that use a common record or read each other's writes.
-   * Retries conflicts until the timeout.
+   * Increments a key that all nodes share, and retries conflicts until the timeout. This models a design in which
+   * heartbeats share a record or read each other's writes.
    */
   static void incrementShared(Store store, Meter meter, Duration timeout) {
     StoreTraffic traffic = new StoreTraffic();

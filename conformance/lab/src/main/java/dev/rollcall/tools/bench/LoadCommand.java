@@ -69,8 +69,8 @@ public final class LoadCommand extends MeasuringCommand {
   @Override
   public Integer call() throws IOException {
     if (unpaced && store.isEmbedded()) {
-      // MemoryStore keeps a limited commit history, so at full speed it would reject a descheduled thread's transaction
-      // as too old, which would count as a conflict.
+      // MemoryStore keeps a limited commit history. At full speed, a descheduled thread would fall behind that history,
+      // and its transaction would be counted as a conflict.
       throw new BadInputException("--unpaced needs --store fdb: at full speed the embedded store discards the "
           + "conflict history that a descheduled thread still needs");
     }

@@ -81,8 +81,8 @@ final class LoadMember implements MemberMetrics {
   }
 
   /**
-   * When a heartbeat completes, attributes all store traffic since the last measurement to it. This is exact because
-   * the heartbeat is always the first transaction when the member's driver runs.
+   * Counts all store traffic since the last measurement as heartbeat traffic when a heartbeat completes. This is exact,
+   * because the member's driver always sends the heartbeat first.
    */
   @Override
   public void step(String action, String result, Duration took) {

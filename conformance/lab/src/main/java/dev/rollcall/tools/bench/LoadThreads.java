@@ -16,7 +16,7 @@ final class LoadThreads {
   private final List<List<Turn>> batches = new ArrayList<>();
   private volatile boolean failed;
 
-  /** A member and the time at which it runs in each interval, as a fraction of the interval. */
+  /** A member and its start offset within each interval, from 0 to 1. */
   private record Turn(LoadMember member, double at) {}
 
   LoadThreads(List<LoadMember> members, int threads, long seed) {
@@ -36,8 +36,9 @@ final class LoadThreads {
   }
 
   /**
-   * Runs the action on each member once per interval for the given time, and at least once. Returns the elapsed
-   * seconds. Rounds do not overlap, because a member whose clock is ahead would suspect the others.
+   * Runs rounds for the given time, and returns the elapsed seconds. Each round lasts one interval and runs the action
+   * on every member. At least one round runs. Rounds must not overlap: if one member's clock ran ahead, that member
+   * would suspect the others.
    */
   double every(Duration interval, Duration time, Consumer<LoadMember> action) {
     long start = System.nanoTime();

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
-/** The scaffold of the benchmark commands: jobs with a progress display, printing, and the JSON report. */
+/** Base class of the benchmark commands. It runs jobs, shows progress, prints results and writes the JSON report. */
 abstract class MeasuringCommand implements Callable<Integer> {
   static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
   @Mixin
   Options.Results out;
 
-  /** Runs a command's only job. The work receives a callback for reporting its current phase. */
+  /** Runs a command's only job, passing it a callback for reporting its current phase. */
   static <R> R runJob(String stage, String job, Function<Consumer<String>, R> work) {
     try (Progress progress = Workspace.progress(stage, 1)) {
       return runJob(progress, job, work);

@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The parameters of the recovery benchmark. Its histories (simulated runs with random faults) are divided evenly among
- * all combinations of cluster size, probing on or off, and vote count.
+ * The parameters of the recovery benchmark. A history is one simulated run with random faults. The runs are divided
+ * evenly among all combinations of cluster size, probing (on or off) and vote threshold.
  *
- * @param votes the values to test for the number of votes needed to mark a node as failed; at least that many processes
- *     survive a run
+ * @param votes the vote thresholds to test. A threshold is the number of votes that marks a node as failed. At least
+ *     that many processes survive a run.
  * @param seed the seed of the first run, incremented for each further run
  */
 public record RecoveryOptions(

@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
  * virtual times.
  */
 public final class Scale {
-  /** The smallest cluster size at which a member does not monitor all others, given that it monitors four nodes. */
+  /** The smallest cluster size in which a member monitors only some of its peers. Each member monitors four. */
   public static final int MIN_COMPARED_SIZE = 6;
   public static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   public static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -50,13 +50,13 @@ public final class Scale {
   private Moment adopted;
 
   /**
-   * The costs of a cluster of one size.
+   * The costs for one cluster size.
    *
    * @param startCpuSeconds CPU time for all members to join, on one thread
    * @param calm store traffic during the idle period of {@code calmSeconds} virtual seconds
-   * @param joining store traffic from the start of {@link #JOINING} more members until they were in every view
+   * @param joining store traffic while {@link #JOINING} more members join, until every view includes them
    * @param bytesPerMember heap per member, including simulator overhead and excluding {@code bytesShared}
-   * @param bytesShared heap for the names and keys of all members, which is needed once per process
+   * @param bytesShared heap for the names and keys of all members; each process needs one copy
    */
   public record Result(
       int members, double startCpuSeconds, Counts calm, double calmSeconds, Crash crash, Counts joining,
@@ -68,7 +68,7 @@ public final class Scale {
   }
 
   /**
-   * The costs from the crash of a non-primary member until all others have adopted the view without it.
+   * The costs of a non-primary member's crash, measured until all survivors have adopted the new view.
    *
    * @param detectionSeconds virtual time until the member was marked as failed
    * @param spreadingSeconds virtual time from then until the last member adopted the view
@@ -85,9 +85,10 @@ public final class Scale {
     public static final double LIMIT = 1.5;
 
     /**
-     * Compares the largest cluster with the smallest that has at least {@link Scale#MIN_COMPARED_SIZE} members.
+     * Compares the largest cluster with the smallest. Ignores clusters with fewer than {@link Scale#MIN_COMPARED_SIZE}
+     * members.
      *
-     * @throws IllegalArgumentException if fewer than two clusters are that large
+     * @throws IllegalArgumentException if fewer than two clusters remain
      */
     public static Flatness of(List<Result> results) {
       List<Result> compared = results.stream().filter(result -> result.members >= MIN_COMPARED_SIZE)
@@ -98,7 +99,7 @@ public final class Scale {
       return new Flatness(compared.get(0), compared.get(compared.size() - 1));
     }
 
-    /** Returns each cost per member in the large cluster, divided by the same cost in the small one. */
+    /** For each per-member cost, returns the ratio of the large cluster to the small cluster. */
     public Map<String, Double> ratios() {
       Map<String, Double> ratios = new LinkedHashMap<>();
       ratios.put("transactions", ratio(Counts::transactions));

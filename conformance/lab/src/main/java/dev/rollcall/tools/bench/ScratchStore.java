@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** A private key space for one benchmark, which is cleared on close. */
 record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
-  /** The body of a command, which returns the exit code. */
+  /** The body of a command. Returns the exit code. */
   interface CommandBody {
     int run(ScratchStore scratch) throws IOException;
   }

@@ -1,7 +1,8 @@
 /**
- * The benchmarks. Each command parses options and prints results with {@code MeasuringCommand}, and a separate class
- * measures; start with {@code FailoverCommand} and {@code Failover}. The components and {@code is...} methods of result
- * records are the fields of the JSON reports, so their names must not change. Real times are specific to the machine,
- * unless they follow from the settings.
+ * The benchmarks. Each has a class that takes the measurements, and a {@code MeasuringCommand} that parses options and
+ * prints results. Start with {@code FailoverCommand} and {@code Failover}.
+ *
+ * <p>Do not rename the components or {@code is...} methods of result records: they name the fields of the JSON reports.
+ * Wall-clock results depend on the machine, unless the settings determine them.
  */
 package dev.rollcall.tools.bench;

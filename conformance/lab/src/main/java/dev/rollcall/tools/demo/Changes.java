@@ -144,7 +144,7 @@ final class Changes {
     stopped.forEach((node, actors) -> sentences.add(node + " no longer runs " + names(actors)));
   }
 
-  /** Records a change of one node if the condition is true. Nodes with the same change are named in one sentence. */
+  /** Records a node's change if it happened. The timeline combines nodes with the same change into one sentence. */
   private void addIf(boolean happened, Scene.Lane member, String singular, String plural) {
     if (happened) {
       nodeChanges.computeIfAbsent(plural, any -> new NodeChange(singular, new ArrayList<>()))

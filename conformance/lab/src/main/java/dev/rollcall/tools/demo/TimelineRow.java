@@ -16,8 +16,8 @@ final class TimelineRow {
       "  zzz paused     cut  no store", "2|3 reaches 2 members, misses 3");
 
   /**
-   * The width of a member's timeline column, excluding the bar that shows its remaining lease: two status symbols, the
-   * view number, a three-character label and spaces.
+   * The width of a member's column without the lease bar. It fits two status symbols, the view number, a
+   * three-character label and spaces.
    */
   private static final int BASE_WIDTH = 11;
   private static final int TAG_WIDTH = 3;

@@ -16,9 +16,8 @@ public sealed interface Event {
    * The process at which an event occurred.
    *
    * @param number distinguishes the processes of one node
-   * @param isExact whether nothing can happen between the member's decision to invoke a callback and the callback
-   *     itself, as in virtual time
-   * @param isSerial whether actor callbacks and lease callbacks are delivered in a single common order
+   * @param isExact whether the member's decision to invoke a callback is atomic with the invocation, as in virtual time
+   * @param isSerial whether actor callbacks and lease callbacks are delivered in one total order
    */
   record Source(NodeId node, int number, boolean isExact, boolean isSerial) {
     /**
@@ -45,9 +44,8 @@ public sealed interface Event {
   /**
    * The application is about to call an API method.
    *
-   * @param number identifies the call and, for {@link Method#SERVE}, the job or service that it registers
-   * @param runs the epoch in which the member owns the actor or election according to its fence, or 0 if it has no
-   *     fence
+   * @param number the call's id; for {@link Method#SERVE}, also the id of the registered job or service
+   * @param runs the epoch of the member's fence for this actor or election, or 0 if there is no fence
    */
   record Called(Source source, int number, Method method, Name name, PlacementRecord stored, long runs)
       implements Event {
@@ -90,9 +88,9 @@ public sealed interface Event {
   }
 
   /**
-   * The event that a start or stop callback begins or ends.
+   * A start or stop callback has begun or ended.
    *
-   * @param worker 0 for an actor; for an election, identifies the listener, service or job that receives the callback
+   * @param worker 0 for an actor; for an election, the id of the listener, service or job that receives the callback
    */
   record Callback(Source source, Name name, int worker, Stage stage, long epoch, PlacementRecord stored)
       implements Event {
@@ -103,10 +101,10 @@ public sealed interface Event {
   }
 
   /**
-   * A sample of the stored placement and of the member's own view of it.
+   * A sample of the stored placement and of the member's local ownership.
    *
-   * @param runs the epoch in which the member owns the actor or election according to its fence; 0 if it has no fence,
-   *     or if the fence changed while the store was read
+   * @param runs the epoch of the member's fence for this actor or election; 0 if there is no fence, or if the fence
+   *     changed during the store read
    */
   record Seen(Source source, Name name, PlacementRecord stored, long runs) implements Event {
     @Override
@@ -117,8 +115,8 @@ public sealed interface Event {
   }
 
   /**
-   * The member may now release the placement of this epoch without waiting for the application to stop. Either the
-   * drain may have timed out, or a callback is itself waiting for the release.
+   * The member may now release this placement before the application has stopped. This is allowed once the drain may
+   * have timed out, or if a callback is waiting for the release.
    */
   record Drained(Source source, Name name, long epoch) implements Event {
     @Override
@@ -145,7 +143,7 @@ public sealed interface Event {
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,
-    /** The lease has ended before its expiry time, or may have expired unobserved between two checks of the clock. */
+    /** Either the lease ended early, or it may have expired between two clock samples. */
     LEASE_BROKEN,
     /** The {@code leaseLost} callback was invoked. */
     LEASE_LOST,
@@ -156,8 +154,8 @@ public sealed interface Event {
     HAS_WAITED,
     ASKED_TO_LEAVE,
     /**
-     * A graceful leave has exceeded the drain timeout, so the member locally gives up the actors and elections that it
-     * could not release in the store.
+     * A graceful leave has exceeded the drain timeout. The member gives up its remaining actors and elections locally,
+     * although it could not release them in the store.
      */
     LEAVE_OVERDUE,
     /** A join has completed, and no leave was requested in the meantime. */
@@ -174,7 +172,6 @@ public sealed interface Event {
     }
   }
 
-  /** Formats a placement for messages. */
   static String describe(PlacementRecord stored) {
     return stored.host().map(host -> (host.isReleased() ? "released by " : "at ") + host.node()).orElse("vacant")
         + " in epoch " + stored.epoch();

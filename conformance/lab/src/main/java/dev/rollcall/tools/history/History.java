@@ -66,8 +66,8 @@ public final class History {
   }
 
   /**
-   * Reads a placement from the store. Then records all lease expiries and drain timeouts so far, because they excuse a
-   * former host that is still running the actor.
+   * Reads a placement from the store. Then records all lease expiries and drain timeouts so far, because after either
+   * event a former host is allowed to keep running the actor.
    */
   PlacementRecord read(Name name) {
     PlacementRecord placement = store.apply(name);
@@ -78,7 +78,7 @@ public final class History {
     return placement;
   }
 
-  /** Samples every member's fence and the stored placement for every known actor and election. */
+  /** For each known actor and election, samples the stored placement and every member's fence. */
   public void sample() {
     List<MemberSampler> all;
     List<Name> known;

@@ -35,7 +35,8 @@ public final class HistoryChecker {
   private final Map<Worker, Work> works = new LinkedHashMap<>();
   private final Map<Worker, Work> latestStarts = new HashMap<>();
   /**
-   * The factory-created actor workers that were running when their member's lease expired, and have not begun to close.
+   * The workers that must close because their member's lease expired, but have not begun to. Includes only workers from
+   * an actor factory.
    */
   private final Set<Worker> expired = new LinkedHashSet<>();
   private final Set<Worker> failed = new LinkedHashSet<>();
@@ -56,13 +57,15 @@ public final class HistoryChecker {
     }
   }
 
-  /** The state of one process, as derived from the history. A position is the index of an event. */
+  /** The state of one process, derived from the history. Points in time are given as event indexes. */
   static final class Member {
     final Map<Name, Long> runs = new HashMap<>();
     boolean hostsActors = true;
     boolean hasFactory;
     boolean hasLease;
-    /** The index of the latest event at which the process may have had no lease. Meaningful only while it has one. */
+    /**
+     * The index of the latest event at which the lease may have been invalid. Meaningful only while the lease is valid.
+     */
     int leaselessAt;
     boolean isLossReported;
     boolean isLossReportDue;
@@ -187,8 +190,8 @@ public final class HistoryChecker {
   }
 
   /**
-   * Returns whether the application may still be working after the placement has ended, because the lease has expired,
-   * or the drain or the start callback has timed out.
+   * Returns whether the application is allowed to keep running after its placement has ended. That requires a lease
+   * expiry, a drain timeout or a timed-out start callback.
    */
   boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
     return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch))
@@ -262,8 +265,8 @@ public final class HistoryChecker {
   }
 
   /**
-   * Returns the safety and liveness violations, assuming quiescence: all faults have ended, and each member has
-   * finished its pending work and then been {@linkplain Seen sampled}. More events may be added afterwards.
+   * Returns the safety and liveness violations. The cluster must be quiescent: all faults have ended, and each member
+   * was {@linkplain Seen sampled} after it became idle. More events may be added after this call.
    */
   public Map<Property, String> violationsAtRest() {
     Findings atRest = new Findings();

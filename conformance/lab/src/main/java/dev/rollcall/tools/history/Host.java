@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The parts of a member that an {@link Application} uses, whether the member is simulated or has real threads.
+ * An {@link Application}'s interface to its member, which may be simulated or run on real threads.
  *
  * @param clock the member's monotonic clock
  * @param leaseLeft the time left on the member's lease, in nanoseconds

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Records and checks the lock requests of all applications in a cluster. Each holder is also recorded as a worker in
- * the {@link History}, which checks it against the store. Only for simulated members; not thread-safe.
+ * Records and checks the lock requests of all applications in a cluster. Also records each lock holder as a worker, so
+ * that the {@link History} checks the holder against the store. Only for simulated members; not thread-safe.
  */
 public final class LockHistory {
   private final History history;
@@ -45,7 +45,10 @@ public final class LockHistory {
     history.alsoAtRest(this::atRest);
   }
 
-  /** Requests a lock, whose name must be valid for an election. The caller must {@link Request#end} it if granted. */
+  /**
+   * Requests a lock. The lock's name must be a valid election name. The caller must {@link Request#end} a granted
+   * request.
+   */
   public Request request(Application application, ClusterLock lock, boolean onlyTries, Consumer<Request> onGrant) {
     Request request = new Request(application, Name.election("lock-" + lock.name()));
     long termBefore = terms.computeIfAbsent(request.name, any -> new TreeSet<>(Set.of(0L))).last();
@@ -111,8 +114,8 @@ public final class LockHistory {
     }
 
     /**
-     * Records and checks a grant of the lock. The notification may arrive after the lock was lost again, and therefore
-     * after another member has received a later grant.
+     * Records and checks a grant of the lock. The notification may arrive late, when the lock has already passed to
+     * another member.
      */
     private void granted(Held granted, long termBefore) {
       log.accept(this + " is granted term " + granted.term());

@@ -18,7 +18,7 @@ public record Name(boolean isElection, ActorId id) {
   }
 
   /**
-   * Reads the stored placement. A placement whose host is no longer Active is returned as released (TLA+:
+   * Reads the stored placement. If the host is no longer Active, reports the placement as released (TLA+:
    * {@code "due"}).
    */
   public PlacementRecord read(ReadView store, Keys cluster) {

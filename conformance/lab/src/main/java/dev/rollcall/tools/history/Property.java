@@ -4,19 +4,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A guarantee that a member gives its application. A guarantee that is also in the TLA+ specification has the same name
- * there.
- */
+/** A guarantee that a member gives its application. The names match the TLA+ properties, where those exist. */
 public enum Property {
   /**
-   * An actor stays assigned to its host until its stop callback returns, unless the host's lease expires, or the drain
-   * or the start callback times out.
+   * An actor stays assigned to its host until its stop callback returns. The exceptions are a lease expiry, a drain
+   * timeout and a timed-out start callback.
    */
   WORKS_ONLY_WHILE_PLACED,
   /**
-   * If {@code runs}, {@code isLeader} or {@code fence} reports that a member owns an actor or election, the store names
-   * that member as the host.
+   * A member reports ownership of an actor or election only while the store names that member as the host. This applies
+   * to {@code runs}, {@code isLeader} and {@code fence}.
    */
   RUNS_ONLY_WHILE_PLACED,
   STARTS_ONLY_UNDER_LEASE,
@@ -41,22 +38,19 @@ public enum Property {
   /** Each lease expiry is reported by {@code leaseLost}, which alternates with {@code leaseRegained}. */
   EVERY_EXPIRY_IS_REPORTED,
   /**
-   * At most one handle of a lock reports {@code isHeld} in the whole cluster, and each member has at most one unclosed
-   * handle of that lock.
+   * For each lock, at most one handle in the cluster reports {@code isHeld}. Also, each member has at most one open
+   * handle per lock.
    */
   SINGLE_HOLDER,
   /** Each callback begins with the thread's interrupt flag cleared, even if an earlier callback left it set. */
   CALLBACKS_BEGIN_UNINTERRUPTED,
   /** A worker that reports a failure is eventually closed. */
   FAILED_WORKERS_CLOSE,
-  /**
-   * The reason given for closing an actor's worker is consistent with whether the worker failed, with the member's
-   * lease, and with the stored placement.
-   */
+  /** A worker's close reason matches the facts: the worker's health, the member's lease and the stored placement. */
   CLOSE_REASON_IS_TRUE,
   /**
-   * An actor's worker may still acquire a lock while it is being closed for a hand-over to another member. A member
-   * that is draining refuses lock requests immediately.
+   * A worker may still acquire locks while it closes to hand its actor over to another member. But if the whole member
+   * is draining, it refuses lock requests immediately.
    */
   LOCKS_FOLLOW_LIFECYCLE;
 

@@ -23,7 +23,7 @@ final class RequestChecker {
   private final Map<Integer, Request> byNumber = new LinkedHashMap<>();
   /** The requests that may change a placement, in the order of the calls. */
   private final Map<Name, List<Request>> byName = new LinkedHashMap<>();
-  /** For each actor, the index of the latest event in which its start callback or its worker failed. */
+  /** The event index of each actor's latest failure, whether in its start callback or in its worker. */
   private final Map<Name, Integer> failedAt = new HashMap<>();
 
   private static final class Request {
@@ -33,8 +33,8 @@ final class RequestChecker {
     Answered answer;
     int answeredAt = NEVER;
     /**
-     * Whether a timed-out start callback of the actor was still running on the calling member after this call. While
-     * such a callback runs, further starts of the actor on that member fail.
+     * Whether the actor's start callback was hung on the calling member after this call. A hung callback has timed out
+     * but is still running. Until it returns, that member cannot start the actor again.
      */
     boolean meetsHungStart;
 
@@ -88,7 +88,10 @@ final class RequestChecker {
     }
   }
 
-  /** Checks an API call's result against the stored placement, which may be newer than the result but never older. */
+  /**
+   * Checks an API call's result against the stored placement. The placement may be newer than the result, but never
+   * older.
+   */
   private boolean matchesStore(Request request) {
     Called call = request.call;
     Answered answer = request.answer;
@@ -163,8 +166,8 @@ final class RequestChecker {
   }
 
   /**
-   * Returns whether the earlier request is certain not to take effect after the last request. Requests made on the same
-   * member take effect in call order.
+   * Returns whether the earlier request can only take effect before the last request. Requests on one member take
+   * effect in call order.
    */
   private static boolean precedes(Request earlier, Request last) {
     return earlier.isOf(last.call.source()) ? earlier.is(Outcome.GRANTED) || earlier.is(Method.ACTIVATE)

@@ -9,8 +9,8 @@ import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.List;
 
 /**
- * A member's store connection, with choice points before each transaction, and before and after each commit of writes.
- * Deliberately not a {@code ForwardingStore}: it ignores timeouts and offers no speculative transactions.
+ * A member's store connection. It adds a choice point before each transaction, and before and after each commit that
+ * writes. It must ignore timeouts and offer no speculative transactions, so it does not extend {@code ForwardingStore}.
  */
 final class InterleavedStore implements Store {
   private static final List<String> COMMIT_FAULTS =

@@ -42,8 +42,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One run of two real members that share an actor, election or lock, with calls and faults selected by a {@link
- * Chooser}. The members then run until quiescent, and their history is checked. Single-use; not thread-safe.
+ * One run of two real members that share an actor, election or lock. A {@link Chooser} selects the calls and faults.
+ * The members then run until they are quiescent, and their history is checked. Single-use; not thread-safe.
  */
 final class Interleaving {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
@@ -53,8 +53,8 @@ final class Interleaving {
   private static final Duration QUIESCENCE_TIMEOUT = Duration.ofMinutes(3);
   private static final int MAX_TRIES = 2;
   /**
-   * The index of the initial state in which the lock is free. At the next index, n1 holds the lock and n2 waits; at the
-   * index after that, n2 holds it and n1 waits.
+   * The index of the initial state with a free lock. In the next two initial states, n1 and n2 respectively hold the
+   * lock while the other node waits.
    */
   private static final int FREE_LOCK = 6;
   private static final String LOOP = "member's thread";
@@ -183,8 +183,8 @@ final class Interleaving {
   }
 
   /**
-   * Runs the cluster until two consecutive liveness checks pass, spaced further apart than any retry backoff. Returns
-   * the violations if safety is violated or time runs out first.
+   * Runs the cluster until two consecutive liveness checks pass. The interval between checks exceeds any retry backoff.
+   * On a safety violation or a timeout, stops and returns the violations.
    */
   private Map<Property, String> quiesce() {
     boolean wasQuiescent = history.violationsAtRest().isEmpty();
@@ -204,7 +204,7 @@ final class Interleaving {
     private final Application application;
     private final MemberDriver driver;
     private final Scheduler.Loop loop;
-    /** Application requests that are deferred because the member's thread was running when they were made. */
+    /** The application requests that arrived while the member's thread was busy. */
     private final Queue<Runnable> requests = new ArrayDeque<>();
     private boolean isClosed;
 

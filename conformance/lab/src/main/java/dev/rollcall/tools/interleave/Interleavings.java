@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs interleavings, exhaustively or by seed, and keeps the first that violates each property. The exhaustive search
- * is bounded by the number of calls and of deviations from the default order, because most races need only one or two.
- * Not thread-safe.
+ * Runs interleavings, exhaustively or at random, and keeps the first counterexample for each property. The exhaustive
+ * search limits the application calls and the deviations from the default schedule, because most races need only one or
+ * two of each. Not thread-safe.
  */
 public final class Interleavings {
   private static final int MAX_RANDOM_CALLS = 8;
@@ -27,7 +27,7 @@ public final class Interleavings {
   private long runs;
   private long failed;
 
-  /** A run with its log, whose lines show the choices (marked with a star) and what the applications observed. */
+  /** A run and its log. The log shows the applications' events, and marks each choice with a star. */
   public record Replay(Choices choices, List<String> lines, Map<Property, String> violations) {}
 
   public Interleavings(MemberFactory factory) {
@@ -68,11 +68,10 @@ public final class Interleavings {
   }
 
   /**
-   * Runs every interleaving with at most the given numbers of application calls and of deviations from the default
-   * schedule.
+   * Runs every interleaving within the given limits. A deviation is any departure from the default schedule.
    *
-   * @param stalls how many deviations may be delays longer than the lease or the drain timeout; such runs are the
-   *     slowest
+   * @param stalls how many of the deviations may be stalls. A stall is a delay that outlasts the lease or the drain
+   *     timeout. Runs with stalls are the slowest.
    */
   public void exhaust(int calls, int deviations, int stalls) {
     exhaust(List.of(), calls, deviations, stalls);
@@ -95,10 +94,7 @@ public final class Interleavings {
     }
   }
 
-  /**
-   * Runs one random interleaving. It may have more application calls, and more deviations from the default schedule,
-   * than an exhaustive search can cover.
-   */
+  /** Runs one random interleaving, which may go beyond the limits of an exhaustive search. */
   public void sample(long seed) {
     run(new RandomChooser(new SplittableRandom(seed)));
   }
@@ -182,8 +178,8 @@ public final class Interleavings {
   }
 
   /**
-   * Returns shrinking candidates: choice lists without the choice at the given index, and with progressively fewer of
-   * the adjacent default choices.
+   * Returns candidates for shrinking a run. The first resets the given choice to the default. Each further candidate
+   * removes one more default choice at that position.
    */
   private static Stream<Choices> without(List<Integer> options, int at) {
     int from = at;

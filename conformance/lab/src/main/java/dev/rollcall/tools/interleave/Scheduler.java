@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Runs the tasks of all members on one thread in virtual time, and asks the {@link Chooser} what happens next. It
- * simulates preemption by running other tasks inside a task's call to the store or the application, so overlapping
- * tasks always finish in reverse order of starting. Not thread-safe.
+ * Runs the tasks of all members on one thread in virtual time. The {@link Chooser} decides what happens next. To
+ * simulate preemption, other tasks may run while a task calls the store or the application. Overlapping tasks are
+ * therefore always nested: the last to start finishes first. Not thread-safe.
  */
 final class Scheduler {
   /**
-   * How far virtual time is explored after a choice: timers that fire within this time are still interleaved. It is
-   * long enough for the longest retry backoff.
+   * How long exploration continues after a choice, in virtual time. Timers that fire in this period are interleaved
+   * too. The period covers the longest retry backoff.
    */
   private static final Duration HORIZON = Duration.ofMillis(1100);
   /** The virtual duration of one loop iteration, so that time advances even if a loop never waits. */
@@ -46,7 +46,7 @@ final class Scheduler {
   /** A unit of work on the named executor or loop of a node. */
   record Task(NodeId node, String thread, Runnable action) {}
 
-  /** A simulated event loop, which runs when it is woken or when the delay that it last returned has elapsed. */
+  /** A simulated event loop. Each iteration returns a delay. The loop runs again after that delay, or when woken. */
   final class Loop {
     private final Task task;
     private long dueNanos = Long.MAX_VALUE;
@@ -98,12 +98,12 @@ final class Scheduler {
     calls.add(new Option(text, call));
   }
 
-  /** Adds an option to every choice point: advance time by the given delay while the matching tasks are stalled. */
+  /** Offers a delay at every choice point. If the delay is chosen, time advances while the matching tasks stall. */
   void offerDelay(String text, Duration time, Predicate<Task> isStalled) {
     delays.add(new Option(text, () -> pass(time, isStalled)));
   }
 
-  /** Executes the chooser's choices until no task is pending and the chooser makes no further call. */
+  /** Follows the chooser's decisions until no task is pending and the chooser selects no more application calls. */
   void explore() {
     isChoosing = true;
     horizonNanos = nanos;
@@ -170,7 +170,7 @@ final class Scheduler {
     horizonNanos = nanos + HORIZON.toNanos();
   }
 
-  /** Returns the tasks that can run next: the oldest of each executor, and the loops that are due. */
+  /** Returns the tasks that can run next: each executor's oldest task, and each event loop that is due. */
   private List<Task> ready(Predicate<Task> isStalled) {
     List<Task> ready = new ArrayList<>();
     for (Task task : queue) {

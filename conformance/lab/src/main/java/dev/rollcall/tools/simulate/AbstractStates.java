@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects hashes of the ClusterMembership states that a simulated cluster visits, sampled after each run of a member's
- * event loop. So that states are comparable across simulations, a hash ignores node names, and includes only whether
- * each term and view number is current, not its value. Not thread-safe.
+ * Collects hashes of the ClusterMembership states that a simulated cluster visits. Takes a sample after each run of a
+ * member's event loop. A hash ignores node names, and reduces each term and view number to "current" or "stale". This
+ * makes states comparable across simulations. Not thread-safe.
  */
 final class AbstractStates {
   private final Fleet fleet;
@@ -48,7 +48,7 @@ final class AbstractStates {
     }
   }
 
-  /** Hashes the parts of a process's state and node record that do not refer to other nodes. */
+  /** Hashes a process's state and node record, excluding references to other nodes. */
   private static long localHash(FleetMember member, Registry registry) {
     ProcessState process = member.process();
     ClockReading now = member.reading();
@@ -63,8 +63,8 @@ final class AbstractStates {
   }
 
   /**
-   * Combines the hash of a process's own state with the hashes of its peers: those in its view, those that suspect it,
-   * those whose heartbeats it has seen time out, and those partitioned from it.
+   * Combines a process's own hash with the hashes of four groups of peers: the members of its view, the nodes that
+   * suspect it, the nodes that it considers timed out, and the nodes partitioned from it.
    */
   private long hashWithPeers(FleetMember member, Registry registry, Map<NodeId, Long> byNode) {
     long hash = byNode.get(member.node());

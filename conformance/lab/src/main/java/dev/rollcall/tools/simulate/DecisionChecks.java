@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a node makes membership decisions only while it can reach a quorum, and marks nodes as failed only with
- * enough votes. Only partitions that have lasted long enough to be detected count. Each decision is judged by the
- * store's contents just before and after its commit. Not thread-safe.
+ * Checks two rules: a node needs a reachable quorum to make membership decisions, and it needs enough votes to mark a
+ * node as failed. Ignores partitions that are too recent to have been detected. The checks use snapshots of the store
+ * from just before and after each decision commits. Not thread-safe.
  */
 final class DecisionChecks {
   private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");

@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
-  /** The longest time for which a commit stays in flight after it has returned an unknown outcome. */
+  /** How long a commit may stay in flight after its outcome was reported as unknown. */
   private static final long MAX_COMMIT_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final Fleet fleet;
@@ -45,7 +45,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private final SplittableRandom random;
   private final FaultyWatches watches;
   private final List<Semaphore> stopped = new ArrayList<>();
-  /** Commits that are still in flight, although they have already returned an unknown outcome. */
+  /** Commits that are still in flight after their outcome was reported as unknown. */
   private final List<Transaction> late = new ArrayList<>();
   /** The wrapper that adds latency, or null until the link first has latency. */
   private DelayedStore delayed;
@@ -95,7 +95,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
         ? new FaultyTransaction(transaction, deadline) : transaction;
   }
 
-  /** Returns the current latency to the store. It is zero while applying a commit that a fault has already delayed. */
+  /** Returns the current latency to the store. A commit that a fault has already delayed gets no further latency. */
   private Latency latency() {
     return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
         : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
@@ -107,8 +107,8 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   /**
-   * Sleeps, and snapshots the store before and after. A commit is applied between two sleeps (the latencies of its
-   * request and its reply) while nothing else runs, so the snapshots isolate its effect.
+   * Sleeps, and takes a store snapshot before and after sleeping. A commit runs alone between two sleeps, which
+   * simulate the latency of its request and its reply. The snapshots therefore show exactly what the commit changed.
    */
   @Override
   public void sleep(long nanos) {
@@ -128,7 +128,10 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return watches;
   }
 
-  /** Returns the store's contents before and after the latest commit, or null if it is not known to have written. */
+  /**
+   * Returns the store's contents before and after the latest commit. Returns null unless that commit definitely wrote
+   * data.
+   */
   Change committed() {
     return committed;
   }
@@ -224,7 +227,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
-  /** Decides at random whether to inject the fault into the next commit or watch, and counts it if so. */
+  /** Decides at random whether to inject the fault into the next commit or watch. Counts each injection. */
   private boolean shouldInject(ScheduledAction fault) {
     Double rate = faults.rates.get(fault);
     boolean shouldInject = rate != null && random.nextDouble() < rate;

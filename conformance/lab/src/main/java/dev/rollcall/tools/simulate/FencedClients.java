@@ -20,9 +20,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Simulates clients that make fenced writes to registers: one for the primary role, and one for each actor and
- * election. Each process writes with the fencing tokens that it obtained in its previous iteration, so some writes
- * arrive after another process has taken over. Not thread-safe.
+ * Simulates clients that make fenced writes. The primary role, each actor and each election have their own register. A
+ * client uses the fencing tokens from its previous iteration, so some writes arrive after another process has taken
+ * over. Not thread-safe.
  */
 final class FencedClients {
   private static final String PRIMARY = "primary";
@@ -41,7 +41,7 @@ final class FencedClients {
     this.random = new SplittableRandom(seed);
   }
 
-  /** Starts a client that reads and writes at random intervals whenever the node has a running process. */
+  /** Starts a client on the node. The client reads and writes at random intervals while the node is up. */
   void start(FleetMember member) {
     fleet.time().at(fleet.time().nowNanos() + 1 + random.nextLong(2 * MEAN_INTERVAL_NANOS), () -> {
       start(member);

@@ -62,12 +62,12 @@ public final class Fleet {
   private boolean probing = true;
   private boolean tracksWatches;
 
-  /** Returns an empty embedded store whose clock stands still, so that no transaction becomes too old. */
+  /** Returns an empty embedded store. Its clock is frozen, so transactions never expire. */
   public static MemoryStore newStore() {
     return new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   }
 
-  /** Creates a simulated cluster whose members access the store without a custom wrapper. */
+  /** Creates a simulated cluster without a store wrapper. */
   public Fleet(MemoryStore store, MembershipConfig config, MemberSettings settings, Listener listener, long seed) {
     this(store, UnaryOperator.identity(), config, settings, listener, seed);
   }
@@ -129,8 +129,8 @@ public final class Fleet {
   }
 
   /**
-   * Adds a second machine for a node whose process is paused or cut off from the store. {@link #member} then returns
-   * the new one, while the earlier one stays in {@link #members}.
+   * Adds a second machine with the same node id, while the first is paused or cut off from the store. {@link #member}
+   * then returns the new machine, and {@link #members} contains both.
    */
   FleetMember replace(FleetMember earlier) {
     FleetMember member = new FleetMember(this, earlier.node(), config, settings, random.split());
@@ -155,8 +155,8 @@ public final class Fleet {
   }
 
   /**
-   * Makes each process started from now on run a simulated application on simulated threads. Not supported for
-   * processes that run an earlier release.
+   * Gives each new process a simulated application, which runs on simulated threads. Earlier releases do not support
+   * this.
    */
   void runApplications(long seed) {
     applications = Optional.of(new FleetApplications(this, seed));
@@ -242,10 +242,10 @@ public final class Fleet {
   }
 
   /**
-   * Returns why the cluster has not recovered yet, or empty if it has. A recovered cluster has exactly one primary.
-   * Every process has left if it was asked to, and is otherwise Active with a valid lease. The store and all Active
-   * members have exactly these members in their view. Every placed actor runs, if any member hosts actors, and every
-   * election with a candidate has a leader.
+   * Returns why the cluster has not recovered yet, or empty if it has. A recovered cluster has exactly one primary. All
+   * requested leaves have completed, and all other processes are Active with a valid lease. The stored view and each
+   * member's view list exactly these Active members. Every election with a candidate has a leader. Every placed actor
+   * runs, unless no member hosts actors.
    */
   public Optional<String> recoveryBlocker() {
     List<NodeId> primaries = members.stream().filter(FleetMember::isPrimary).map(FleetMember::node).toList();
@@ -288,7 +288,7 @@ public final class Fleet {
     afterEachRun.add(action);
   }
 
-  /** Registers an action to be called with the name of each protocol step that a member performs. */
+  /** Registers a callback that runs after each protocol step. It receives the member and the step's name. */
   void afterEachStep(BiConsumer<FleetMember, String> action) {
     afterEachStep = afterEachStep.andThen(action);
   }

@@ -41,8 +41,8 @@ final class FleetApplications {
       EnumSet.range(ScheduledAction.CALL_API, ScheduledAction.HEAL_CALLBACKS));
 
   /**
-   * There are only a few actors, elections and locks, so that random API calls contend for them. These elections are
-   * separate from those of {@link FleetElections}.
+   * Use few actors, elections and locks, so that random API calls contend. {@link FleetElections} uses different
+   * elections.
    */
   private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
   private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
@@ -66,7 +66,7 @@ final class FleetApplications {
   private final History history;
   private final LockHistory locks;
   private final Map<NodeId, Map<ScheduledAction, Entry>> faults = new HashMap<>();
-  /** The actions that wake the callbacks that are currently sleeping. */
+  /** One wake-up action for each sleeping callback. */
   private final Set<Runnable> sleepers = new LinkedHashSet<>();
   private final Set<Worker> workers = new LinkedHashSet<>();
   private final Map<String, Violation> violations = new TreeMap<>();
@@ -120,7 +120,7 @@ final class FleetApplications {
         (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
   }
 
-  /** Injects the fault that the schedule entry describes into the node's callbacks from now on. */
+  /** Starts injecting the given fault into the node's callbacks. */
   void inject(FleetMember member, Entry fault) {
     faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
     if (fault.action() == ScheduledAction.FAIL_WORKERS) {
@@ -176,8 +176,8 @@ final class FleetApplications {
   }
 
   /**
-   * Makes random API calls at a process. Half of the calls follow the previous one immediately, and target the same
-   * actor or election.
+   * Makes random API calls on a process. After each call, there is a 50% chance that the next follows immediately on
+   * the same actor or election.
    */
   void call(SimulatedProcess process, int count) {
     Name name = pick(random.nextBoolean() ? ACTORS : ELECTIONS);
@@ -210,8 +210,8 @@ final class FleetApplications {
   }
 
   /**
-   * Checks that getters such as isLeader() and runs() agree with whether the member has a fencing token. The recorded
-   * history contains only the tokens, so it does not cover those getters.
+   * Checks that isLeader() and runs() return true exactly when the member has a fencing token. The history checks do
+   * not cover these getters, because the history records only tokens.
    */
   private void read(MemberBuild.Driver driver, Name name) {
     Actors actors = driver.actors();
@@ -265,7 +265,7 @@ final class FleetApplications {
       process.driver().health();
     }
     if (shouldInject(own.get(ScheduledAction.FAIL_CALLBACKS))) {
-      // Query the member's health before it has released the failed actor, as a monitoring system might.
+      // Simulate a health check that arrives before the member has released the failed actor.
       process.inBackground(process.driver()::health);
       throw new Application.Failure();
     }
@@ -281,8 +281,8 @@ final class FleetApplications {
 
   /** Implements the application's drain hook for a graceful leave. The hook keeps making API calls for a while. */
   CompletableFuture<Void> drain(SimulatedProcess process) {
-    // The drain hook may run after the drain has timed out, or after the application has asked to rejoin. Expect a lock
-    // request to be refused only if the member is still leaving.
+    // Expect the lock request to be refused only if the member is still leaving. This hook may run late, after the
+    // drain has timed out or the application has asked to rejoin.
     if (process.driver().state() == NodeState.LEAVING && process.member().isAskedToLeave()) {
       checkRefusal(process, requestLock(process), true);
     }
@@ -297,7 +297,7 @@ final class FleetApplications {
     return locks.request(process.application(), process.driver().lock(pick(LOCKS)), false, LockHistory.Request::end);
   }
 
-  /** Records a violation unless the member immediately refuses the lock request exactly when that is expected. */
+  /** Records a violation if the lock request is refused unexpectedly, or if an expected refusal is not immediate. */
   private void checkRefusal(SimulatedProcess process, LockHistory.Request request, boolean expectsRefusal) {
     fleet.time().at(fleet.time().nowNanos() + 1, () -> {
       if (!process.isEnded() && !process.member().isStopped() && request.isRefused() != expectsRefusal) {
@@ -307,10 +307,7 @@ final class FleetApplications {
     });
   }
 
-  /**
-   * An actor's worker that may fail after it has started. When it is closed because its actor is being handed over, it
-   * first waits for a lock.
-   */
+  /** An actor's worker that may fail after it has started. During a handover, it waits for a lock before it closes. */
   private final class Worker implements ActorWorker {
     private final SimulatedProcess process;
     private final Name name;
@@ -357,7 +354,7 @@ final class FleetApplications {
         LockHistory.Request request = requestLock(process);
         sleep(process, 1);
         if (request.isRefused() && fleet.time().nowNanos() == began + 1) {
-          // The member may have just begun to leave, which fails all pending lock requests. It must not refuse a retry.
+          // All pending lock requests fail when the member begins to leave, so retry. The retry must not be refused.
           request = requestLock(process);
           checkRefusal(process, request, false);
         }

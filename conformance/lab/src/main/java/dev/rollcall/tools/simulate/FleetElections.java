@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Tracks the elections in which the members of a simulated cluster campaign, and checks the election invariants after
- * each run of a member's event loop. A restarted node campaigns again, as a real application would. Not thread-safe.
+ * Tracks the elections of a simulated cluster, and checks their invariants after each run of a member's event loop. A
+ * restarted node campaigns again, as a real application would. Not thread-safe.
  */
 public final class FleetElections {
   private final Fleet fleet;
@@ -121,7 +121,8 @@ public final class FleetElections {
   /** Returns the fence of each election that the process leads. */
   Map<ActorId, Fence> fences(FleetMember member) {
     Map<ActorId, Fence> fences = new TreeMap<>();
-    // Keep a reference: in earlier releases the getters may block on the store, and the process may die meanwhile.
+    // Keep a reference to the driver. In earlier releases its getters may block on the store, and the process may die
+    // during the call.
     MemberBuild.Driver process = member.driver();
     List.copyOf(of(member)).forEach(election -> process.election(election.value()).fence()
         .ifPresent(fence -> fences.put(election, fence)));

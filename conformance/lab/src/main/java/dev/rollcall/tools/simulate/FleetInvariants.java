@@ -130,7 +130,6 @@ public final class FleetInvariants {
     processes.forEach(this::checkProcess);
   }
 
-  /** Runs a check, but skips it if it reads damaged data. */
   private static void unlessDamaged(Runnable check) {
     try {
       check.run();

@@ -206,7 +206,7 @@ public final class FleetMember {
     return cut;
   }
 
-  /** Returns the faults on this node's link to the store, other than a complete cut. */
+  /** Returns the faults on this node's link to the store. A full disconnection is tracked separately. */
   FaultyStore.Faults storeFaults() {
     return storeFaults;
   }

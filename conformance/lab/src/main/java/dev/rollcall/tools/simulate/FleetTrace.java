@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Records a fleet's run as a trace for display: the variables of ClusterMembership after each fault and each change.
- * The trace is not a behaviour of the specification, because several steps may lie between two states. Not thread-safe.
+ * Records a simulation as a trace for display. Captures the ClusterMembership variables after each fault and each
+ * change. One trace step may span several protocol steps, so the trace is not a behaviour of the specification. Not
+ * thread-safe.
  */
 final class FleetTrace {
   private static final String TIME = "time";

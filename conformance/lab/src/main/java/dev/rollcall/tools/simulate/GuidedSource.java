@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
  */
 public final class GuidedSource {
   /**
-   * The maximum number of schedules kept for mutation. The oldest is evicted, whatever its score, because early runs
-   * score high merely because few states have been seen yet.
+   * The maximum number of schedules kept for mutation. Eviction is by age rather than by score. Early runs have
+   * inflated scores, because most states are still new then.
    */
   private static final int MAX_CORPUS_SIZE = 24;
   private static final int MAX_MUTATIONS = 6;
@@ -54,7 +54,7 @@ public final class GuidedSource {
         new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries));
   }
 
-  /** Selects a schedule by tournament: of three random ones, the one that reached the most new states. */
+  /** Tournament selection: draws three schedules, and returns the one that reached the most new states. */
   private Schedule best() {
     CorpusEntry best = corpus.get(random.nextInt(corpus.size()));
     for (int others = 2; others > 0; others--) {
@@ -88,7 +88,7 @@ public final class GuidedSource {
     return nodes.size() == 1 ? List.of(NodeId.of("n" + (1 + random.nextInt(5)))) : nodes;
   }
 
-  /** Keeps the run's schedule for later mutation if it reached states that no earlier run did. */
+  /** If the run reached new states, keeps its schedule for later mutation. */
   public void ran(SimulationResult result) {
     int before = states.size();
     states.addAll(result.states());

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that fix the latency of all simulated links to the store. */
+/** Options that set the same store latency for all simulated nodes. */
 public final class LinkOptions {
   @Option(names = "--round-trip", paramLabel = "TIME", description = "Round trip of all links (default: random).")
   @Range("0s..1m")

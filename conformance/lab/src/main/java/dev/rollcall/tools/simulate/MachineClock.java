@@ -11,7 +11,7 @@ final class MachineClock {
   private final VirtualTime time;
   private double rate = 1;
   private boolean suspended;
-  /** The virtual time of the last drift change, suspension or resumption. The readings below date from then. */
+  /** When the readings below were taken, in virtual time: at the last drift change, suspension or resumption. */
   private long sinceNanos;
   private long monotonicNanos;
   private long wallNanos;

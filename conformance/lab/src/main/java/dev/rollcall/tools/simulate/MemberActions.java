@@ -35,7 +35,7 @@ public record MemberActions(Protocol protocol, ActorActions actors) implements M
   }
 
   /**
-   * Returns the actions without the guard that the option names, if any.
+   * Returns the standard actions. If the option names a guard, that guard is removed.
    *
    * @throws BadInputException if there is no such guard
    */

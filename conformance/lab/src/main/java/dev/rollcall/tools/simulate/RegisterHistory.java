@@ -52,7 +52,7 @@ final class RegisterHistory {
     Deque<Prefix> open = new ArrayDeque<>(List.of(new Prefix(new BitSet(), 0, 0)));
     while (!open.isEmpty()) {
       Prefix prefix = open.pop();
-      // A call can be linearized next only if it was invoked before any other remaining call returned.
+      // A call can be linearized next only if no other remaining call returned before it began.
       long firstReturn = Long.MAX_VALUE;
       Deque<Prefix> next = new ArrayDeque<>();
       int i = prefix.done.nextClearBit(0);

@@ -36,7 +36,7 @@ public final class ScheduleGenerator {
       .filter(action -> action.rate() > 0)
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
 
-  /** The actions that random schedules contain only if they are explicitly given a rate. */
+  /** These actions appear in random schedules only if the caller gives them a rate. */
   public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN);
 
   /**
@@ -53,7 +53,7 @@ public final class ScheduleGenerator {
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private static final int MAX_FAULTS_PER_MINUTE = 8;
-  /** The maximum drift of one clock. It keeps any two clocks within the default {@code maxDrift}. */
+  /** The maximum drift of one clock, chosen so that no pair of clocks exceeds the default {@code maxDrift}. */
   private static final double DRIFT = 0.004;
 
   private final int nodes;
@@ -259,7 +259,7 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Ends the schedule by crashing a random number of nodes, so a few survivors may have to detect many failures. */
+    /** Crashes a random number of nodes at the end. This can leave a few survivors to detect many failures. */
     private void lastCrash() {
       List<NodeId> of = new ArrayList<>(current);
       for (int survivors = random.nextInt(current.size()); survivors > 0; survivors--) {
@@ -268,7 +268,7 @@ public final class ScheduleGenerator {
       add(lasts.minusMillis(1), NODE_CRASH, of, null);
     }
 
-    /** Replaces the given nodes (all, if the list is empty) with new ids, and returns those ids. */
+    /** Replaces the given nodes with new ones, and returns the new ids. An empty list means all nodes. */
     private List<NodeId> replace(List<NodeId> of) {
       List<NodeId> replaced = of.isEmpty() ? List.copyOf(current) : of;
       current.removeAll(replaced);
@@ -315,7 +315,9 @@ public final class ScheduleGenerator {
       }
     }
 
-    /** Adds a callback fault and API calls that trigger it. Slow callbacks may exceed the lease or drain timeout. */
+    /**
+     * Adds a callback fault, and API calls to trigger it. A slow callback may outlast the lease or the drain timeout.
+     */
     private void callbackFault(Duration at, ScheduledAction action, List<NodeId> of) {
       add(at, action, of, action == ScheduledAction.SLOW_CALLBACKS
           ? Duration.ofSeconds(List.of(1, 20, 150).get(random.nextInt(3)))

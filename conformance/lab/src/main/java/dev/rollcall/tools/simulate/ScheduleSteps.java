@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Applies the faults and requests of a schedule to a simulated cluster. One that is impossible in the current state,
- * such as crashing a node that is already down, is ignored. Not thread-safe.
+ * Applies a schedule's faults and requests to a simulated cluster. Skips impossible entries, such as crashing a node
+ * that is already down. Not thread-safe.
  */
 public final class ScheduleSteps {
   private final Fleet fleet;
 
-  /** Must be created before the members start, so that faults can affect all of their watches. */
+  /** Call this before the members start, so that faults can affect every store watch. */
   public ScheduleSteps(Fleet fleet) {
     this.fleet = fleet;
     fleet.trackWatches();

@@ -81,8 +81,8 @@ public enum ScheduledAction {
   }
 
   /**
-   * Returns whether the schedule entry only enables a fault. Such a fault is counted each time it affects a store call
-   * or a callback, not when the entry is applied.
+   * Returns whether the fault is counted each time it hits a store call or callback. Other faults are counted when
+   * their schedule entry is applied.
    */
   boolean isCountedOnInjection(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS || this == HANG_STARTS
@@ -105,7 +105,7 @@ public enum ScheduledAction {
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The maximum duration of a slow callback, or the time for which starting an actor hangs. */
+    /** The maximum duration of a slow callback, or how long an actor hangs during startup. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),

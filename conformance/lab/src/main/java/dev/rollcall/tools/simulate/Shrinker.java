@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Shrinks a failing schedule to a minimal one that still fails. First tries to remove all API calls and callback
- * faults, then ever smaller chunks of entries, then nodes. Stateless and thread-safe.
+ * Shrinks a failing schedule to a minimal one that still fails. It first tries to remove all API calls and callback
+ * faults. It then removes chunks of entries in decreasing sizes, and finally nodes. Stateless and thread-safe.
  */
 public final class Shrinker {
   private static final Duration AFTER_LAST = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ public final class Shrinker {
     return smallest;
   }
 
-  /** Shrinks a failing schedule by reducing the cluster size, and then the number of nodes that each entry affects. */
+  /** Reduces the cluster size, then removes nodes from individual entries, as long as the schedule still fails. */
   private static Schedule fewerNodes(Schedule failing, Predicate<Schedule> fails) {
     Schedule smallest = failing;
     while (smallest.nodes() > smallest.votes() && fails.test(smallest.withNodes(smallest.nodes() - 1))) {

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Simulates peer probes. The first result takes a round trip, or a timeout if the peer is unreachable; later changes
- * are seen immediately. A reply also reports whether probes succeed in the opposite direction.
+ * Simulates peer probes. The first result arrives after a round trip, or after a timeout if the peer is unreachable.
+ * Later changes in reachability are visible immediately. A reply also reports whether probes succeed in the opposite
+ * direction.
  */
 public final class SimulatedProbes implements PeerProbes {
   /** The time after which an unanswered probe fails. */

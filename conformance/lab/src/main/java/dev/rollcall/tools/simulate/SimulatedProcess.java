@@ -37,8 +37,8 @@ final class SimulatedProcess {
   /** The maximum number of attempts for an application's request. */
   private static final int MAX_ATTEMPTS = 4;
   /**
-   * The actor start timeout in half of the simulated applications. The others use the documented default of six lease
-   * durations.
+   * Half of the simulated applications use this timeout for starting actors. The others use the documented default of
+   * six lease durations.
    */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
   private static final int DEFAULT_START_LEASES = 6;
@@ -95,7 +95,7 @@ final class SimulatedProcess {
   }
 
   private MemberEnvironment environment(SplittableRandom random, boolean isSerial) {
-    // Skip events if there is no listener, because formatting views dominates the run time of large fleets.
+    // Skip events if there is no listener. In large clusters, most of the run time would go into formatting views.
     boolean hasListener = fleet.listener() != Fleet.Listener.SILENT;
     EventRecorder recorder = new EventRecorder(member, (of, event, about) -> {
       if (!ended) {
@@ -120,7 +120,7 @@ final class SimulatedProcess {
         random::nextDouble, this::wake);
   }
 
-  /** Returns the metrics configured for the simulated cluster, or else ones that report each performed step to it. */
+  /** Returns the cluster's configured metrics. The default metrics notify the cluster of each performed step. */
   private MemberMetrics metrics() {
     return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
       @Override
@@ -287,7 +287,7 @@ final class SimulatedProcess {
     }
   }
 
-  /** Closes the member. The application sees a simulated crash as if {@code close} was called in a store outage. */
+  /** Closes the member. To the application, a simulated crash looks like {@code close} during a store outage. */
   private void close() {
     driver.close();
     fleet.applications().ifPresent(all -> all.closed(this));

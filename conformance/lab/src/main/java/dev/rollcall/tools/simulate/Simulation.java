@@ -27,16 +27,17 @@ import java.util.TreeMap;
 
 /**
  * Runs one {@link Schedule} against production members, in virtual time on an embedded store. The same schedule gives
- * the same run in any JVM. At its end all faults stop, crashed nodes stay down, and the survivors must recover within a
- * bound. Single-use and not thread-safe.
+ * the same run in any JVM. When the schedule ends, all faults stop but crashed nodes stay down. The survivors must then
+ * recover within a time limit. Single-use and not thread-safe.
  *
- * <p>Processes interleave while a store call is delayed or paused. Threads within a process interleave only if the
- * schedule has applications, and only during such calls and slow callbacks. There are no other preemption points.
+ * <p>Processes interleave while a store call is delayed or paused. If the schedule includes simulated applications, the
+ * threads of one process also interleave during such calls and during slow callbacks. There are no other preemption
+ * points.
  */
 public final class Simulation {
   private static final Duration JOURNAL_RETENTION = Duration.ofDays(1);
 
-  /** The store's consistency check (the doctor) runs once per this many invariant checks. */
+  /** The number of invariant checks between two runs of the store's consistency check (the doctor). */
   private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
   private static final int MOVE_TRIPS = 40;
@@ -62,8 +63,8 @@ public final class Simulation {
   private Duration healedAt;
   private Duration recoveredSince;
   /**
-   * The deadline for an actor that is being rebalanced to run again. If it does, the cluster counts as having stayed
-   * recovered, and the measured recovery time is unchanged.
+   * The deadline for an actor to restart after rebalancing has stopped it. Downtime before this deadline does not count
+   * against the cluster's recovery time.
    */
   private long graceNanos = -1;
   private Duration previouslyRecoveredSince;
@@ -201,9 +202,9 @@ public final class Simulation {
   }
 
   /**
-   * Ensures that enough processes remain to cast the votes needed to mark a node as failed. First restarts crashed
-   * nodes, then makes nodes that have left rejoin. Nodes that are still leaving are chosen last, because they may be
-   * waiting to hand over actors.
+   * Ensures that enough processes remain to vote out a dead node. Prefers to restart crashed nodes, and otherwise asks
+   * departed nodes to rejoin. Nodes that are still leaving are the last choice, because they may be waiting to hand
+   * over actors.
    */
   private void startSurvivors() {
     long survivors = fleet.members().stream().filter(FleetMember::stays).count();
@@ -220,7 +221,10 @@ public final class Simulation {
         });
   }
 
-  /** Waits until the cluster has recovered and stayed so long enough for pending failure detections to finish. */
+  /**
+   * Waits until the cluster has recovered. It must then stay recovered until pending failure detections have had time
+   * to finish.
+   */
   private SimulationResult.Recovery awaitRecovery() {
     time.pass(Duration.ZERO);
     Duration bound = bound();
@@ -247,7 +251,7 @@ public final class Simulation {
     return applications.violations();
   }
 
-  /** Returns whether a node's join or an actor's start is backing off after repeated failures. */
+  /** Returns whether any member is backing off before it retries joining or starting an actor. */
   private boolean isAnyDelayed() {
     return fleet.members().stream().filter(FleetMember::isRunning)
         .flatMap(member -> member.driver().health().complaints().stream())
@@ -295,7 +299,10 @@ public final class Simulation {
     }
   }
 
-  /** Returns whether the node has had no infrastructure fault yet, or all faults ended over two leases ago. */
+  /**
+   * Returns whether the node is expected to be healthy. It must not have been asked to leave. Also, either it has had
+   * no infrastructure fault yet, or all faults ended more than two lease durations ago.
+   */
   private boolean isHealthy(FleetMember member) {
     return !member.isAskedToLeave() && (schedule.entries().stream()
         .filter(entry -> entry.nodes().isEmpty() || entry.nodes().contains(member.node()))

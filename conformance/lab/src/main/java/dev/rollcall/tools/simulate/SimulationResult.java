@@ -44,8 +44,8 @@ public record SimulationResult(
    * The time that the cluster took to recover after all faults ended.
    *
    * @param bound the allowed time, given the members' settings and the number of crashed nodes
-   * @param took the time until the cluster recovered and stayed so; empty if it did not within the observed period
-   * @param lacked the last condition that kept the cluster from counting as recovered
+   * @param took the time until lasting recovery; empty if the cluster did not recover during the run
+   * @param lacked the last condition that blocked recovery
    */
   public record Recovery(Duration bound, Optional<Duration> took, String lacked) {
 

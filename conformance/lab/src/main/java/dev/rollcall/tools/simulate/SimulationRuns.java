@@ -16,11 +16,9 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Runs many simulations in parallel. Read the totals afterwards, or from the callback that receives each result. */
+/** Runs many simulations in parallel. The totals are safe to read in the result callback, or after all runs end. */
 public final class SimulationRuns {
-  /**
-   * An action that is scheduled at least this many times must take effect at least once, or the simulator has a bug.
-   */
+  /** If an action is scheduled this many times and never takes effect, the simulator has a bug. */
   private static final int MIN_ENTRIES_TO_EXPECT_EFFECT = 50;
 
   private final MemberActions actions;
@@ -42,7 +40,7 @@ public final class SimulationRuns {
   /**
    * Runs all schedules, and returns when they have finished.
    *
-   * @param schedules advanced just before each run, by one thread at a time
+   * @param schedules read lazily, by one thread at a time
    * @param each receives each result as soon as it is available, on one thread at a time
    */
   public void run(int threads, Iterator<Schedule> schedules, Consumer<SimulationResult> each) {

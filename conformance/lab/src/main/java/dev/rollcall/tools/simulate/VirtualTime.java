@@ -11,8 +11,8 @@ import java.util.concurrent.Semaphore;
  * A discrete-event scheduler, whose clock jumps from one scheduled task to the next.
  *
  * <p>A task may {@linkplain #sleep sleep}, for example in a call to a slow store. Its thread then blocks, and another
- * thread continues with the next task. Only one of these threads runs at a time, in an order that the queue alone
- * determines, so runs are repeatable. Not thread-safe otherwise.
+ * thread continues with the next task. Runs are repeatable, because only one thread runs at a time and the queue
+ * determines their order. Not safe for concurrent use by other threads.
  */
 public final class VirtualTime {
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(work -> {
@@ -63,7 +63,7 @@ public final class VirtualTime {
     queue.add(new QueuedTask(Math.max(atNanos, nowNanos), sequence++, action, null));
   }
 
-  /** Allows tasks to sleep from the next call of {@link #pass} on, which slows each such call by a few microseconds. */
+  /** Allows tasks to sleep in all later calls of {@link #pass}. This adds a few microseconds per call. */
   public void allowSleep() {
     isSleepEnabled = true;
   }
@@ -80,7 +80,7 @@ public final class VirtualTime {
     if (!maySleep) {
       throw new IllegalStateException("only a scheduled task may sleep, and only if allowSleep was called before pass");
     }
-    // If the next queue entry only wakes a sleeping task (often the caller), no new thread is needed to run the queue.
+    // Avoid a new thread if the next queue entry only wakes a sleeping task. That task is often the caller.
     if (!queue.isEmpty() && queue.peek().sleeper != null && queue.peek().atNanos <= endNanos) {
       runDueTasks();
     } else {
@@ -121,7 +121,7 @@ public final class VirtualTime {
     finished.release();
   }
 
-  /** Runs due tasks. Stops and returns false on waking a sleeping task, whose thread then runs the remaining ones. */
+  /** Runs due tasks. Returns false as soon as it wakes a sleeping task; that task's thread takes over the queue. */
   private boolean runDueTasks() {
     while (!queue.isEmpty() && queue.peek().atNanos <= endNanos) {
       QueuedTask next = queue.remove();

@@ -73,7 +73,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void the_javadoc_of_the_conformance_engine_lists_exactly_the_types_that_are_released_or_in_the_manual()
+  void the_javadoc_of_the_conformance_engine_lists_all_released_or_documented_types_and_no_others()
       throws Exception {
     Listing promised = documented(publicClasses(jar(Conformance.class)));
     promised.lines().addAll(Files.readAllLines(LISTINGS.resolve("rollcall-conformance.txt")));
@@ -142,7 +142,7 @@ class CompatibilityTest {
         && (type.getEnclosingClass() == null || isPublic(type.getEnclosingClass()));
   }
 
-  /** Lists the engine classes that the manual names and, transitively, the classes in their signatures. */
+  /** Lists the engine classes mentioned in the manual, and all classes reachable through their signatures. */
   private static Listing documented(List<Class<?>> classes) throws IOException {
     Set<String> words = new HashSet<>();
     for (String page : PAGES) {

@@ -8,7 +8,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-/** Lists the fields of machine-readable output, from a JSON schema or from a tested table in the manual. */
+/**
+ * Lists the fields of machine-readable output. The source is a JSON schema or a table in the manual; tests keep such
+ * tables accurate.
+ */
 final class FieldListing {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A description of an API, with one line for each feature that it offers and for each obligation of its users, such as
- * an abstract method to implement.
+ * Describes an API as lines of text. Each line is either a feature or a requirement on users, such as an abstract
+ * method to implement.
  */
 final class Listing {
   private static final String OFFERS = ": ";

@@ -85,7 +85,7 @@ class ArchiveIT {
       "check QuickSettings; ok   QuickSettings: 180 distinct states",
       "explore QuickSettings; ok   QuickSettings: 180 states",
       "prove HeartbeatLease; ok   HeartbeatLease: 10 of 10 properties proved"})
-  void the_check_explore_and_prove_commands_work_when_launched_through_a_symlink_in_another_directory(String arguments, String verdict)
+  void the_verification_commands_work_through_a_symlink_in_another_directory(String arguments, String verdict)
       throws IOException, InterruptedException {
     Path link = temp.resolve("rollcall");
     if (!Files.exists(link)) {

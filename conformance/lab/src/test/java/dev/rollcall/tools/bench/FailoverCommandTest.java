@@ -16,7 +16,7 @@ class FailoverCommandTest {
   private Path temp;
 
   @Test
-  void in_virtual_time_the_failover_command_reports_the_times_with_their_upper_bound_and_the_seed() throws IOException {
+  void a_virtual_time_failover_report_shows_the_measured_times_and_their_upper_bound_and_the_seed() throws IOException {
     CommandRun done = CommandRun.into(temp, "failover --virtual --rounds 50 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("5 nodes on the embedded store, virtual time", "lease 1,000 ms", "seed 5",
@@ -29,7 +29,7 @@ class FailoverCommandTest {
   }
 
   @Test
-  void in_real_time_the_failover_command_allows_the_theoretical_bound_plus_one_heartbeat_interval() {
+  void the_time_limit_for_a_real_time_failover_is_the_theoretical_bound_plus_one_heartbeat_interval() {
     CommandRun done = CommandRun.into(temp, "failover --rounds 1 --nodes 3");
     assertThat(done.exit()).as(done.err()).isIn(Rollcall.VERIFIED, Rollcall.VIOLATION);
     assertThat(done.out()).contains("3 nodes on the embedded store, real time", "bound 1,303 ms",
@@ -37,7 +37,7 @@ class FailoverCommandTest {
   }
 
   @Test
-  void a_failure_timeout_too_short_for_the_lease_gives_a_one_line_error() {
+  void the_failover_command_prints_a_one_line_error_if_the_failure_timeout_is_too_short_for_the_lease() {
     CommandRun done = CommandRun.into(temp, "failover --failure-timeout 1s");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: failureTimeout is PT1S").hasLineCount(1);

@@ -15,7 +15,7 @@ class GrowthTest {
   @ParameterizedTest
   @CsvSource({"15, 30, 45, 60, true", "16, 30, 45, 60, false", "15, 31, 45, 60, false", "15, 30, 46, 60, false",
       "15, 30, 45, 61, false"})
-  void a_scenario_fails_if_any_cost_exceeds_linear_growth_in_the_actor_count_by_more_than_the_tolerance(
+  void a_scenario_fails_if_any_cost_grows_superlinearly_with_the_actor_count_beyond_the_tolerance(
       double seconds, long transactions, long read, long written, boolean isFine) {
     List<Growth.Ratio> ratios = result(100, seconds, transactions, read, written).over(result(10, 1, 2, 3, 4));
 

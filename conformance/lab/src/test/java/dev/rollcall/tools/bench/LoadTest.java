@@ -67,7 +67,7 @@ class LoadTest {
   }
 
   @Test
-  void a_view_read_fetches_at_least_one_key_per_node_and_neither_view_reads_nor_polls_write() {
+  void polls_and_view_reads_are_read_only_and_each_view_read_fetches_at_least_one_key_per_node() {
     for (Load.Row row : List.of(result.polls(), result.viewReads())) {
       StoreTraffic.Counts counts = row.counts();
       assertThat(counts.commits() + counts.keysWritten() + counts.bytesWritten()).isZero();
@@ -77,7 +77,7 @@ class LoadTest {
   }
 
   @Test
-  void the_traffic_per_member_behind_the_store_capacity_estimate_matches_that_of_a_simulated_idle_cluster() {
+  void the_store_capacity_estimate_assumes_the_same_traffic_per_member_as_a_simulated_idle_cluster_has() {
     int nodes = 30;
     Load.Options options = new Load.Options(Scale.CONFIG, 1, Duration.ofMillis(300), false, 7);
     Load.Result unpaced = new Load(Fleet.newStore(), options, what -> {}).run(nodes);
@@ -93,7 +93,7 @@ class LoadTest {
   }
 
   @Test
-  void the_load_benchmark_reports_a_transaction_conflict_of_a_heartbeat() {
+  void the_load_benchmark_reports_heartbeat_conflicts() {
     // Read-only transactions cannot conflict, so keep injecting the conflict until it hits a write.
     AtomicReference<ScriptedStore> store = new AtomicReference<>();
     AtomicBoolean measuring = new AtomicBoolean();

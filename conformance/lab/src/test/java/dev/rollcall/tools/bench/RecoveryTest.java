@@ -52,9 +52,10 @@ class RecoveryTest {
   }
 
   /**
-   * Replays fault schedules that used to exceed the recovery time bound. There were three causes. Dead nodes were
-   * detected only one group of monitored nodes at a time (seeds 300886, 6049). They were marked as failed before the
-   * node monitoring them noticed. Or leaving nodes hid them from monitoring (seeds 607129, 607428, 1165).
+   * Replays fault schedules that used to exceed the recovery time bound. There were three causes. (1) Members monitor
+   * only a few nodes at a time, so they detected dead nodes in successive batches (seeds 300886, 6049). (2) A dead node
+   * was marked as failed before its monitor noticed. (3) Nodes that were leaving kept dead nodes from being monitored
+   * (seeds 607129, 607428, 1165).
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({

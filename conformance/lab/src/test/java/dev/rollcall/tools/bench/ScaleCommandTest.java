@@ -37,7 +37,7 @@ class ScaleCommandTest {
   }
 
   @Test
-  void the_smallest_compared_cluster_size_is_the_default_number_of_nodes_a_member_monitors_plus_two() {
+  void the_minimum_cluster_size_for_comparison_is_two_more_than_the_default_number_of_monitored_nodes() {
     assertThat(Scale.MIN_COMPARED_SIZE).isEqualTo(Scale.CONFIG.successors() + 2);
   }
 

@@ -44,7 +44,7 @@ class ScaleTest {
         .isBetween(0.8 * keysForCrash(result), 1.2 * keysForCrash(result));
   }
 
-  /** Returns the keys read per member, beyond idle traffic, from the crash until all members have the new view. */
+  /** Returns how many extra keys each member reads because of a crash, until all members have the new view. */
   private static double keysForCrash(Scale.Result result) {
     double idleReads = result.perMember(StoreTraffic.Counts::keysRead) * result.crash().detectionSeconds();
     return (double) result.crash().all().keysRead() / result.members() - idleReads;

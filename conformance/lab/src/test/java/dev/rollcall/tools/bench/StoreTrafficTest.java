@@ -106,7 +106,7 @@ class StoreTrafficTest {
   }
 
   @Test
-  void a_speculative_transaction_that_the_store_declines_to_begin_is_not_counted_as_traffic() {
+  void a_declined_speculative_transaction_is_not_counted_as_traffic() {
     Store distant = distant();
     assertThat(distant.beginSpeculative(Duration.ofSeconds(1))).isEmpty();
     distant.begin().close();

@@ -51,7 +51,7 @@ class DemoCommandTest {
   }
 
   @Test
-  void the_demo_run_without_a_needed_guard_reports_a_violation_and_a_command_that_reproduces_it() {
+  void if_a_necessary_guard_is_removed_the_demo_reports_a_violation_and_how_to_reproduce_it() {
     CommandRun run = demo("--without NodeJoin.first --seed 3");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).contains("FAIL NoSplitBrain",

@@ -71,8 +71,8 @@ class TutorialTest {
   }
 
   /**
-   * Runs a shell script and asserts that it exits with 0. This holds even if a command is meant to fail, because the
-   * tutorial then ends with a command that prints the exit code.
+   * Runs a shell script and asserts that it exits with 0. When the tutorial expects a command to fail, it prints the
+   * exit code afterwards, so the script still succeeds.
    */
   private String run(String commands, String input) throws IOException, InterruptedException {
     ProcessBuilder builder =

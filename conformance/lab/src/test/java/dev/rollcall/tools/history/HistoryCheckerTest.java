@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Uses forged histories to show that each rule of the checker can fail, and that each exemption applies. */
+/** Tests each rule of the history checker, and each exception to a rule, with hand-written histories. */
 class HistoryCheckerTest {
   private static final Source N1 = new Source(NodeId.of("n1"), 1, true, true);
   private static final Source N2 = new Source(NodeId.of("n2"), 2, true, true);
@@ -183,7 +183,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_lease_expiry_or_drain_timeout_before_an_actor_started_does_not_excuse_outliving_its_placement() {
+  void an_actor_may_not_outlive_its_placement_if_the_lease_expiry_or_drain_timeout_preceded_its_start() {
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     placeAt(N1);
     checker.accept(new Drained(N1, name, 1));
@@ -193,7 +193,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_member_that_still_offers_a_fence_for_an_old_epoch_is_a_violation_even_after_its_lease_expired() {
+  void it_is_a_violation_if_a_member_returns_a_fence_for_an_old_epoch_even_after_a_lease_expiry() {
     placeAt(N1);
     happens(Fact.LEASE_EXPIRED);
     placeAt(N2);
@@ -224,7 +224,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_timed_out_start_callback_may_run_on_after_its_actor_moves_but_a_stop_callback_must_follow_it() {
+  void a_timed_out_start_callback_may_outlast_the_placement_but_must_be_followed_by_a_stop_callback() {
     placeAt(N1);
     callbacks(N1, 1, Stage.STARTS);
     checker.accept(new Event.StartGivenUp(N1, name, 1));
@@ -283,7 +283,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DEACTIVATE", "RESIGN", "LOCATE", "LEADER"})
-  void an_api_call_that_returns_no_host_for_an_actor_that_has_one_is_a_violation(Method method) {
+  void it_is_a_violation_if_an_api_call_returns_no_host_for_a_placed_actor(Method method) {
     start(N1);
     call(method, 1);
     answer(Outcome.GRANTED, 0);
@@ -291,7 +291,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void resign_may_succeed_without_a_store_commit_only_after_a_leaving_leader_exceeds_the_drain_timeout() {
+  void a_resignation_may_succeed_without_a_commit_only_after_a_graceful_leave_has_timed_out() {
     lead();
     happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
     call(Method.RESIGN, 0);
@@ -312,7 +312,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_campaign_that_returns_a_term_from_which_the_member_has_already_resigned_is_a_violation() {
+  void it_is_a_violation_if_a_member_resigns_and_its_next_campaign_returns_the_old_term() {
     lead();
     call(Method.RESIGN, 1);
     call(Method.CAMPAIGN, 0);
@@ -321,7 +321,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void an_actor_that_gets_a_host_although_its_only_activation_request_was_refused_is_a_violation() {
+  void it_is_a_violation_if_an_actor_gets_a_host_after_its_only_activation_request_was_refused() {
     call(Method.ACTIVATE, 0);
     answer(Outcome.REFUSED, 0);
     start(N2);
@@ -329,7 +329,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_successful_activate_call_whose_actor_never_starts_on_that_member_is_a_violation() {
+  void it_is_a_violation_if_activate_succeeds_but_the_actor_never_starts_on_the_calling_member() {
     call(Method.ACTIVATE, 0);
     placeAt(N1);
     answer(Outcome.GRANTED, 1);
@@ -357,7 +357,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void an_explicitly_activated_actor_that_changes_host_without_a_request_or_a_fault_is_a_violation() {
+  void it_is_a_violation_if_an_explicitly_activated_actor_moves_without_a_request_or_a_fault() {
     activate();
     stop();
     start(N2);
@@ -385,7 +385,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void a_leader_that_never_starts_the_service_registered_for_its_election_is_a_violation() {
+  void it_is_a_violation_if_a_leader_never_starts_its_registered_service() {
     lead();
     call(Method.SERVE, 1);
     violatesAtRest(LAST_REQUEST_WINS);

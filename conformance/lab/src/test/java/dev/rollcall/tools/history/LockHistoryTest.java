@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows that each check of locks fails on a history that violates it. */
+/** Tests that each lock check rejects an invalid history. */
 class LockHistoryTest {
   private static final Keys KEYS = new Keys(Fleet.CLUSTER);
   private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
@@ -84,7 +84,7 @@ class LockHistoryTest {
 
   @ParameterizedTest
   @CsvSource({"false, true, true", "false, false, false", "true, false, true"})
-  void a_held_lock_may_be_granted_again_only_to_another_member_and_only_if_the_first_holder_has_lost_it(
+  void an_unreleased_lock_may_be_granted_only_to_another_member_and_only_after_its_holder_has_lost_it(
       boolean isSameMember, boolean isFirstHeld, boolean isViolation) {
     first.receives(1, isFirstHeld);
     (isSameMember ? first : second).receives(2, true);

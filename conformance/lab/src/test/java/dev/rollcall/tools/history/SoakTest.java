@@ -210,7 +210,7 @@ class SoakTest {
       return application.join(member::join);
     }
 
-    /** Closes the member. If closing times out, an already dispatched callback may still begin afterwards. */
+    /** Closes the member. If the close times out, a callback that was already dispatched may still run later. */
     void close() {
       long began = System.nanoTime();
       member.close();
@@ -262,7 +262,7 @@ class SoakTest {
       }
     }
 
-    /** Closes the member from a callback, unless the test is ending and would not start a replacement member. */
+    /** Closes the member from a callback. Skips the close if the test is ending, because no replacement would start. */
     private void closeFromWithin() {
       isToClose.set(true);
       if (!isHealed) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InterleaveCommandTest {
   @Test
-  void the_interleave_command_reports_the_total_number_of_runs_and_how_many_the_exhaustive_search_made() {
+  void the_interleave_command_reports_how_many_of_its_runs_came_from_the_exhaustive_search() {
     CommandRun run = CommandRun.of("interleave", "--calls", "0", "--deviations", "0", "--seeds", "3");
 
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);

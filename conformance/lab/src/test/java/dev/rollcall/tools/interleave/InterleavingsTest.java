@@ -67,7 +67,7 @@ class InterleavingsTest {
   }
 
   @Test
-  void an_injected_race_is_found_with_a_short_replayable_run() {
+  void the_search_finds_an_injected_race_and_reports_a_short_replayable_counterexample() {
     Interleavings broken = new Interleavings(InterleavingsTest::stoppingLater);
     broken.exhaust(1, 0, 0);
     assertThat(broken.failed()).as("in the default order").isZero();

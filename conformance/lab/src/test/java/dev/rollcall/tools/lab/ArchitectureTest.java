@@ -11,9 +11,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/**
- * Checks the package dependencies of the tool modules: operator commands, verification, and benchmarks and simulation.
- */
+/** Checks the package dependencies of the tool modules. */
 @AnalyzeClasses(packages = "dev.rollcall.tools",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
 class ArchitectureTest {

@@ -33,13 +33,13 @@ final class JournaledProcesses {
     assertThat(nodes.get(4).await()).isZero();
   }
 
-  /** Asserts that the exported journal conforms to the specification, and that it does not with a forged term. */
+  /** Asserts that the exported journal passes validation, and that a copy with an altered term fails. */
   static void assertConforms(CommandRun export, Path directory) throws IOException {
     String journal = export.out();
     assertThat(journal).contains("\"MarkNodeFailed\"", "\"NodeLeaveComplete\"");
     CommandRun valid = validate(journal, directory);
     assertThat(valid.out()).as(valid.err()).startsWith("VERIFIED  ");
-    // Alter the first term in the journal. Depending on which node became primary, it may be the only term.
+    // Alter the first election term, because in some runs the journal has only one.
     String forgery = journal.replaceFirst("(\"term\":)", "$19");
     assertThat(forgery).isNotEqualTo(journal);
     CommandRun forged = validate(forgery, directory);

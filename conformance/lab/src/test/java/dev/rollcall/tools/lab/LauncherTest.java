@@ -129,7 +129,7 @@ class LauncherTest {
   }
 
   @Test
-  void the_launcher_recompiles_the_classes_that_use_a_nested_class_when_it_becomes_private() throws Exception {
+  void making_a_nested_class_private_causes_the_launcher_to_recompile_its_users() throws Exception {
     Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
     String text = "package dev.rollcall; public class Word { static class Part { Part() {} } }";
     Files.writeString(word, text);

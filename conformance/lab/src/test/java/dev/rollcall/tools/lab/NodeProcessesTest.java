@@ -76,7 +76,7 @@ class NodeProcessesTest {
   }
 
   @Test
-  void killing_the_primary_causes_a_failover_and_moves_its_actor_and_sigterm_makes_all_nodes_leave() throws Exception {
+  void the_cluster_replaces_a_killed_primary_and_moves_its_actor_and_all_nodes_leave_on_sigterm() throws Exception {
     NodeProcess first = start("n1", "--actors", "cart");
     first.awaitLine("event=activated node=n1 actor=cart epoch=1");
     NodeProcess second = start("n2");
@@ -93,7 +93,7 @@ class NodeProcessesTest {
     second.awaitLine("term=2");
     third.awaitLine("term=2");
     JsonNode after = status();
-    // The new primary moves the actor in a later transaction than its election.
+    // The new primary is elected in one transaction, and moves the actor in a later one.
     for (int polls = 0; polls < 30 && after.at("/actors/due").asInt() > 0; polls++) {
       after = status();
     }

@@ -30,7 +30,7 @@ class RollcallTest {
   private String out = "";
   private String err = "";
 
-  /** Runs a command on one thread, with its results in a temporary directory. */
+  /** Runs a command on one thread, with a temporary output directory. */
   private int run(String command, Object... arguments) {
     List<String> all = new ArrayList<>(List.of(command));
     for (Object argument : arguments) {
@@ -112,7 +112,7 @@ class RollcallTest {
   }
 
   @Test
-  void the_watch_option_of_the_verify_command_is_rejected_unless_it_is_run_through_the_verify_script() {
+  void the_watch_option_works_only_through_the_verify_script() {
     assertThat(execute("verify", "--watch")).isEqualTo(2);
     assertThat(err).contains("scripts/verify --watch");
   }
@@ -145,7 +145,7 @@ class RollcallTest {
   @ParameterizedTest
   @ValueSource(strings = {"explore Nowhere", "benchmark Nowhere", "explore --mutant Join.nothing",
       "benchmark LivenessQuick", "explore LivenessQuick"})
-  void the_explore_command_rejects_unknown_models_and_unknown_mutants_and_liveness_models_as_bad_input(String line) {
+  void the_explore_command_rejects_an_unknown_model_or_an_unknown_mutant_or_a_liveness_model(String line) {
     assertThat(execute((line + " --spec ../../tla").split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: ").doesNotContain("\tat ");
   }
@@ -282,7 +282,7 @@ class RollcallTest {
   }
 
   @Test
-  void replay_can_read_the_actions_of_a_trace_from_a_state_variable_that_an_option_names() throws IOException {
+  void replay_can_read_the_actions_of_a_trace_from_a_given_state_variable() throws IOException {
     String others = Files.readString(WITNESS)
         .replaceAll("\"#meta\": \\{\"index\": (\\d+), \"action\": (\"\\w+\"), \"params\": (\\{[^}]*})[^\n]*}",
             "\"clock\": $1, \"last\": {\"name\": $2, \"params\": $3}");
@@ -295,7 +295,7 @@ class RollcallTest {
   }
 
   @Test
-  void a_trace_that_exceeds_a_size_limit_replays_once_the_limit_is_raised_as_the_error_suggests() throws IOException {
+  void an_oversized_trace_can_be_replayed_with_the_limit_option_that_the_error_message_suggests() throws IOException {
     Path file = Files.writeString(temp.resolve("long.itf.json"), Files.readString(WITNESS)
         .replaceFirst("\"#meta\": \\{", "$0\"remark\": \"" + "x".repeat(200_000) + "\", "));
     assertThat(run("replay", file)).isEqualTo(2);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BareMajorityTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  /** A temporary fault of one member. When the fault is over, the member has a running process again. */
+  /** A temporary fault of one member, after which the member is running again. */
   private enum Disruption {
     RESTARTED_AT_ONCE((cluster, member) -> {
       member.crash();
@@ -64,7 +64,7 @@ class BareMajorityTest {
 
   @ParameterizedTest(name = "{0}, {1} nodes, probes {2}, the primary {3}")
   @MethodSource("clusters")
-  void with_only_a_bare_majority_alive_a_member_rejoins_after_a_fault_and_a_primary_is_elected(
+  void a_bare_majority_readmits_a_member_after_a_fault_and_elects_a_primary(
       Disruption trouble, int nodes, boolean probing, boolean isPrimary) {
     VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     cluster.crashOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));

@@ -138,7 +138,7 @@ class DamageTest {
     return fleet.members().stream().anyMatch(m -> m.isRunning() && m.driver().health().complainsOf(code));
   }
 
-  /** Asserts that each member that read the damaged key reports it once, and that the store load stays bounded. */
+  /** Asserts that each affected member reports the damaged key once, and that the store load stays bounded. */
   private void assertReportedWithBoundedLoad(Bytes key, int baseline) {
     assertThat(begunInAMinute()).as("transactions").isLessThan(4 * baseline);
     assertThat(fleet.members()).anyMatch(member -> reports(member, key));
@@ -269,7 +269,7 @@ class DamageTest {
   }
 
   @Test
-  void a_stray_key_for_a_pending_actor_activation_is_reported_and_does_not_block_other_activations() {
+  void a_stray_activation_key_is_reported_and_does_not_block_other_actors() {
     Bytes key = fleet.keys().actors().arrival(process(1), ActorId.of("n2-actor0"));
     put(key, Bytes.EMPTY);
     int baseline = begunInAMinute();
@@ -283,7 +283,7 @@ class DamageTest {
   }
 
   @Test
-  void stray_keys_for_pending_activations_do_not_block_other_activations_even_if_they_fill_a_whole_batch() {
+  void a_full_batch_of_stray_activation_keys_does_not_block_other_actors() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);
@@ -295,7 +295,7 @@ class DamageTest {
   }
 
   @Test
-  void damaged_placement_records_do_not_block_other_migrations_even_if_they_fill_a_whole_batch() {
+  void a_full_batch_of_damaged_placement_records_does_not_block_other_migrations() {
     ActorKeys keys = fleet.keys().actors();
     for (int i = 0; i < 300; i++) {
       ActorId actor = ActorId.of("a" + i);

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that 100 members try to replace the primary one at a time, each in its own time slot, even if store watches
- * fire one slot late.
+ * Tests that 100 members take turns trying to replace the primary. Each member must use its own time slot, even if
+ * store watches fire one slot late.
  */
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
@@ -31,8 +31,8 @@ class ElectionOrderTest {
   private static final Duration SLOT = SETTINGS.electionSlot();
   private static final Duration LONG = Duration.ofMinutes(2);
   /**
-   * The maximum attempts to become primary in one failover: one by the winner, and one by each member whose time slot
-   * begins before it learns of the winner.
+   * The maximum number of election attempts in one failover. Besides the winner, a member makes an attempt if its time
+   * slot begins before it sees the result.
    */
   private static final int MAX_ATTEMPTS = 3;
 
@@ -86,7 +86,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void a_leaving_primary_is_replaced_by_the_member_next_in_line_and_few_others_attempt_the_election(long seed) {
+  void the_next_member_in_line_replaces_a_leaving_primary_with_little_contention(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     FleetMember first = successors(primary).get(0);
@@ -98,7 +98,7 @@ class ElectionOrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void a_crashed_primary_is_replaced_by_a_member_that_monitored_it_and_few_others_attempt_the_election(long seed) {
+  void a_crashed_primary_is_replaced_by_one_of_its_monitors_with_little_contention(long seed) {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     List<NodeId> ring = List.copyOf(primary.process().view().members());
@@ -127,12 +127,12 @@ class ElectionOrderTest {
   }
 
   @Test
-  void each_paused_member_ahead_in_the_line_of_succession_delays_the_primary_election_by_one_time_slot() {
+  void the_primary_election_is_delayed_by_one_time_slot_for_each_paused_successor() {
     start(7);
     FleetMember primary = fleet.primary().orElseThrow();
     List<FleetMember> successors = successors(primary);
     int gone = 3;
-    // Pause the members next in line for primary. The others still have to wait for those members' time slots.
+    // Pause the first successors of the primary. The other members must still wait for the unused time slots.
     successors.subList(0, gone).forEach(FleetMember::pause);
     primary.driver().leave();
     assertThat(fleet.passUntil(this::isVacant, LONG)).isPresent();

@@ -17,7 +17,7 @@ class ElectionsUnderFaultsTest {
   }
 
   @Test
-  void elections_have_at_most_one_leader_under_random_faults_and_one_after_recovery() {
+  void an_election_has_at_most_one_leader_during_faults_and_exactly_one_leader_after_recovery() {
     long campaigns = LongStream.rangeClosed(1, 60).mapToObj(seed -> run(seed, Map.of(ScheduledAction.CAMPAIGN, 10.0)))
         .peek(result -> assertThat(result.violations()).as("seed " + result.schedule().seed()).isEmpty())
         .mapToLong(result -> result.happened().getOrDefault(ScheduledAction.CAMPAIGN, 0L)).sum();

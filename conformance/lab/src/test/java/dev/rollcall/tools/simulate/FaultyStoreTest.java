@@ -96,7 +96,7 @@ class FaultyStoreTest {
   }
 
   @Test
-  void a_commit_still_in_flight_after_an_unknown_outcome_is_applied_before_the_next_transaction_begins() {
+  void a_delayed_commit_with_an_unknown_outcome_is_applied_before_the_next_transaction_begins() {
     member.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
     at(201, () -> results.add("stored " + stored()));
     at(202, () -> store.beginSpeculative(TIMEOUT).orElseThrow().close());

@@ -141,7 +141,7 @@ class FleetActorsTest {
   }
 
   @Test
-  void a_member_whose_peers_are_all_dead_eventually_leaves_and_its_actors_restart_once_nodes_rejoin() {
+  void a_sole_survivor_can_eventually_leave_and_its_actors_restart_once_nodes_rejoin() {
     n(1).driver().actors().activate(CART);
     // The crashed nodes stay Active in the store, because the sole survivor may not mark them as failed.
     n(2).crash();

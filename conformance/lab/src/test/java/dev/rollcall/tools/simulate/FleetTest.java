@@ -75,7 +75,7 @@ class FleetTest {
   }
 
   @Test
-  void an_actor_starts_although_its_activation_has_an_unknown_commit_outcome_and_the_retry_hits_an_outage() {
+  void an_actor_starts_despite_an_unknown_commit_outcome_followed_by_a_store_outage() {
     Queue<Fault> faults = new ArrayDeque<>();
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
@@ -85,7 +85,7 @@ class FleetTest {
     member.start();
     faulty.time().pass(MINUTE);
     ActorId actor = ActorId.of("actor");
-    // One entry for each of the next transactions: the activation, the poll for newly placed actors, and the retry.
+    // The faults for the next three transactions: the activation, the poll for newly placed actors, and the retry.
     faults.addAll(List.of(Fault.UNKNOWN_COMMITTED, Fault.NONE, Fault.UNAVAILABLE));
     assertThat(member.driver().actors().activate(actor)).isCompletedExceptionally()
         .failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);

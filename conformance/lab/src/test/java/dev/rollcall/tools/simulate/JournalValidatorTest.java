@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Validates the journals of simulated runs under random faults, both as recorded and with one event altered. */
+/** Tests the validator on journals from simulations with random faults, and on copies with one altered event. */
 class JournalValidatorTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final int VOTES = 2;
@@ -118,8 +118,8 @@ class JournalValidatorTest {
   }
 
   /**
-   * Returns copies of the journal, each with the first event of one action altered. Only every third copy is kept,
-   * because the validator is slow to reject a journal.
+   * Returns tampered copies of the journal. Each copy alters one event, the first of its kind. The validator is slow to
+   * reject a journal, so only every third copy is kept.
    */
   private static List<Forgery> forgeries(List<JournalEvent> journal) {
     Set<String> actions = new TreeSet<>(Set.of("SendHeartbeat", "ElectPrimary", "NodeForget"));
@@ -134,7 +134,7 @@ class JournalValidatorTest {
   }
 
   @Test
-  void the_validator_rejects_a_tampered_journal_at_or_after_the_altered_event_unless_it_is_still_valid() {
+  void the_validator_rejects_harmful_changes_to_a_journal_at_or_after_the_changed_event() {
     List<JournalEvent> journal = FIRST.stream().filter(JournalValidatorTest::isOfMembership).toList();
     List<String> late = new ArrayList<>();
     List<Forgery> forgeries = forgeries(journal);
@@ -157,9 +157,9 @@ class JournalValidatorTest {
   }
 
   /**
-   * Returns whether the altered journal could also come from a valid run. That is so if events of two nodes are
-   * swapped, a failure vote is dropped or repeated, a different process of a failed node recovers that node's record,
-   * or the last primary election is missing.
+   * Returns whether a valid run could also produce the altered journal. Four alterations can be harmless: swapping the
+   * events of two nodes; dropping or repeating a failure vote; changing which process recovers a failed node's record;
+   * and dropping the last primary election.
    */
   private static boolean isHarmless(Forgery forged, Map<Object, Object> end) {
     boolean isSame = Forgeries.end(forged.journal()).equals(end);

@@ -49,7 +49,7 @@ class LeaveTest {
 
   @ParameterizedTest(name = "node {0} stays, probes {1}")
   @CsvSource({"1, true", "5, true", "9, true", "1, false"})
-  void the_only_remaining_member_detects_dead_nodes_even_while_all_other_live_nodes_are_leaving(int staying, boolean probing) {
+  void a_member_detects_dead_nodes_even_while_all_other_live_nodes_are_leaving(int staying, boolean probing) {
     VirtualCluster cluster = VirtualCluster.of(9, probing);
     cluster.members().forEach(member -> cluster.placeActors(member, 2));
     for (int after = 1; after <= 8; after++) {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Wraps a Rollcall build to check the events that its membership listeners receive: each view must follow the previous
- * one, and the reported changes must account for the difference between the two. Not thread-safe.
+ * Wraps a Rollcall build and checks the events delivered to its membership listeners. Views must arrive in sequence,
+ * and the reported changes must match the difference between consecutive views. Not thread-safe.
  */
 final class ListenerChecks implements MemberBuild {
   private final MemberBuild build;

@@ -80,7 +80,7 @@ class ManualRepairTest {
     return Bytes.of((byte) 1).concat(Bytes.bigEndian(number));
   }
 
-  /** Repairs the key while all processes are stopped, then restarts them and awaits recovery. */
+  /** Stops all processes, repairs the key, restarts the processes and waits for recovery. */
   private void repairOffline(Bytes key, Bytes value) {
     List<FleetMember> stopped = fleet.members().stream().filter(FleetMember::isRunning).toList();
     stopped.forEach(FleetMember::crash);
@@ -202,7 +202,7 @@ class ManualRepairTest {
   }
 
   @Test
-  void a_wrong_actor_counter_of_a_running_process_can_be_repaired() {
+  void a_wrong_actor_count_can_be_repaired_by_restarting_its_host() {
     damage(keys.actors().host(AT_N2), Bytes.littleEndian(5));
     n(2).crash();
     n(2).start();
@@ -212,7 +212,7 @@ class ManualRepairTest {
   }
 
   @Test
-  void a_missing_actor_counter_of_a_dead_process_can_be_repaired() {
+  void a_missing_actor_count_can_be_repaired_after_its_host_has_died() {
     n(2).crash();
     damage(keys.actors().host(AT_N2), null);
     put(keys.actors().host(AT_N2), Bytes.littleEndian(1));

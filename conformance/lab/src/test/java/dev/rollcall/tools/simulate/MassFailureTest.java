@@ -9,13 +9,16 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the simultaneous crash of more adjacent nodes on the ring than one member monitors, as in a zone outage. */
+/**
+ * Tests a zone outage, in which many adjacent nodes on the monitoring ring crash at once. They outnumber the nodes that
+ * one member monitors.
+ */
 class MassFailureTest {
   @ParameterizedTest(name = "{1} of {0} die, probes {2}, votes {3}")
   @CsvSource({
       "9, 5, true, 1", "9, 7, true, 2", "20, 12, true, 1", "20, 12, false, 2", "40, 13, true, 2", "40, 36, true, 1",
       "40, 36, false, 2", "40, 38, true, 2"})
-  void the_cluster_recovers_in_time_when_more_adjacent_nodes_crash_than_a_member_monitors(
+  void the_cluster_recovers_in_time_when_many_adjacent_nodes_on_the_monitoring_ring_crash(
       int nodes, int dying, boolean probing, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     assertThat(dying).isGreaterThan(config.successors());

@@ -93,7 +93,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void the_simulation_detects_a_worker_that_is_told_its_actor_was_lost_when_it_was_handed_over() {
+  void the_simulation_detects_a_handover_that_is_reported_to_the_worker_as_a_loss_of_ownership() {
     assertThat(violated(withWorkers(worker -> reason -> worker.close(CloseReason.LOST)), LEAVE))
         .containsOnly("CloseReasonIsTrue");
   }
@@ -108,7 +108,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void a_leaving_member_accepts_lock_requests_from_closing_workers_but_refuses_those_from_its_drain_hook() {
+  void a_leaving_member_accepts_lock_requests_during_worker_shutdown_but_not_from_its_drain_hook() {
     List<CompletableFuture<Held>> requests = new ArrayList<>();
     MemberBuild recording = withLocks(lock -> {
       CompletableFuture<Held> request = lock.acquireAsync();
@@ -121,13 +121,13 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void the_simulation_detects_a_member_that_refuses_a_lock_request_from_an_actor_worker_being_closed() {
+  void the_simulation_detects_a_lock_request_that_is_wrongly_refused_during_worker_shutdown() {
     assertThat(violated(withLocks(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
         .containsOnly("LocksFollowLifecycle");
   }
 
   @Test
-  void the_simulation_detects_a_lock_request_that_blocks_instead_of_failing_while_its_member_drains() {
+  void the_simulation_detects_a_draining_member_that_leaves_a_lock_request_pending_instead_of_refusing_it() {
     assertThat(violated(withLocks(lock -> new CompletableFuture<>()), LEAVE)).containsOnly("LocksFollowLifecycle");
   }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Two members of an earlier release and two current ones that contend for a lock or election. Not thread-safe. */
+/** Four members contend for a lock or election. Two of them run an earlier release. Not thread-safe. */
 final class MixedContention {
   private static final String NAME = "shared";
   private static final Duration HOLD = Duration.ofMillis(20);

@@ -129,7 +129,7 @@ final class NetworkedCluster implements AutoCloseable {
     pass(config.leaseDuration());
   }
 
-  /** One process, which also serves as its own store connection, timer and metrics. */
+  /** A simulated process. This class also implements the process's store connection, timer and metrics. */
   final class Member implements Store, DelayedStore.Timer, MemberMetrics {
     final MemberDriver driver;
     final Set<ActorId> open = new HashSet<>();

@@ -45,7 +45,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void a_primary_that_no_node_can_connect_to_is_replaced_within_three_polls(int count) {
+  void a_primary_is_replaced_within_three_polls_if_all_its_incoming_connections_fail(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -56,7 +56,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void a_primary_that_can_connect_to_no_node_is_replaced_within_three_polls(int count) {
+  void a_primary_is_replaced_within_three_polls_if_all_its_outgoing_connections_fail(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(primary, other));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -67,7 +67,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9, 40})
-  void a_primary_that_a_majority_can_connect_to_keeps_its_role(int count) {
+  void a_primary_keeps_its_role_while_a_majority_can_connect_to_it(int count) {
     FleetMember primary = started(count);
     others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.partitionOneWay(other, primary));
     fleet.time().pass(MINUTE.multipliedBy(10));

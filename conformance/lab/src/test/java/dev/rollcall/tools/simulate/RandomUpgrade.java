@@ -14,11 +14,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * A random fault schedule with rolling upgrades and downgrades between an earlier release and the current build. Any
- * restarted process runs the build that its node has installed at that time. Deterministic; not thread-safe.
+ * A random fault schedule with rolling upgrades and downgrades between an earlier release and the current build. A
+ * process always restarts with the version currently installed on its node. Deterministic; not thread-safe.
  */
 final class RandomUpgrade {
-  /** A marker in {@link #steps}: a process won an election whose previous leader ran a different Rollcall version. */
+  /** Recorded in {@link #steps} when leadership passes between processes of different Rollcall versions. */
   static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
 
   private static final int NODES = 5;
@@ -70,7 +70,7 @@ final class RandomUpgrade {
     }
   }
 
-  /** Adds pauses that outlast the lease, so that processes resume after others may have taken over. */
+  /** Adds pauses longer than the lease, so that a process may be replaced before it resumes. */
   private void pauseSome(List<Entry> entries, Duration lease) {
     for (int left = PAUSES; left > 0; left--) {
       List<NodeId> node = List.of(NodeId.of("n" + (1 + random.nextInt(NODES))));
@@ -141,7 +141,7 @@ final class RandomUpgrade {
     }
   }
 
-  /** Returns the steps performed by the earlier release (key true) and by the current build (key false). */
+  /** Returns the performed steps by build. The key is true for the earlier release and false for the current build. */
   Map<Boolean, Set<String>> steps() {
     return steps;
   }

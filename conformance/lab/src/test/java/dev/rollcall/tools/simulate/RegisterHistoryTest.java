@@ -44,7 +44,7 @@ class RegisterHistoryTest {
   }
 
   @Test
-  void a_history_is_not_linearizable_if_a_write_follows_one_with_a_higher_fencing_token() {
+  void a_history_is_not_linearizable_if_a_later_write_has_a_lower_fencing_token() {
     assertThat(isLinearizable(write(2, 7, 1, 2), write(1, 8, 3, 4))).isFalse();
     assertThat(isLinearizable(write(2, 7, 1, 3), write(1, 8, 2, 4))).as("they overlap").isTrue();
     assertThat(isLinearizable(write(2, 7, 1, 3), write(1, 8, 2, 4), read(8, 5, 6))).isFalse();

@@ -112,7 +112,7 @@ class ReplacementTest {
     FleetMember host = cluster.other();
     cluster.placeActors(host, 1);
     ActorId stays = host.driver().actors().running().keySet().iterator().next();
-    // Wait until the host has stored its availability for hosting actors, which it does after its first actor starts.
+    // A host writes its availability record after its first actor starts. Wait for that write.
     cluster.pass(BETWEEN);
     List<String> before = keys(cluster);
     cluster.placeActors(host, 1_000);

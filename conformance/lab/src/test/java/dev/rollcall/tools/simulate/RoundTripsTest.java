@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no operation takes more sequential store round trips than its budget allows or the manual states. */
+/** Tests each operation's number of sequential store round trips against its budget and against the manual. */
 class RoundTripsTest {
   private static final Path PAGE = Path.of("../../docs/reference/performance.md");
   /** The round trip is short, so that a measured operation rarely overlaps a heartbeat. */
@@ -157,7 +157,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void one_damaged_placement_record_leaves_at_least_half_of_a_batch_of_activations_undelayed() {
+  void one_damaged_placement_record_delays_at_most_half_of_the_activations_in_a_batch() {
     start(3);
     cluster.damage(ActorId.of("a100"));
     Member member = cluster.members.get(0);
@@ -169,7 +169,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void two_thousand_elections_of_a_crashed_leader_all_fail_over_within_fifty_round_trips_of_the_first() throws IOException {
+  void two_thousand_elections_fail_over_within_a_span_of_fifty_round_trips_when_their_leader_crashes() throws IOException {
     start(5);
     List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
     for (Member member : cluster.members) {
@@ -220,7 +220,7 @@ class RoundTripsTest {
   }
 
   @Test
-  void passing_a_lock_to_a_member_that_waits_for_many_locks_takes_at_most_seven_round_trips() throws IOException {
+  void a_lock_handover_takes_at_most_seven_round_trips_even_if_the_recipient_waits_for_many_locks() throws IOException {
     start(2);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     for (Member member : cluster.members) {

@@ -28,7 +28,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void a_failing_schedule_is_shrunk_and_saved_and_reproduces_the_failure() throws IOException {
+  void simulate_saves_a_shrunk_schedule_that_reproduces_the_failure() throws IOException {
     CommandRun run = simulate("--seeds 4 --without SendHeartbeat.alive");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VIOLATION);
     assertThat(run.out()).contains("minimized in ", "Timeline in s", "VIOLATED ", "FailedMeansLeaseOver");
@@ -43,7 +43,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void running_the_saved_schedule_of_a_seed_gives_the_same_timeline_as_running_the_seed() {
+  void a_saved_schedule_produces_the_same_timeline_as_its_original_seed() {
     Path saved = temp.resolve("saved.json");
     CommandRun run = simulate("--seed 1 --lasts 1m --save " + saved);
     assertThat(run.out()).startsWith("Schedule: " + saved).contains("all faults end");

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the guard-removal mutants that the simulator kills within a few seeds. The other mutants survive because the
- * runtime checks the same condition just before the step or, for {@code NodeForget} and {@code ForgetActors}, because
- * they would need a simulated day, and no run lasts that long.
+ * Tests that the simulator detects certain missing guards within a few seeds. It cannot detect the others, mostly
+ * because the runtime checks the same condition just before the step. The guards of {@code NodeForget} and
+ * {@code ForgetActors} matter only after a simulated day, and no run lasts that long.
  */
 class SimulationMutantsTest {
   private static final int SEEDS = 40;
@@ -25,7 +25,7 @@ class SimulationMutantsTest {
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
       "ActivateActor.placed, RunsWherePlaced"})
   void removing_a_guard_violates_the_expected_property(String guard, String property) {
-    // Few schedules kill the mutant without MarkNodeFailed's quorum guard. With these fault rates, seed 22 does.
+    // Few schedules detect a missing quorum guard in MarkNodeFailed. With these fault rates, seed 22 detects it.
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.remove(ScheduledAction.SLOW_READ_VERSION);
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
@@ -39,8 +39,8 @@ class SimulationMutantsTest {
   }
 
   /**
-   * A member deactivates only its own actors, so the guard that the actor is still placed there matters only on a
-   * retry. Few random schedules contain one, so this schedule is handwritten.
+   * The guard checks that the actor is still placed at this member. It matters only on a retry, because a member
+   * deactivates only its own actors. Random schedules rarely cause such a retry, so this schedule is handwritten.
    */
   @Test
   void a_guard_keeps_a_retried_deactivation_from_removing_the_actor_at_its_new_host() {

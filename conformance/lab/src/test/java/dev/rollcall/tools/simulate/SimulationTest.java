@@ -107,7 +107,7 @@ class SimulationTest {
 
   /** A paused process has not yet received its leave request, but will leave as soon as it resumes. */
   @Test
-  void the_simulator_does_not_count_on_a_paused_process_for_recovery_if_it_has_been_asked_to_leave() {
+  void the_simulator_does_not_count_a_paused_process_as_a_survivor_if_its_leave_is_pending() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_PAUSE, null),
         at(299, ScheduledAction.NODE_LEAVE, null)));
     assertThat(result.violations()).isEmpty();
@@ -121,7 +121,7 @@ class SimulationTest {
   }
 
   @Test
-  void random_schedules_cover_zero_latency_and_uniform_latency_and_per_node_latency_and_slow_read_versions() {
+  void random_schedules_cover_every_kind_of_store_latency() {
     List<Schedule> schedules = LongStream.rangeClosed(1, 200).mapToObj(GENERATOR::generate).toList();
     assertThat(schedules).anyMatch(schedule -> schedule.slowestTrip().isZero())
         .anyMatch(schedule -> schedule.links().size() == 1 && !schedule.slowestTrip().isZero())

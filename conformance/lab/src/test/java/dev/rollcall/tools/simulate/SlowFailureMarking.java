@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * A store that rejects marking a chosen node as failed for some time after the first attempt. This models a slow
- * transaction, during which other members also detect the failure.
+ * A store that delays marking a chosen node as failed. After the first attempt, it rejects all attempts for a while.
+ * This models a slow transaction, during which other members also detect the failure.
  */
 final class SlowFailureMarking extends ForwardingStore {
   private static final long NOT_TRIED = -1;
@@ -27,7 +27,7 @@ final class SlowFailureMarking extends ForwardingStore {
     this.time = time;
   }
 
-  /** Selects, by its heartbeat key, the node that is slow to be marked as failed. Null selects no node. */
+  /** Applies the delay to the node with this heartbeat key. Null disables the delay. */
   void delayFailureOf(Bytes ofNode) {
     heartbeat = ofNode;
     firstTriedNanos = NOT_TRIED;

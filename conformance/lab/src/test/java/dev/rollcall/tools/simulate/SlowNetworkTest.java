@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowNetworkTest {
   private static final int TRIALS = 7;
 
-  /** The times from a member's crash until it is replaced as an election's leader, and as the primary. */
+  /** The failover times for an election and for the primary role, measured from the crash. */
   private record Failover(Duration election, Duration primary) {}
 
   private static Failover failover(long seed, Latency latency) {
@@ -82,7 +82,7 @@ class SlowNetworkTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 20})
-  void on_a_slow_network_all_work_completes_and_no_heartbeat_is_delayed_by_more_than_one_protocol_step(int members) {
+  void the_cluster_makes_progress_on_a_slow_network_and_heartbeats_wait_for_at_most_one_protocol_step(int members) {
     try (NetworkedCluster cluster = new NetworkedCluster(1)) {
       cluster.start(members);
       cluster.roundTrip(LEASE.dividedBy(12));
@@ -101,7 +101,7 @@ class SlowNetworkTest {
       all.get(0).crash();
       cluster.until(allRun);
 
-      // In the worst case, a heartbeat waits for a step that conflicts because of a stale read version and is retried.
+      // Worst case: a stale read version forces a step to retry, and the heartbeat waits for both attempts.
       Duration longestGap = LEASE.dividedBy(4).plus(cluster.latency.roundTrip().multipliedBy(5));
       assertThat(cluster.living()).allSatisfy(member -> {
         assertThat(member.leasesLost).isZero();

@@ -44,8 +44,8 @@ class SlowStoreTest {
   }
 
   /**
-   * Heartbeats rely on a cached read version here. The risk is that a poll blocks until its timeout, and so delays the
-   * next heartbeat until that version is too old to use.
+   * Heartbeats rely on a cached read version here. A blocked poll must not delay the next heartbeat so long that the
+   * cached version expires.
    */
   @ParameterizedTest
   @CsvSource({"10, 30000", "10, 30600", "10, 31200", "10, 31800", "30, 30000"})

@@ -17,7 +17,7 @@ class SplitTest {
 
   @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
   @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2", "9, 11, 1", "9, 11, 2", "9, 11, 3", "3, 17, 1", "19, 21, 1"})
-  void after_a_partition_the_majority_elects_one_primary_and_the_minority_none(int smaller, int larger, long seed) {
+  void only_the_majority_side_of_a_partition_elects_a_primary_and_it_does_so_once(int smaller, int larger, long seed) {
     VirtualCluster cluster = VirtualCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
     List<FleetMember> others = new ArrayList<>(cluster.members());
     others.remove(cluster.primary());

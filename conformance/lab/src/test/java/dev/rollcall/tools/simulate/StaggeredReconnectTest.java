@@ -7,7 +7,10 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a store outage after which one node reconnects well before the others, which still answer its probes. */
+/**
+ * Tests recovery from a store outage when one node reconnects long before the others. The other nodes keep answering
+ * its probes.
+ */
 class StaggeredReconnectTest {
   private static final int NODES = 5;
   private static final int ACTORS = 10;
@@ -52,7 +55,7 @@ class StaggeredReconnectTest {
 
   @ParameterizedTest(name = "{0} s ahead, probes {1}")
   @CsvSource({"40, true", "120, true", "40, false", "120, false"})
-  void the_first_node_to_reconnect_cannot_become_primary_if_marking_a_node_as_failed_needs_two_votes(int ahead, boolean probing) {
+  void the_first_node_to_reconnect_cannot_become_primary_alone_if_two_failure_votes_are_required(int ahead, boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, 2);
     FleetMember first = cluster.node(NODES);
     assertThat(first.isPrimary()).isFalse();

@@ -63,7 +63,7 @@ class StampedeTest {
   }
 
   @Test
-  void only_its_ring_neighbours_try_to_mark_a_crashed_primary_as_failed_even_if_the_transaction_is_slow() {
+  void only_ring_neighbours_try_to_mark_a_crashed_primary_as_failed_even_if_the_transaction_is_slow() {
     start();
     for (int i = 0; i < ROUNDS; i++) {
       FleetMember primary = primaryAtAnyMoment();
@@ -78,7 +78,7 @@ class StampedeTest {
   }
 
   @Test
-  void failover_meets_its_time_bound_or_is_at_most_three_polls_late_if_ring_neighbours_crash_too() {
+  void failover_meets_its_time_bound_with_three_extra_polls_allowed_if_ring_neighbours_crash_too() {
     start();
     for (int i = 0; i < ROUNDS; i++) {
       assertThat(succeed(primaryAtAnyMoment())).isLessThanOrEqualTo(SETTINGS.failoverBound(CONFIG).plus(TICK));

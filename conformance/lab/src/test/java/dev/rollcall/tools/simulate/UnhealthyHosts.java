@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A simulated cluster that must keep a fixed set of actors running, although some hosts cannot start actors and some
- * actors fail to start on every host. An actor counts as running only from the creation of its worker until that worker
- * is closed. Not thread-safe.
+ * A simulated cluster that must keep a fixed set of actors running despite startup failures. Some hosts cannot start
+ * actors, and some actors cannot start anywhere. An actor counts as running while it has an open worker. Not
+ * thread-safe.
  */
 final class UnhealthyHosts implements AutoCloseable {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

@@ -24,13 +24,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class UnhealthyHostsTest {
   /**
-   * The time allowed for the load to even out. By chance, a flaky host may be excluded from actor placement repeatedly,
-   * for up to 32 lease durations each time.
+   * The time allowed for the load to even out. It must cover an unlucky flaky host that is repeatedly excluded from
+   * actor placement, for up to 32 lease durations each time.
    */
   private static final int LEASES_TO_BALANCE = 100;
   /**
-   * The time allowed for a repaired host to get its share of actors: its longest exclusion from placement, plus the
-   * time to start one trial actor and to rebalance.
+   * The time allowed for a repaired host to get its share of actors. The host must wait until it is eligible for
+   * placement again, start one trial actor, and then receive actors through rebalancing.
    */
   private static final int LEASES_TO_READMIT = 32 + 16;
 
@@ -40,7 +40,7 @@ class UnhealthyHostsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void every_actor_that_can_start_runs_and_the_load_evens_out_among_the_healthy_and_flaky_hosts(long seed) {
+  void all_startable_actors_run_and_are_spread_evenly_over_the_healthy_and_flaky_hosts(long seed) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
     random.ints(2 + random.nextInt(3), 0, Kind.values().length).forEach(i -> kinds.add(Kind.values()[i]));
@@ -57,15 +57,14 @@ class UnhealthyHostsTest {
       cluster.awaitBalance(LEASES_TO_BALANCE);
       cluster.repair();
       cluster.awaitBalance(LEASES_TO_READMIT);
-      // An actor's downtime may include waiting for a working host to join, a backoff, and one start timeout on each
-      // host that hangs.
+      // An actor may have to wait for a working host to join, for a backoff, and for one start timeout per hung host.
       assertThat(cluster.longestDowntime()).as("leases without a worker; %s", cluster)
           .isLessThanOrEqualTo(kinds.size() + 4.0 + 7 * Collections.frequency(kinds, Kind.HUNG));
     }
   }
 
   @Test
-  void the_assertion_that_all_actors_run_fails_if_a_hanging_actor_start_never_times_out() {
+  void the_test_harness_detects_actors_that_hang_during_startup_and_never_time_out() {
     try (UnhealthyHosts cluster =
         new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
@@ -75,7 +74,7 @@ class UnhealthyHostsTest {
   }
 
   @Test
-  void the_assertion_that_load_is_balanced_fails_if_members_do_not_rebalance_actors() {
+  void the_test_harness_detects_uneven_load_if_rebalancing_is_disabled() {
     try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnhealthyHostsTest::withoutRebalancing)) {
       cluster.start(Kind.HEALTHY);
       cluster.awaitBalance(1);

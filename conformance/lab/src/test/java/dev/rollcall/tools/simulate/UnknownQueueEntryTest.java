@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests entering a lock's queue with a commit whose outcome is unknown. */
 class UnknownQueueEntryTest {
-  /** A transaction reads only the front of a lock's queue. With this many members, the last waiter is beyond it. */
+  /** A transaction reads only the first entries of a lock's queue. With this many members, it misses the last one. */
   private static final int MEMBERS = 18;
 
   @Test
@@ -22,8 +22,8 @@ class UnknownQueueEntryTest {
     FleetMember last = cluster.node(MEMBERS);
     List<CompletableFuture<ClusterLock.Held>> ahead = cluster.members().subList(0, MEMBERS - 1).stream()
         .map(member -> member.driver().lock("a").acquireAsync()).toList();
-    // Make the last member wait for another lock first. A member's first wait sets a store watch, which would otherwise
-    // give the retry under test a fresh read version.
+    // A member's first wait for a lock sets a store watch, which refreshes its read version. The retry under test needs
+    // a stale read version, so make the last member wait for another lock first.
     cluster.node(1).driver().lock("other").acquireAsync();
     cluster.pass(cluster.polls(1));
     last.driver().lock("other").acquireAsync();

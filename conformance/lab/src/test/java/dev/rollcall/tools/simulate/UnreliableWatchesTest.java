@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests that watches that fail or fire spuriously only delay a member's notification of changes. */
+/** Tests store watches that fail or fire spuriously. Members must still see changes, although possibly later. */
 class UnreliableWatchesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -45,8 +45,8 @@ class UnreliableWatchesTest {
   }
 
   /**
-   * Makes all store watches complete as the given future does. That includes watches that are already set, because an
-   * idle member sets no new ones.
+   * Makes all store watches complete like the given future. This includes existing watches, because an idle member sets
+   * no new ones.
    */
   private void allWatchesBecome(CompletableFuture<Void> watch) {
     useless = watch;
@@ -60,8 +60,8 @@ class UnreliableWatchesTest {
   }
 
   /**
-   * Asserts that the store load stays bounded when all watches behave like the given one. Each member then has two
-   * polling tasks, and each task polls twice per poll interval on average.
+   * Makes all watches behave like the given one, and asserts that the store load stays bounded. The bound assumes two
+   * polling tasks per member, each averaging two polls per poll interval.
    */
   private void assertBoundedLoadWith(CompletableFuture<Void> watch) {
     twoMembersJoin();
@@ -87,7 +87,7 @@ class UnreliableWatchesTest {
   }
 
   @Test
-  void a_member_with_failing_watches_still_sees_changes_and_is_healthy_once_they_work() {
+  void a_member_still_sees_changes_while_its_watches_fail_and_is_healthy_once_the_watches_recover() {
     twoMembersJoin();
     allWatchesBecome(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
     fleet.time().pass(MINUTE);

@@ -45,8 +45,8 @@ class UpgradeTest {
   }
 
   /**
-   * Asserts that an earlier release's tools can read the store, and that its doctor (repair) command would not remove
-   * keys that it does not recognize.
+   * Asserts that an earlier release's tools can read the store. Its repair tool (the doctor) must not offer to remove
+   * unrecognized keys.
    */
   private static void earlierToolsRead(EarlierBuild build, MemoryStore store) {
     List<Defect> defects = build.open(AnyDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER)
@@ -64,8 +64,8 @@ class UpgradeTest {
   /**
    * Runs random schedules with rolling upgrades and downgrades, and checks all properties.
    *
-   * @param more further protocol steps that both the old and the new build must have performed
-   * @return how often listeners skipped view numbers because the store's change log had a gap
+   * @param more additional protocol steps that the runs must cover in both builds
+   * @return how often a gap in the store's change log made a listener skip view numbers
    */
   private static int mix(EarlierBuild build, int seeds, Map<ScheduledAction, Double> rates, String... more) {
     Map<Boolean, Set<String>> steps =
@@ -94,7 +94,7 @@ class UpgradeTest {
   /** Unlike the first release, the releases at these commits support elections and write the membership change log. */
   @ParameterizedTest
   @ValueSource(strings = {"5cb8cbb0", "9e963e32"})
-  void rolling_upgrades_from_releases_after_the_first_one_violate_no_property_under_faults(String commit) {
+  void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
     assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, RandomUpgrade.SUCCEEDS_OTHER_BUILD))
@@ -145,7 +145,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void members_of_old_and_new_releases_that_contend_for_a_lock_or_election_take_turns_without_overlap(
+  void old_and_new_releases_take_turns_holding_a_contended_lock_or_leadership_and_never_overlap(
       String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
 
@@ -162,7 +162,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void a_lock_or_leadership_passes_between_members_of_old_and_new_releases_without_waiting_for_a_poll(String commit, boolean isLock) {
+  void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
     VirtualCluster cluster = mixed.cluster;
     mixed.request(cluster.node(1), () -> {});

@@ -88,7 +88,6 @@ final class VirtualCluster {
     return settings.pollInterval().multipliedBy(count);
   }
 
-  /** Returns the sum of the given numbers of failure timeouts and poll intervals. */
   Duration timeouts(int timeouts, int polls) {
     return config.failureTimeout().multipliedBy(timeouts).plus(polls(polls));
   }

@@ -10,6 +10,6 @@ import java.util.Optional;
 public interface CommandSet {
   List<Class<?>> commands();
 
-  /** Returns the message for one of this module's exceptions that means bad input; empty for any other exception. */
+  /** Returns an error message if this module treats the exception as bad input, and otherwise empty. */
   Optional<String> inputError(Throwable failure);
 }

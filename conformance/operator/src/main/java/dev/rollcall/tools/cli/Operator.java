@@ -45,8 +45,8 @@ public interface Operator {
   boolean isInteractive();
 
   /**
-   * Returns whether both standard output and standard error are terminals. Java cannot detect that standard error is
-   * redirected, so the launcher script reports it in a system property.
+   * Returns whether both standard output and standard error are terminals. Java cannot detect a redirection of standard
+   * error, so the launcher script reports the redirection in a system property.
    */
   default boolean isStderrInteractive() {
     return isInteractive() && !Boolean.getBoolean("rollcall.errors.redirected");

@@ -102,7 +102,7 @@ public record OptionRange(Class<?> type, String min, String max) {
     return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1024).pow(power));
   }
 
-  /** Returns the error message for an invalid value of an option with a range; empty for other usage errors. */
+  /** Returns an error message if a range-limited option has an invalid value; empty for other usage errors. */
   static Optional<String> errorMessage(ParameterException error) {
     return error.getArgSpec() instanceof OptionSpec option && error.getValue() != null
         ? of(option).map(range -> range.errorMessage(option, error.getValue())) : Optional.empty();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits command lines that users give, and quotes those that are printed for users to paste. */
+/** Splits command lines into words, and quotes words so that users can paste them into a shell. */
 public final class Shell {
   private static final boolean WINDOWS = File.separatorChar == '\\';
 

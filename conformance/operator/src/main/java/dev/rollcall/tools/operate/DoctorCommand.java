@@ -79,7 +79,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
       }
     }
-    // Scan the store again, because removing one key can also resolve an inconsistency reported for another.
+    // Scan the store again, because removing one key can also fix another key's defect.
     Examination left = removals.isEmpty() ? examination : doctor.examine().orElse(examination);
     if (json) {
       System.out.println(DoctorReport.json(cluster.name(), cluster.clock().now(), examination, removals));

@@ -15,7 +15,7 @@ import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 
-/** Prints the events of a member, one line each: the time, and {@code key=value}. Thread-safe. */
+/** Prints each event of a member as one line: a timestamp followed by {@code key=value} pairs. Thread-safe. */
 final class EventLines implements MembershipListener, ActorListener {
   private final NodeId self;
   private final CommandClock clock;

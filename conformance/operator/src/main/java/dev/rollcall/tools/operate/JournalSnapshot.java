@@ -68,8 +68,8 @@ public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<C
   private static List<Change> changes(Placements placements) {
     List<Change> changes = new ArrayList<>();
     if (placements.epochFloor() > 0) {
-      // The epoch floor (the upper bound on the epochs of deleted actors) rises only when an actor's record is deleted,
-      // so express it as the deletion of a dummy actor.
+      // Encode the epoch floor (the upper bound on deleted actors' epochs) as the deletion of a dummy actor, because
+      // only a deletion can raise it.
       changes.add(new Change.OfForgotten(ActorId.of("forgotten"), placements.epochFloor()));
     }
     Set<ActorId> arriving = new HashSet<>();

@@ -30,7 +30,7 @@ public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration
     return ages.age(node).flatMap(HeartbeatAges.Age::beatWithin).filter(age -> age.compareTo(sample) <= 0).isPresent();
   }
 
-  /** Returns whether every node that has to send heartbeats was seen to send one. */
+  /** Returns whether a heartbeat was seen from every Joining, Active or Leaving node. */
   boolean allSentHeartbeat() {
     return allSentHeartbeatExcept(null);
   }

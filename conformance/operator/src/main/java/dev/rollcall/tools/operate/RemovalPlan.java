@@ -34,7 +34,7 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
     return status.electorate().living().contains(node.node());
   }
 
-  /** Returns the other nodes that count towards the quorum and sent no heartbeat: they are dead or partitioned. */
+  /** Returns the remaining quorum participants that sent no heartbeat. They are either dead or partitioned. */
   public SortedSet<NodeId> silent() {
     SortedSet<NodeId> rest = new TreeSet<>(after().living());
     rest.removeAll(beating);
@@ -42,9 +42,9 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
   }
 
   /**
-   * Returns whether the operator must confirm the removal. That is the case if it lowers the quorum size, or if other
-   * nodes that count towards the quorum also sent no heartbeat. Either way, fewer nodes than before could then outvote
-   * nodes that are alive but partitioned.
+   * Returns whether the operator must confirm the removal. Confirmation is needed if the quorum size shrinks, or if
+   * other quorum participants also sent no heartbeat. In both cases, the removal makes it easier to outvote nodes that
+   * are alive but partitioned.
    */
   public boolean needsConfirmation() {
     return countsTowardsQuorum()

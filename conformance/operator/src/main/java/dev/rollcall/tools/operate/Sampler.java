@@ -18,14 +18,14 @@ public final class Sampler {
   private final Duration sample;
   private HeartbeatAges ages = HeartbeatAges.NONE;
 
-  /** @param sample how long to poll, and how long a heartbeat counts as recent; zero for a single poll */
+  /** @param sample how long to poll, or zero to poll once; also the maximum age of a recent heartbeat */
   public Sampler(StatusReader reader, CommandClock clock, Duration sample) {
     this.reader = reader;
     this.clock = clock;
     this.sample = sample;
   }
 
-  /** Polls once; empty if the cluster does not exist. Throws what {@link StatusReader#read} throws. */
+  /** Polls once. Returns empty if the cluster does not exist. Propagates exceptions from {@link StatusReader#read}. */
   public Optional<ObservedCluster> poll() {
     long began = clock.nanos();
     Optional<ClusterStatus> status = reader.read();

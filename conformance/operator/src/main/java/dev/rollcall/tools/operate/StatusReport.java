@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
 public final class StatusReport {
-  /** The summary line names the members only if there are at most this many. */
   private static final int MAX_MEMBERS_IN_SUMMARY = 12;
 
   private StatusReport() {}
@@ -193,7 +192,7 @@ public final class StatusReport {
             "living", electorate.living().size(), "quorum", electorate.quorumSize()),
         "nodes", status.nodes().stream().map(node -> node(observed, node)).toList(),
         "suspicions", status.suspicions().stream().map(StatusReport::suspicion).toList(),
-        // Only a primary moves actors, so canBeMoved is false without one.
+        // canBeMoved is false if there is no primary, because only the primary moves actors.
         "actors", JsonLine.object("placed", status.actorsPlaced(), "due", status.actorsDue(),
             "released", status.actorsReleased(), "canBeMoved", status.primary().isPresent(),
             "hosts", status.hosts().stream().map(StatusReport::host).toList(),

@@ -92,7 +92,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void doctor_removes_a_safely_removable_store_entry_only_after_the_operator_confirms() {
+  void doctor_asks_for_confirmation_even_if_an_entry_is_safe_to_remove() {
     undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "no";
@@ -128,7 +128,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void doctor_does_not_remove_a_store_entry_that_changes_while_it_waits_for_confirmation() {
+  void doctor_keeps_a_store_entry_that_changes_during_the_confirmation_prompt() {
     undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "yes";

@@ -93,7 +93,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void when_a_short_wait_times_out_evict_reports_that_the_node_may_not_have_read_the_request_yet() {
+  void evict_explains_after_a_short_timeout_that_the_node_may_not_have_read_the_request_yet() {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "1s", "n2");
     assertThat(run.err()).isEqualTo("n2 is still Active after 1.0 s. It may not have read the request yet: see "

@@ -43,7 +43,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void forget_removes_a_dead_node_that_is_still_recorded_as_active_after_the_failure_timeout() {
+  void forget_waits_for_the_failure_timeout_and_then_removes_a_dead_node_that_is_recorded_as_active() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     CommandRun run = forget("n3");
@@ -66,7 +66,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void forget_removes_a_node_marked_as_failed_as_soon_as_all_other_nodes_have_sent_a_heartbeat() {
+  void forget_removes_a_failed_node_once_all_other_nodes_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     fails("n3");
     long begun = world.nanos();
@@ -94,7 +94,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_sends_heartbeats_is_not_removed() {
+  void forget_does_not_remove_a_node_that_sends_heartbeats() {
     world.join("n1", "n2");
     CommandRun run = forget("--yes", "n2");
     assertThat(run.exit()).isEqualTo(1);
@@ -117,7 +117,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_rejoins_during_the_command_is_not_removed() {
+  void forget_does_not_remove_a_node_that_rejoins_during_the_command() {
     world.join("n1", "n2", "n3");
     fails("n3");
     world.after(Duration.ofSeconds(1), () -> {
@@ -153,7 +153,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void forget_asks_for_confirmation_if_other_nodes_that_count_towards_the_quorum_send_no_heartbeats() {
+  void forget_asks_for_confirmation_if_other_quorum_participants_also_send_no_heartbeats() {
     world.join("n1", "n2", "n3", "n4", "n5");
     world.die("n3", "n4", "n5");
     world.answer = "no";
@@ -234,7 +234,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void on_a_terminal_progress_is_drawn_in_one_line() {
+  void forget_shows_its_progress_in_a_single_line_on_a_terminal() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.interactive = true;

@@ -101,7 +101,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_node_joins_prints_its_events_and_leaves_on_a_signal() throws Exception {
+  void the_node_command_joins_the_cluster_and_prints_events_until_a_signal_makes_it_leave() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart,till --journal");
     await(() -> state() == NodeState.ACTIVE && shared.snapshot().get(
         KEYS.actors().placement(ActorId.of("till"))) != null);

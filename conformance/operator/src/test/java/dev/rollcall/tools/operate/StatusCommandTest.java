@@ -56,7 +56,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void status_prints_its_report_on_a_healthy_cluster_as_soon_as_all_nodes_have_sent_a_heartbeat() {
+  void status_reports_a_healthy_cluster_as_soon_as_all_nodes_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     CommandRun run = status();
     assertThat(run.err()).isEmpty();
@@ -103,7 +103,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_votes_option_sets_how_many_failure_votes_exclude_a_node_from_the_quorum_that_status_shows() {
+  void status_uses_the_votes_option_to_decide_whether_a_suspected_node_counts_towards_the_quorum() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.watches("n1", Duration.ofSeconds(17));
@@ -129,7 +129,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void status_lists_elections_by_name_if_there_are_few_and_only_counts_them_if_there_are_many() throws IOException {
+  void status_shows_counts_instead_of_names_when_there_are_many_elections() throws IOException {
     world.join("n1", "n2", "n3");
     assertThat(status().out()).doesNotContain("Elections");
     world.hosts("n1", "a");
@@ -148,7 +148,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void status_shows_the_elections_of_a_leaving_or_suspected_node_as_leaderless_until_another_takes_over() {
+  void status_shows_an_election_as_leaderless_while_its_leader_is_leaving_or_suspected() {
     world.join("n1", "n2", "n3");
     world.leads("n1", "mails");
     world.leads("n2", "reports");
@@ -272,7 +272,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void without_a_terminal_watch_mode_appends_each_status() {
+  void watch_mode_appends_each_status_if_the_output_is_not_a_terminal() {
     world.join("n1", "n2");
     world.interruptAfter(Duration.ofSeconds(10));
     CommandRun run = status("--watch", "--interval", "3s");
@@ -284,7 +284,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void on_a_terminal_watch_mode_redraws_the_screen() {
+  void watch_mode_redraws_the_screen_if_the_output_is_a_terminal() {
     world.join("n1");
     world.interactive = true;
     world.interruptAfter(Duration.ofSeconds(4));

@@ -15,14 +15,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the stored variables of {@code ActorMigration} or {@code Elections} during journal validation, and presents
- * them for one actor or election at a time. Not thread-safe.
+ * Tracks the stored variables of {@code ActorMigration} or {@code Elections} during journal validation. Returns their
+ * values for one actor or election at a time. Not thread-safe.
  */
 final class ActorVariables {
-  /**
-   * The name of the single actor in the specification. It stands for whichever actor or election the current journal
-   * event concerns.
-   */
+  /** The name of the specification's only actor. It represents the actor or election of the current journal event. */
   static final String ACTOR = "actor";
 
   static final Set<String> OF_ACTORS = names(ActorActions.STANDARD);
@@ -79,7 +76,7 @@ final class ActorVariables {
     return placement(actor).host().filter(host -> !isArriving(actor));
   }
 
-  /** @param isActive tests whether the host's node is Active and still has the incarnation that the placement names */
+  /** @param isActive tests whether the host's node is Active and its incarnation still matches the placement */
   Map<String, Value> variables(ActorId actor, Predicate<ActorHost> isActive) {
     PlacementRecord placement = placement(actor);
     boolean isDue = placement.host().filter(isActive.negate()).isPresent();
@@ -89,7 +86,7 @@ final class ActorVariables {
         "due", isDue ? Value.setOf(Value.of(ACTOR)) : Value.setOf());
   }
 
-  /** Returns a TLA+ function with one entry, from the specification's single actor to the given value. */
+  /** Returns the TLA+ function that maps the specification's only actor to the given value. */
   static Value ofActor(Value value) {
     return Value.recOf(Map.of(ACTOR, value));
   }

@@ -167,9 +167,7 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     private long number;
     private JournalEvent event;
     private Versionstamp at;
-    /**
-     * The versionstamp of the previous event in this file or, before the first event, the one at which the file starts.
-     */
+    /** The versionstamp of this file's previous event. Initially, the file's starting versionstamp. */
     private Versionstamp previous;
     private String location;
 

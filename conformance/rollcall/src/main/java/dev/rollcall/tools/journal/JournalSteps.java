@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 final class JournalSteps {
   private final StoreVariables store;
-  /** For each node, the latest incarnation of each of the two processes that model it in the specification. */
+  /** The latest incarnation of each process, by node. The specification has two processes per node. */
   private final Map<NodeId, long[]> incarnations = new HashMap<>();
   private long events;
 
@@ -42,8 +42,8 @@ final class JournalSteps {
   }
 
   /**
-   * Returns the specification's membership variables that are kept in the store, and the epoch floor, which keeps the
-   * epochs of deleted actor records from being reused.
+   * Returns the stored membership variables and the epoch floor. The floor is a lower bound for new epochs, so the
+   * epochs of deleted actors are never reused.
    */
   Map<String, Value> variables() {
     Map<String, Value> variables = membership();
@@ -60,8 +60,8 @@ final class JournalSteps {
 
   /**
    * Translates the next journal event into steps of the specification. A membership event becomes one step. Any other
-   * event becomes two steps for each actor or election that it changes: a {@code Given} step that loads the state of
-   * that actor or election, and then the action.
+   * event becomes two steps per affected actor or election: a {@code Given} step loads its state, and a second step
+   * performs the action.
    *
    * @throws EventNumbers.ContradictionException if the event is inconsistent with the preceding events
    */
@@ -112,8 +112,8 @@ final class JournalSteps {
   }
 
   /**
-   * Returns the actor or election, if any, that one of the event's steps concerns. The step is counted from the end:
-   * {@code after} is the number of steps that follow it.
+   * Returns the actor or election, if any, for one step of the event. {@code after} selects the step, counting from the
+   * end: 0 is the last step.
    */
   static Optional<ActorId> actor(JournalEvent event, int after) {
     List<Change> changes = event.changes();
@@ -137,8 +137,8 @@ final class JournalSteps {
   }
 
   /**
-   * Computes TLA+ {@code hosted}. The process that activated an actor is assumed to run it until that process leaves
-   * the cluster or no longer owns its node's membership record.
+   * Computes TLA+ {@code hosted}. Assumes that a process runs each actor that it activated, until the process leaves
+   * the cluster or loses its membership record.
    */
   private Value hosted(ActorVariables actors, ActorId actor) {
     Optional<Value> runner = actors.runner(actor).filter(store::isActive)

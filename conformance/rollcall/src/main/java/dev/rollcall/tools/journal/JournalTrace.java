@@ -16,16 +16,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Converts a journal to a trace for display, with the store's state after each recent event that changed it. */
+/** Converts a journal's latest events to a trace for display. The trace shows the store's state after each change. */
 public final class JournalTrace {
   private static final int MAX_EVENTS = 200;
 
   private JournalTrace() {}
 
   /**
-   * Returns the last events of a journal as a trace, which ends at the rejected event if there is one.
+   * Returns a journal's last events as a trace. If validation rejected an event, the trace ends there.
    *
-   * @param events the same events that were validated, from the beginning
+   * @param events the validated journal, read again from the beginning
    */
   public static Trace of(JournalSnapshot start, Iterator<JournalEvent> events, Result found) {
     JournalSteps steps = new JournalSteps(new TreeSet<>(), start);

@@ -35,10 +35,11 @@ public final class JournalValidator {
   }
 
   /**
-   * Loads the specification for journals of the given nodes, or a subset, and returns the result of {@code body}.
+   * Loads the specification, passes a validator to {@code body}, and returns the result. Journals may mention only the
+   * given nodes.
    *
    * @param specDir the directory of {@code TraceElections.tla}
-   * @param votes the number of failure votes that the cluster was configured with
+   * @param votes the cluster's configured number of failure votes
    * @param start the store's contents before the first event of each journal
    * @param body receives the validator, which is valid only during the call
    * @throws IllegalArgumentException if a node has the reserved name {@code None}
@@ -109,8 +110,8 @@ public final class JournalValidator {
   /**
    * The result of validating a journal. Immutable.
    *
-   * @param accepted the length of the prefix of events that the specification allows
-   * @param unlogged the number of inferred steps that produce no event, by action
+   * @param accepted how many events were accepted, counted from the start
+   * @param unlogged how many steps had to be inferred because they produce no event, by action
    * @param rejection explains why the next event was rejected; empty if all were accepted
    */
   public record Result(long accepted, Map<String, Long> unlogged, Optional<String> rejection) {
@@ -148,7 +149,7 @@ public final class JournalValidator {
   }
 
   /**
-   * Yields the specification steps for a journal's events, until an event contradicts earlier ones or mentions an
+   * Translates a journal's events into specification steps. Stops if an event contradicts earlier events or mentions an
    * unknown node.
    */
   private final class EventStepIterator implements Iterator<TraceState> {

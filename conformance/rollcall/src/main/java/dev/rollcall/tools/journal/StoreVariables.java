@@ -180,7 +180,7 @@ public final class StoreVariables {
     return joined.containsKey(incarnation) ? node.equals(joined.get(incarnation)) : incarnation <= latestAtStart;
   }
 
-  /** Returns a node, if any, that breaks the rule that exactly the live nodes have a heartbeat. */
+  /** Finds a live node without a heartbeat, or a non-live node with one. */
   Optional<NodeId> withWrongHeartbeat() {
     return nodes.stream().filter(node -> ALIVE.contains(state(node)) != heartbeats.containsKey(node)).findFirst();
   }

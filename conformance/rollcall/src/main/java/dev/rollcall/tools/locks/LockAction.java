@@ -12,8 +12,7 @@ import java.util.stream.Stream;
  * Maps an action of {@code Locks.tla} to a call of the {@link LockMachine}.
  *
  * @param effects the effects that the call may emit
- * @param delivered maps each emitted effect to the effects that are actually delivered; only mutants drop, repeat or
- *     replace any
+ * @param delivered lets a mutant drop, repeat or replace each emitted effect; standard actions deliver it unchanged
  */
 record LockAction(String name, Call call, List<Effect> effects, Function<Effect, Stream<Effect>> delivered) {
   static final List<LockAction> ALL = List.of(

@@ -40,7 +40,7 @@ final class LockAdapter implements ClosedSystem {
   private final List<Value> threads;
   private LockRun run;
 
-  /** @param mutated actions that replace the standard actions of the same names */
+  /** @param mutated replacements for standard actions, matched by name */
   record LockFactory(List<LockAction> mutated) implements ExplorableSystem.Factory {
     @Override
     public Set<String> variables() {
@@ -81,14 +81,12 @@ final class LockAdapter implements ClosedSystem {
       threads.forEach(thread -> pc.put(thread, IDLE));
     }
 
-    /**
-     * Returns whether the modelled environment may invoke this action on the lock state machine in the current state.
-     */
+    /** Returns whether the model's environment may currently invoke this action on the lock state machine. */
     boolean allows(String action) {
       return switch (action) {
         case "Request", "Try" -> !stopped;
-        // Grant normally requires that the member holds the cluster-wide lock. Also try it wherever the state machine's
-        // own guards must refuse it, to test them.
+        // Grant normally requires the member to hold the cluster-wide lock. To test the state machine's guards, also
+        // try Grant in every state where they must refuse it.
         case "Grant" -> claim.equals("held") || machine.holder().isPresent() || machine.queue().isEmpty();
         case "Elected" -> claim.equals("free") && machine.isCandidate() && machine.holder().isEmpty();
         case "Lose" -> claim.equals("held");

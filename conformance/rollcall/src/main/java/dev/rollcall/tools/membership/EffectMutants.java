@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Derives mutants from the writes of a step. For each kind of store entry that the step inserts, updates or deletes,
- * one mutant drops that write. For each kind that it leaves unchanged, one mutant deletes those entries. Not
- * thread-safe.
+ * Derives mutants from a step's writes, for each kind of store entry. If the step inserts, updates or deletes such
+ * entries, a mutant drops that write. If the step leaves them unchanged, a mutant deletes them. Not thread-safe.
  */
 @SuppressWarnings("EnumOrdinal") // Mutants are looked up for each entry after each step.
 final class EffectMutants {

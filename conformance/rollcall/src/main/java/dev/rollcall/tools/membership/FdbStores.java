@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Opens temporary stores on a FoundationDB cluster, each under its own key prefix, which is cleared on close. A killed
- * run leaves unused keys below {@value #PREFIX}; they may be cleared while no run is in progress. Thread-safe; close
- * this object after all its stores.
+ * Opens temporary stores on a FoundationDB cluster. Each store has its own key prefix, and clears it on close. A killed
+ * run leaves keys behind under {@value #PREFIX}; clear them only while no run is in progress. Thread-safe. Close all
+ * stores before closing this object.
  */
 public final class FdbStores implements AutoCloseable {
   /** The common key prefix of all replays. */

@@ -101,8 +101,8 @@ public final class HiddenState {
     private final List<String> labels = new ArrayList<>();
     private final List<String> addresses;
 
-    // The store keys that this reader recognizes: it encodes them, a TLA+ variable represents them, or the class
-    // comment lists them as irrelevant.
+    // The recognized store keys. Each is encoded by this reader, mapped to a TLA+ variable, or listed as irrelevant in
+    // the class comment.
     private final Set<Bytes> known = new HashSet<>();
     private final Predicate<Bytes> isReadElsewhere;
     private final List<KeyRange> suspicions;

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param nodeOf the configured node id of each process
  * @param votes the number of failure votes required to mark a node as failed
  * @param odd the processes configured with a different maximum clock drift
- * @param earlier the processes of an earlier release, which keeps a primary claim that the store no longer confirms
+ * @param earlier the processes that run an earlier release; they keep acting as primary when the store no longer names
+ *     them
  * @param faults the kinds of fault that the model enables
  * @param maxViewNumber the highest view number within the constraint {@code Bounds}
  * @param maxTerm the highest term within that constraint
@@ -47,9 +48,9 @@ record ModelConstants(
   }
 
   /**
-   * Reads the nodes and processes from a trace's first state, and the other constants from its header. A process's node
-   * id is its own name, except that the process named by the constant {@code Second} uses the node id of the one named
-   * by {@code First}.
+   * Reads the nodes and processes from a trace's first state, and the other constants from its header. Each process
+   * uses its name as its node id, with one exception: process {@code Second} shares the node id of process
+   * {@code First}.
    */
   static ModelConstants of(TraceHeader header, TraceState first) {
     TraceConstants constants = TraceConstants.of(

@@ -25,11 +25,12 @@ import java.util.function.BiConsumer;
 
 /**
  * Asserts the invariants of {@code MembershipProperties.tla}, such as {@link #noSplitBrain NoSplitBrain}, on the
- * implementation. Trace replay and exploration both end here, through {@link MembershipSystem#violatedInvariants}.
+ * implementation. Trace replay and exploration both call this class through
+ * {@link MembershipSystem#violatedInvariants}.
  *
- * <p>Each invariant is a method with its TLA+ name, which returns a description of the violation, or empty if the
+ * <p>Each invariant has a method of the same name. The method describes the violation, or returns empty if the
  * invariant holds. The methods query the implementation's own objects, so a bug in the {@link Projection} cannot hide a
- * violation. The simulator shares the public ones. Action properties are in {@link StepProperties}.
+ * violation. The simulator also calls the public methods. Action properties are in {@link StepProperties}.
  */
 public final class ProductionInvariants {
   /** The invariants of the specification that this class checks. */
@@ -42,8 +43,8 @@ public final class ProductionInvariants {
   static final String FENCE = "FenceFollowsPrimary";
 
   /**
-   * The invariants that cloning a running process (as with a VM snapshot) violates until both copies have attempted a
-   * heartbeat. See {@code ClonedMachines.tla}.
+   * The invariants that are waived when a running process is cloned, for example from a VM snapshot. They may be
+   * violated until both copies have attempted a heartbeat. See {@code ClonedMachines.tla}.
    */
   private static final Set<String> WAIVED_FOR_CLONES =
       Set.of("NoSplitBrain", "PrimaryClaimIsCurrent", "FailedMeansLeaseOver");
@@ -70,7 +71,7 @@ public final class ProductionInvariants {
 
   private ProductionInvariants() {}
 
-  /** Returns the violations in the cluster's current state, given the registry that its store holds. */
+  /** Returns the invariant violations in the cluster's current state. */
   static List<InvariantViolation> violatedBy(SimulatedCluster cluster, Registry registry) {
     List<InvariantViolation> violations = new ArrayList<>();
     BiConsumer<String, Optional<String>> check = (invariant, violation) -> {
@@ -168,8 +169,8 @@ public final class ProductionInvariants {
   }
 
   /**
-   * The second conjunct of {@code LiveLeaseNotSuspected}: while a process has a valid lease, no process considers its
-   * heartbeat timed out.
+   * The second conjunct of {@code LiveLeaseNotSuspected}: no process detects a heartbeat timeout for a process with a
+   * valid lease.
    */
   private static Optional<String> liveLeaseNotSilent(
       ObservedProcess process, Registry registry, SimulatedCluster cluster) {
@@ -186,8 +187,8 @@ public final class ProductionInvariants {
   }
 
   /**
-   * A process atomically gains its membership, its first view and the right to act as a member, and also loses all
-   * three atomically.
+   * Joining is atomic: a process gains membership, its first view and the right to act in one step. It also loses all
+   * three in one step.
    */
   private static Optional<String> joinAtomicity(ObservedProcess process, Registry registry) {
     ProcessState local = process.state;
@@ -202,7 +203,7 @@ public final class ProductionInvariants {
         : Optional.of(process.name + " sees " + local.view() + " while its node is " + stored.specName());
   }
 
-  /** A process's view that has the current view number contains exactly the current members. */
+  /** If a process's view has the current view number, the view contains exactly the current members. */
   private static Optional<String> leaveDetection(ObservedProcess process, Registry registry) {
     MembershipView view = process.state.view();
     return view.number() == 0 || view.number() != registry.viewNumber() || view.equals(registry.view()) ? HOLDS
@@ -221,7 +222,7 @@ public final class ProductionInvariants {
     return HOLDS;
   }
 
-  /** All live nodes have stored the same values for the settings that must be equal across the cluster. */
+  /** All live nodes have stored identical cluster-wide settings. */
   private static Optional<String> oneSetting(Registry registry) {
     List<SharedSettings> settings = registry.records().values().stream().filter(record -> record.state().isAlive())
         .flatMap(record -> record.settings().stream()).distinct().toList();
@@ -244,8 +245,8 @@ public final class ProductionInvariants {
   }
 
   /**
-   * A primary's fencing token is its term, and its fence check succeeds if and only if the store names that process as
-   * the primary of that term.
+   * A primary's fencing token equals its term. Its fence check succeeds exactly when the store names it as the primary
+   * of that term.
    */
   private static Optional<String> fenceFollowsPrimary(
       ObservedProcess process, PrimaryRecord primary, SimulatedCluster cluster) {

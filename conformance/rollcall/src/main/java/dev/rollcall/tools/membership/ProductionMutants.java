@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Mutants of the membership protocol: one for each removed guard, and others with an incorrect condition. A mutant that
- * survives reveals a bug that verification would miss.
+ * Mutants of the membership protocol. Each lacks one guard or has an incorrect condition. If a mutant survives,
+ * verification would miss that bug.
  */
 public final class ProductionMutants {
   private static final String SETTLEMENT_PREFIX = "Settlement.";
@@ -72,7 +72,7 @@ public final class ProductionMutants {
     return mutants;
   }
 
-  /** Returns one mutant for each guard of each action: the action without that guard. Keyed by mutant name. */
+  /** Removes each guard of each action in turn, and returns the resulting mutants by name. */
   public static <A extends Attempt, T extends GuardedAction<A>> Map<String, T> withoutEachGuard(List<T> actions) {
     Map<String, T> mutants = new LinkedHashMap<>();
     for (T action : actions) {
@@ -102,9 +102,9 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant that reads from a stale snapshot, except when it retries after a conflict. The mutant's name must
-   * start with the affected action. The given check determines which symptom must kill it: an enabled step is refused,
-   * a disabled step succeeds without writing, or an unknown commit outcome is resolved wrongly.
+   * Returns a mutant that reads stale snapshots, except in a retry after a conflict. The name must start with the
+   * affected action. The given check must kill the mutant by detecting one of three symptoms: an enabled step is
+   * refused, a disabled step succeeds without writing, or an unknown commit outcome is resolved wrongly.
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
     return new Implementation.Mutant(new Variant(name, production.withStoreWrapper(StaleReadStore::new),
@@ -112,8 +112,7 @@ public final class ProductionMutants {
   }
 
   /**
-   * A store that begins each transaction on a possibly stale read version where it can, except for the first
-   * transaction after a conflict.
+   * A store that uses stale read versions whenever possible. The first transaction after a conflict reads fresh data.
    */
   private static final class StaleReadStore extends ForwardingStore {
     private boolean hasConflicted;
@@ -148,8 +147,8 @@ public final class ProductionMutants {
   }
 
   /**
-   * Returns a mutant that changes one action. Its name has the form Action.suffix. If the suffix names a guard, the
-   * mutant lacks that guard, and so differs from the original only in the steps that the guard refuses.
+   * Returns a mutant of one action, named Action.suffix. If the suffix names a guard, the mutant lacks that guard. It
+   * then behaves differently only where the guard would refuse a step.
    *
    * @param standard the unmutated actions
    */
@@ -164,8 +163,8 @@ public final class ProductionMutants {
   }
 
   /**
-   * A deliberately faulty check of whether a commit with an unknown outcome was applied: it answers no as soon as
-   * another node has written a later commit receipt.
+   * Resolves an unknown commit outcome, with a deliberate bug: it reports "not applied" if another node has since
+   * written a commit receipt.
    */
   private static boolean isLatest(Attempt attempt, Receipt receipt) {
     return Settlement.APPLIED.test(attempt, receipt)

@@ -47,9 +47,9 @@ public final class SharedStore {
   }
 
   /**
-   * Begins a speculative transaction. On the embedded store, its reads miss the latest write, even one by the same
-   * process. The transaction runs on a stale copy of the store, and the missed write is applied to the copy just before
-   * the commit, so that normal conflict detection applies.
+   * Begins a speculative transaction. On the embedded store, it runs on a stale copy that lacks the latest write, even
+   * if this process made that write. The copy receives the missing write just before the commit, so conflicts are
+   * detected as usual.
    */
   Optional<Transaction> beginSpeculative(Duration timeout) {
     if (embedded == null) {
@@ -76,10 +76,7 @@ public final class SharedStore {
     return outcome;
   }
 
-  /**
-   * Returns the snapshot used for stale reads: the embedded store's contents before the latest change that
-   * {@link #contents} observed.
-   */
+  /** Returns the snapshot for stale reads. It lags one observed change behind {@link #contents}. */
   MemorySnapshot stale() {
     return stale;
   }
@@ -154,7 +151,7 @@ public final class SharedStore {
     isCurrent = false;
   }
 
-  /** Restores the store's earlier contents, and the {@link #stale} snapshot that stale reads used at that time. */
+  /** Restores the store's earlier contents, together with the matching {@link #stale} snapshot. */
   public void restore(MemorySnapshot earlier, MemorySnapshot earlierStale) {
     if (embedded == null) {
       throw new UnsupportedOperationException("only the embedded store can restore snapshots; explore on it");

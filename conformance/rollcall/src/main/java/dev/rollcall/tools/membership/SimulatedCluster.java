@@ -26,8 +26,8 @@ import java.util.TreeSet;
  */
 public final class SimulatedCluster {
   /**
-   * With these settings, one heartbeat and one poll per half failure timeout suffice for a process to keep its lease
-   * and to monitor other nodes without a gap.
+   * With these settings, a process needs only two heartbeats and two polls per failure timeout. That rate keeps its
+   * lease valid and its monitoring of other nodes uninterrupted.
    */
   private static final MembershipConfig CONFIG =
       new MembershipConfig(Duration.ofSeconds(10), Duration.ofSeconds(12), 0.01, Duration.ofSeconds(12), 1, 4);
@@ -164,14 +164,14 @@ public final class SimulatedCluster {
     return process(process).lease().isLive(reading(process));
   }
 
-  /** Returns the nodes whose current heartbeat the process considers timed out: TLA+ {@code silent}. */
+  /** Returns the nodes whose latest heartbeat has timed out, as seen by the process: TLA+ {@code silent}. */
   Set<NodeId> silentTo(int process) {
     ProcessState watcher = process(process);
     return watcher.history() == HeartbeatHistory.NONE
         ? Set.of() : stillSilent(watcher.history(), watcher.silent(leaseCheckTime(process)));
   }
 
-  /** Returns those of the given timed-out nodes that have sent no heartbeat since they timed out. */
+  /** Filters the given timed-out nodes, dropping any that have since sent a heartbeat. */
   Set<NodeId> stillSilent(HeartbeatHistory history, Set<NodeId> silent) {
     Set<NodeId> still = new TreeSet<>(silent);
     still.removeIf(node -> registry().heartbeat(node).filter(now -> history.isSilent(node, now)).isEmpty());
@@ -199,8 +199,8 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns whether the process should first try its step on a stale snapshot. That doubles the step's cost, so larger
-   * models do it in only 1 of 64 states.
+   * Returns whether the process should first try its step on a stale snapshot. The extra attempt doubles the cost, so
+   * larger models make it in only 1 of 64 states.
    */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;
@@ -268,8 +268,8 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns the time at which the process checks its lease. Normally that is now. If the model lets a process pause
-   * after the check, it is the start of the lease.
+   * Returns the time of the process's lease check, normally the current time. If the model allows a pause after the
+   * check, returns the start of the lease.
    */
   ClockReading leaseCheckTime(int process) {
     Lease lease = process(process).lease();
@@ -294,9 +294,9 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns the index of the running process that owns a node's membership record, or -1. Among clones of a process,
-   * the owner is the one that sent the latest heartbeat. If the clones are tied, returns the number of processes, a
-   * special value that stands for TLA+ {@code Either}.
+   * Returns the index of the running process that owns a node's membership record, or -1. If that process has clones,
+   * the sender of the latest heartbeat is the owner. On a tie, returns the process count as a sentinel for TLA+
+   * {@code Either}.
    */
   public int ownerOf(NodeId node, NodeRecord record) {
     int owner = -1;

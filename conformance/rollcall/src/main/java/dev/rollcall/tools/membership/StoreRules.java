@@ -19,17 +19,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks a step's writes to data that the specification does not model, such as commit receipts and the counters that
- * trigger watches. The runtime depends on this data, but comparing states with the specification cannot detect its
- * loss.
+ * Checks a step's writes to unmodelled data, such as commit receipts and the counters that trigger watches. The runtime
+ * needs this data, but a comparison with the specification would not reveal that it is missing.
  */
 final class StoreRules {
-  /** The rule that a step neither changes unrelated data nor deletes data that only the runtime cleans up. */
+  /** Rule: a step must not change unrelated data, and must leave cleanup to the runtime. */
   static final String KEPT = "OtherDataIsKept";
-  /**
-   * The rule that a step also makes the bookkeeping writes that its changes require, such as a commit receipt or a
-   * change log entry.
-   */
+  /** Rule: a step must make all required bookkeeping writes, such as a commit receipt or a change log entry. */
   static final String COMPLETE = "WritesAreComplete";
 
   private static final Set<Kind> ACTOR_KINDS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
@@ -113,8 +109,8 @@ final class StoreRules {
   }
 
   /**
-   * Checks that a change log entry has the right kind. A leave and a failure lead to the same view, but applications
-   * see the difference.
+   * Checks the kind of a change log entry. Comparing views is not enough: a leave and a failure produce the same view,
+   * but are reported differently to applications.
    */
   private void requireKindOfChange(Entry entry) {
     long view = entry.stored().viewNumber();
@@ -135,8 +131,8 @@ final class StoreRules {
   }
 
   /**
-   * Requires that the step wrote a receipt, which is needed to resolve an unknown commit outcome. SendHeartbeat, and
-   * FindSilent, which runs it, are exempt, because the stored heartbeat serves as the receipt.
+   * Checks that the step wrote a receipt for resolving an unknown commit outcome. SendHeartbeat and FindSilent are
+   * exempt, because their stored heartbeats serve as receipts.
    */
   private void requireReceipt(Entry entry) {
     require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),

@@ -17,17 +17,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Creates one entry of each kind that occurs in a real store but that no action of the model writes. Exploration starts
- * with these entries, so that an action that deletes them violates {@link StoreRules}.
+ * Creates sample store entries, one for each kind of data that the model never writes. Exploration starts with these
+ * entries in the store, so {@link StoreRules} catches any action that deletes them.
  */
 final class UnmodelledData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
 
   private UnmodelledData() {}
 
-  /**
-   * @param isInModel whether any modelled action writes to the given key space, which holds either actors or elections
-   */
+  /** @param isInModel tests whether the model writes to a key space; actors and elections each have their own */
   static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
     MemoryStore store = MemoryStore.withoutLimits();
     store.run(transaction -> {

@@ -56,10 +56,7 @@ record ActorConstants(
     return byValue;
   }
 
-  /**
-   * Returns every map whose keys are between 1 and {@code batchSize} of the given actors, and whose values come from
-   * the given list.
-   */
+  /** Returns all ways to choose 1 to {@code batchSize} actors and assign each a value from the list. */
   private <T> List<Map<ActorId, T>> functions(Collection<ActorId> from, List<T> to) {
     List<Map<ActorId, T>> functions = new ArrayList<>(List.of(Map.of()));
     for (ActorId actor : from) {

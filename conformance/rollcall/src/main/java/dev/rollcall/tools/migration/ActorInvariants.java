@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Asserts the invariants of ActorProperties, and four that the specification does not model. The checks query the
- * implementation's own objects, so a bug in the projection cannot hide a violation.
+ * Checks the invariants of the TLA+ module ActorProperties, and four implementation-only invariants. The checks query
+ * the implementation directly, so a bug in the mapping to TLA+ variables cannot hide a violation.
  */
 final class ActorInvariants {
   /** The invariants of the specification that this class checks. */
@@ -27,19 +27,18 @@ final class ActorInvariants {
   /** The invariant that each host's actor index and counter agree with the placement records. */
   static final String INDEX = "IndexFollowsPlacements";
   /**
-   * The invariant that the store lists a newly placed actor as awaiting activation until its host runs it. That list is
-   * the only way in which the host learns of the actor.
+   * Invariant: a newly placed actor stays in the store's list of pending activations until its host runs it. The host
+   * has no other way to discover the actor.
    */
   static final String ARRIVALS = "ArrivalsFollowPlacements";
   /**
-   * The invariant that a host runs its actors whenever its lease is valid, and remains leader of the elections it has
-   * won until its lease first expires. It is needed because an implementation that never ran anything would satisfy the
-   * specification's invariants.
+   * Invariant: a host runs its actors whenever its lease is valid, and an election's winner leads until its lease first
+   * expires. Without this check, an implementation could satisfy all invariants by running nothing.
    */
   static final String RUNS = "RunsWhileLeaseIsValid";
   /**
-   * The invariant that an actor's fencing token equals the epoch of its placement, and that the fence check succeeds
-   * exactly while that placement is current.
+   * Invariant: an actor's fencing token equals the epoch of its placement. The fence check succeeds if and only if that
+   * placement is current.
    */
   static final String FENCE = "FenceFollowsPlacement";
 

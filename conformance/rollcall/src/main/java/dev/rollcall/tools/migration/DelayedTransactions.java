@@ -16,11 +16,11 @@ import dev.rollcall.tools.membership.ProcessDriver;
 import dev.rollcall.tools.membership.SimulatedCluster;
 
 /**
- * Simulates a transaction that reaches the store late, and so carries an epoch that its process no longer holds or an
- * incarnation that has ended. The specification has no such step, so the transaction must not write.
+ * Simulates a transaction that reaches the store late, with a stale epoch or incarnation. The specification has no such
+ * step, so the transaction must not write.
  *
- * <p>A state does not record a process's earlier epochs and incarnations. However, actions only compare these with the
- * stored values for equality, so it suffices to try the stored values, one older epoch and one older incarnation. Not
+ * <p>A process's earlier epochs and incarnations are not recorded. However, actions only test them for equality with
+ * the stored values. It therefore suffices to try the stored values, one older epoch and one older incarnation. Not
  * thread-safe.
  */
 final class DelayedTransactions {
@@ -40,13 +40,13 @@ final class DelayedTransactions {
   }
 
   /**
-   * Returns whether the action writes to the store when given a stale epoch, that is, one in which the process may have
-   * owned the actor earlier.
+   * Retries the action with epochs in which the process may once have owned the actor. Returns whether any of these
+   * stale attempts writes to the store.
    */
   boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, ActionCall step) {
     long incarnation = cluster.process(process).incarnation();
     long latest = latest(actor, stored);
-    // Skip the actor's latest epoch if it still awaits activation, because no process has run it in that epoch yet.
+    // If the actor still awaits activation, skip its latest epoch: no process has run the actor in that epoch yet.
     long first = stored.arriving().contains(actor) ? latest - 1 : latest;
     for (long epoch = first; incarnation != 0 && epoch >= Math.max(1, latest - 1); epoch--) {
       if (epoch != hosts.epoch(process, actor) && writes(action, process, incarnation, epoch, step)) {
@@ -57,9 +57,9 @@ final class DelayedTransactions {
   }
 
   /**
-   * Returns whether the action writes to the store when given an incarnation that is no longer in the node's record.
-   * The incarnation of a crashed process is not tried while it is still in the record, because a late commit by that
-   * process is equivalent to a commit before the crash.
+   * Runs the action with a stale incarnation, and returns whether it writes to the store. An incarnation is stale only
+   * once the node record no longer contains it. Until then, a crashed process's late commit is equivalent to a commit
+   * before the crash.
    */
   boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored,
       ActionCall step) {
@@ -81,8 +81,8 @@ final class DelayedTransactions {
   }
 
   /**
-   * Runs the delayed transaction, and returns whether it wrote. The process is given a valid lease, as it had when it
-   * began the transaction, so that only checks against the stored data can refuse it.
+   * Runs the delayed transaction, and returns whether it wrote. The process gets a valid lease, because it had one when
+   * the transaction began. Only checks of the stored data can then refuse the transaction.
    */
   private boolean writes(ActorAction action, int process, long incarnation, long epoch, ActionCall step) {
     MemorySnapshot before = cluster.stored();

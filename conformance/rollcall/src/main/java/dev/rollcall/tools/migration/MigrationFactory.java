@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts a simulated cluster that hosts actors, for each trace of ActorMigration or Elections. Thread-safe. */
+/** Starts one simulated cluster with actors per ActorMigration or Elections trace. Thread-safe. */
 public final class MigrationFactory extends MembershipFactory {
   private final ActorActions actions;
 
@@ -29,7 +29,7 @@ public final class MigrationFactory extends MembershipFactory {
     this(actions, Journal.OFF);
   }
 
-  /** Creates a factory whose processes write a journal, which makes it unsuitable for exploration. */
+  /** Creates a factory with journaling enabled. Do not use it for state exploration. */
   public MigrationFactory(ActorActions actions, Journal journal) {
     this(Protocol.standard(), actions, journal);
   }

@@ -32,7 +32,7 @@ public final class MigrationMutants {
     return mutants;
   }
 
-  /** Returns all mutants of the actor actions, each with the actions and checks that can kill it. */
+  /** Returns all mutants of the actor protocol. Each mutant lists the actions and checks that can kill it. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
     actions().forEach((name, actions) -> mutants.add(
@@ -41,7 +41,7 @@ public final class MigrationMutants {
     return mutants;
   }
 
-  /** Returns the mutants of the behaviour that is specific to elections. */
+  /** Returns the election-specific mutants. */
   public static List<Implementation.Mutant> ofElections() {
     ActorActions standard = ActorActions.OF_ELECTIONS;
     List<Implementation.Mutant> mutants = new ArrayList<>();

@@ -61,8 +61,8 @@ final class MigrationSystem extends MembershipSystem {
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
 
   /**
-   * Whether a store fault is being injected. If so, the extra transactions that try stale arguments are skipped,
-   * because the fault would hit them instead of the step under test.
+   * Whether a store fault is being injected. If so, no delayed transactions are simulated, because the fault would hit
+   * them instead of the step under test.
    */
   private boolean isUnderFault;
 
@@ -162,9 +162,9 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Declares an action by which a process releases an actor.
+   * Declares an action that releases an actor.
    *
-   * @param inModel the actors to which the specification's next-state relation applies this action
+   * @param inModel the actors that the action ranges over in the specification
    */
   private void declareRelease(ActorAction action, Collection<ActorId> inModel, Txn txn, Release step) {
     action(action.name(), processes(), actors(), (p, actor) -> inModel.contains(actor),
@@ -179,7 +179,7 @@ final class MigrationSystem extends MembershipSystem {
     });
   }
 
-  /** Stops the actors and releases them in the store. If the release is refused, they still count as running. */
+  /** Stops the actors and releases them in the store. If the release is refused, the stop is not recorded. */
   private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, ActionCall step) {
     ActorId first = actors.iterator().next();
     if (isDelayedWrite(action, process, first, txn != Txn.MOVE, step)) {
@@ -189,7 +189,7 @@ final class MigrationSystem extends MembershipSystem {
     actors.forEach(actor -> stopped.put(actor, hosts.stopped(process, actor, txn)));
     ActionCall retry = (context, state, epoch) -> {
       ActorOutcome retried = step.with(context, state, epoch);
-      // This refusal of the retry means that the first attempt committed, and another process has since placed the
+      // If the retry is refused for this reason, the first attempt committed and another process has since placed the
       // actor.
       if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
         stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.DENIED));
@@ -247,7 +247,7 @@ final class MigrationSystem extends MembershipSystem {
         ? driver.refused(action, process, refused.reason()) : StepResult.performed();
   }
 
-  /** Returns whether the step was committed: each actor has the expected placement, or one with a later epoch. */
+  /** Returns whether the step committed, that is, whether each actor has the expected placement or a newer one. */
   private boolean isApplied(ActorOutcome.OutcomeUnknown unknown) {
     Placements placements = new Placements(cluster().stored(), keys());
     return unknown.ifApplied().entrySet().stream().allMatch(expected -> {
@@ -270,8 +270,8 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Performs a step, with or without an injected fault, then updates which actors each process believes it owns, as the
-   * runtime would.
+   * Performs a step, possibly with an injected fault. Then updates each process's local ownership state, as the runtime
+   * would.
    */
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
@@ -300,11 +300,14 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Excludes two interleavings that can occur while a commit's outcome is unknown, because in them the implementation
-   * gives up ownership earlier than the specification does. First, if a node stops an actor and is then marked as
-   * failed, the actor stays stopped, whereas in the specification the node still hosts it, without a lease. Second, if
-   * another node takes over an election before the winner learns that it has won, that winner never leads, whereas in
-   * the specification it briefly believes that it does.
+   * Excludes two interleavings that can occur while a commit's outcome is unknown. In both, the implementation gives up
+   * ownership earlier than the specification.
+   *
+   * <p>First, a node stops an actor and is then marked as failed. The implementation leaves the actor stopped. In the
+   * specification, the node still hosts it without a lease.
+   *
+   * <p>Second, a node wins an election but is replaced before it learns the result. In the implementation, the node
+   * never leads. In the specification, it briefly considers itself the leader.
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {
@@ -342,8 +345,8 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Returns the stored variables to check for the action. For a membership action these are only the actor variables,
-   * because the membership models already cover the membership variables.
+   * Returns the stored variables to check for the action. For a membership action, omits the membership variables,
+   * because the membership models already check them.
    */
   @Override
   public Set<String> storedVariables(String action) {

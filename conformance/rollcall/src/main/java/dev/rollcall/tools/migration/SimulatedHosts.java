@@ -77,7 +77,7 @@ final class SimulatedHosts {
     return claim == null ? Entry.NONE : claim.entry();
   }
 
-  /** Records the store's confirmation that the actor is placed at the process in this epoch. */
+  /** Records that the process has acquired the actor in this epoch, as confirmed by the store. */
   void acquired(int process, ActorId actor, long epoch) {
     Entry asked = after(Entry.NONE,
         member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.CAMPAIGN : OwnershipAction.ACTIVATE,
@@ -87,11 +87,11 @@ final class SimulatedHosts {
   }
 
   /**
-   * Returns the actor's ownership state after it has stopped and just before the transaction that releases it. Stopping
-   * and releasing are one atomic step in the specification, so nothing is recorded until {@link #settled} is called.
+   * Returns the ownership state in which the actor has stopped but is not yet released. Records nothing until
+   * {@link #settled} is called, because the specification stops and releases an actor in one atomic step.
    *
-   * @throws IllegalStateException if the actor is still running, which is unsafe because another process may start it
-   *     right after the commit
+   * @throws IllegalStateException if the actor is still running; another process could start it as soon as the release
+   *     commits
    */
   Entry stopped(int process, ActorId actor, Txn txn) {
     Entry held = entry(process, actor);
@@ -120,9 +120,9 @@ final class SimulatedHosts {
   }
 
   /**
-   * Notifies the ownership state machine of incarnations that have ended, and of leases that expired and were renewed.
-   * If an expiry ends a process's ownership, its local entry is kept while the store still names it as the owner,
-   * because the process has yet to clear that record.
+   * Notifies the ownership state machine when an incarnation has ended, or a lease has expired and been renewed. A
+   * process can lose ownership through an expiry while the store still lists it as the owner. It then keeps its local
+   * entry, because it still has to clear the stored record.
    */
   void follow(Supplier<StoredActors> stored) {
     for (int i = 0; i < claims.size(); i++) {
@@ -175,7 +175,7 @@ final class SimulatedHosts {
     }
   }
 
-  /** Returns what each process believes it owns. The same instance is returned until that changes. */
+  /** Returns the local ownership state of all processes. Returns the same instance while that state is unchanged. */
   List<Claims> snapshot() {
     return claims;
   }

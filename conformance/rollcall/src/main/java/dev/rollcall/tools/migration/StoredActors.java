@@ -16,12 +16,11 @@ import java.util.TreeSet;
 /**
  * A snapshot of the actor data in the store. Immutable.
  *
- * @param due the actors that need a new host; read, as the primary does, from the per-host actor index of each inactive
- *     host
+ * @param due the actors that need a new host, according to the actor indexes of inactive hosts; the primary uses the
+ *     same source
  * @param arriving the actors that await activation at their hosts
- * @param disagreement describes how the per-host indexes and counters differ from the placement records; empty if they
- *     agree
- * @param epochFloor an upper bound on the epochs of all actors whose placement records were deleted
+ * @param disagreement how the per-host indexes and counters differ from the placement records; empty if they match
+ * @param epochFloor an upper bound on the epochs of all deleted placement records
  */
 record StoredActors(
     Map<ActorId, PlacementRecord> placements, Set<ActorId> due, Set<ActorId> arriving, String disagreement,
@@ -67,7 +66,7 @@ record StoredActors(
         reads.epochFloor());
   }
 
-  /** Returns the actors in each host's index, omitting hosts with none. Throws if a host's stored count disagrees. */
+  /** Returns the indexed actors of each non-empty host. Throws if a host's actor counter does not match its index. */
   private static SortedMap<ActorHost, Set<ActorId>> indexed(Placements reads, int maxActors) {
     SortedMap<ActorHost, Set<ActorId>> indexed = new TreeMap<>();
     reads.loads().forEach((host, count) -> {

@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /** The state of the ownership machine for one actor or election. Immutable. */
 record MachineState(MemberStatus status, Entry entry) {
-  /** The variables of {@code Ownership.tla}, under their names there. */
+  /** The variables of {@code Ownership.tla}, with their TLA+ names. */
   enum Variable {
     PHASE(state -> state.status.phase()),
     LEASE(state -> state.status.lease()),
@@ -61,7 +61,7 @@ record MachineState(MemberStatus status, Entry entry) {
     return new MachineState(step.status(), step.entry());
   }
 
-  /** Takes one transition with all its guards, or returns empty if it is not enabled. */
+  /** Applies the transition, or returns empty if one of its guards does not hold. */
   Optional<Machine.Step> take(OwnershipAction transition, long epoch) {
     return take(transition, transition.guards(), epoch);
   }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * that disabled steps are refused.
  */
 final class OwnershipAdapter implements ClosedSystem {
-  /** The variables and actions with which the TLA+ module OwnershipSystem models the store and the other members. */
+  /** The TLA+ module OwnershipSystem adds these variables and actions to model the store and the other members. */
   static final List<String> OTHER_VARIABLES =
       List.of("host", "epoch", "arrival", "failed", "result", "read", "excused", "started", "applied", "asked");
   static final Set<String> OTHER_ACTIONS = Set.of("CommitAcquire", "CommitRelease", "CommitMove", "CommitNothing",
@@ -47,8 +47,8 @@ final class OwnershipAdapter implements ClosedSystem {
       ALL.stream().collect(Collectors.toMap(OwnershipAdapter::action, transition -> transition));
   private static final String EPOCH = "e";
   /**
-   * The epoch for trial steps, whose results are checked and then discarded. The state machine only stores the epoch,
-   * so any value will do.
+   * An arbitrary epoch for steps that are only checked and then discarded. The value does not matter, because the state
+   * machine only stores it.
    */
   private static final long ANY_EPOCH = 7;
 
@@ -75,7 +75,7 @@ final class OwnershipAdapter implements ClosedSystem {
     }
   }
 
-  /** Returns a constant's name as the specification writes it: GIVE_UP is GiveUp. */
+  /** Converts an enum constant to its TLA+ name, for example GIVE_UP to GiveUp. */
   static String action(Enum<?> constant) {
     return Pattern.compile("_").splitAsStream(constant.name())
         .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());

@@ -46,7 +46,7 @@ public final class OwnershipMutants {
     return mutants;
   }
 
-  /** Returns, for each transition, the variables that it changes in at least one reachable state. */
+  /** Maps each transition to the variables that it can change in a reachable state. */
   private static Map<OwnershipAction, Set<Variable>> writes() {
     Map<OwnershipAction, Set<Variable>> writes = new EnumMap<>(OwnershipAction.class);
     Stream.of(OwnershipAction.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
@@ -114,17 +114,17 @@ public final class OwnershipMutants {
   }
 
   /**
-   * Creates a mutant of event handling as a whole, instead of one transition. Event handling is checked whenever a
-   * state is reached, so it suffices to explore lease renewal and expiry (Renew and Lapse), which reach nearly every
-   * state.
+   * Creates a mutant of the event handler rather than of one transition. The handler is checked in every state that
+   * exploration reaches. Lease renewal and expiry (Renew and Lapse) reach nearly every state, so only these two actions
+   * are explored.
    */
   private static Implementation.Mutant ofStep(String mistake, MachineRules.Call wrong) {
     return mutant("Step." + mistake, new MachineRules(TAKE, wrong), Set.of("Renew", "Lapse"), Check.TRANSITION);
   }
 
   /**
-   * Creates a mutant that state exploration must kill but replay need not, because replaying the checked-in traces
-   * neither tries disabled steps nor covers every transition.
+   * Creates a mutant that state exploration must kill. It may survive replay, because the checked-in traces do not try
+   * disabled steps or cover every transition.
    */
   private static Implementation.Mutant mutant(String name, MachineRules rules, Set<String> actions, Check check) {
     return new Implementation.Mutant(new Variant(name, new OwnershipFactory(rules), actions, Set.of(check)), false);

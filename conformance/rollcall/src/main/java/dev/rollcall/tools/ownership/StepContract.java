@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the contract of {@link Machine#step}. That method must take the event's transition, then take automatic
- * actions (those that need no event) in any order until none is enabled, and return exactly the side effects of all
- * these transitions.
+ * Checks the contract of {@link Machine#step}. The method must first apply the event's transition. It must then apply
+ * automatic actions, which need no event, in any order until none is enabled. It must return exactly the side effects
+ * of all these transitions.
  */
 final class StepContract {
   static final String NAME = "StepIsEventThenAutomatic";
@@ -48,7 +48,7 @@ final class StepContract {
 
   private StepContract() {}
 
-  /** Returns whether the state machine can do nothing without an event. It receives events only in such states. */
+  /** Returns whether no automatic action is enabled. The state machine receives events only in such states. */
   static boolean isQuiescent(MachineState state) {
     for (OwnershipAction automatic : AUTOMATIC) {
       if (state.take(automatic, 0).isPresent()) {
@@ -87,8 +87,8 @@ final class StepContract {
   }
 
   /**
-   * Returns the expected side effects of a transition. Where possible they are derived from which transition it is, as
-   * an independent check of the state machine, which derives them from the state.
+   * Returns the expected side effects of a transition. The state machine derives side effects from its state. To be an
+   * independent check, this method derives them from the kind of transition where possible.
    */
   private static List<Effect> effects(OwnershipAction transition, Entry before, MachineState state) {
     Entry after = state.entry();

@@ -15,10 +15,7 @@ public final class EmptiedStore extends ForwardingStore {
 
   private final String leftoverHint;
 
-  /**
-   * Wraps a store. If its keys cannot be deleted on close, the given text is appended to the error message to tell the
-   * user where to find them.
-   */
+  /** Wraps a store. The hint tells the user where to find leftover keys, and is shown if the cleanup fails. */
   public EmptiedStore(Store delegate, String leftoverHint) {
     super(delegate);
     this.leftoverHint = leftoverHint;

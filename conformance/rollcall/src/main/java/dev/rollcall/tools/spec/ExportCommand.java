@@ -90,7 +90,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  /** Tells the ShiViz export which variables of membership and actor traces are shared between processes. */
+  /** For the ShiViz export: the membership and actor variables that all processes share. */
   private static final ShivizLog.SharedState STORE = new ShivizLog.SharedState(
       Set.of("registry", "viewNumber", "primary", "term", "suspicions", "host", "epoch", "floor", "due"),
       Set.of("LeaseEnds", "NodeCrash", "CutStore", "HealStore", "PrimaryStepDown"));

@@ -124,8 +124,8 @@ final class TimedCluster {
   }
 
   /**
-   * Simulates losing the reply to a heartbeat's commit. Until the process learns the outcome, it must assume that
-   * whichever heartbeat is stored for its node may be its own.
+   * Simulates a lost reply to a heartbeat commit. Until the process learns the outcome, it must treat any stored
+   * heartbeat of its node as possibly its own.
    */
   StepResult loseReply(int process) {
     put(process, state(process).withAnyHeartbeat());
@@ -261,7 +261,7 @@ final class TimedCluster {
     return state(process).lease().isLive(now(process));
   }
 
-  /** Returns how long the target's heartbeat must be seen unchanged before it times out, in model time units. */
+  /** Returns the target's heartbeat timeout, in model time units. */
   int timeout(int target) {
     return timeouts[target];
   }
@@ -334,8 +334,8 @@ final class TimedCluster {
     }
 
     /**
-     * Reads the monotonic clock, and first advances both clocks to their next scripted reading. That works because the
-     * implementation always reads the monotonic clock before the wall clock.
+     * Advances both clocks to their next scripted reading, and returns the monotonic time. The implementation always
+     * reads the monotonic clock first, so it then gets the matching wall time.
      */
     long nanos() {
       next++;

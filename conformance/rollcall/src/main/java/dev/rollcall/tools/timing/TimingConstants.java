@@ -64,7 +64,7 @@ record TimingConstants(
     return Math.toIntExact((nanos + unit - 1) / unit);
   }
 
-  /** Returns how long the target's heartbeat must be seen unchanged before it times out, in model time units. */
+  /** Returns the target's heartbeat timeout, in model time units. */
   int timeout(int target) {
     return units(config(target).silenceAfter(config(target).leaseDuration()).toNanos());
   }

@@ -7,7 +7,7 @@ import dev.rollcall.conformance.trace.TraceState;
 import java.util.Map;
 import java.util.Set;
 
-/** Starts a simulated cluster of the implementation for each trace of HeartbeatLease. Thread-safe. */
+/** Starts one simulated cluster per HeartbeatLease trace. Thread-safe. */
 public final class TimingFactory implements ExplorableSystem.Factory {
   private final TimingRules rules;
 

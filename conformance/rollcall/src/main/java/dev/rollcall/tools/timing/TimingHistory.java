@@ -12,11 +12,11 @@ import java.util.TreeSet;
  * The environment and history variables of HeartbeatLease, which have no counterpart in the implementation. Components
  * have their TLA+ names, and lists are indexed by process. Immutable.
  *
- * @param lead how far each process's clock is ahead of each other's
+ * @param lead for each pair of processes, how far the first one's clock is ahead
  * @param store the store's availability: up, down, or back after an outage
  * @param calm the time since the outage ended; 0 for processes that monitor nobody
  * @param leased whether a committed heartbeat gives the process a valid lease
- * @param silent the targets that the process has found silent
+ * @param silent the monitored nodes that the process considers timed out
  */
 record TimingHistory(
     TimingConstants constants, List<List<Integer>> lead, String store, List<Integer> calm, List<Boolean> leased,

@@ -23,8 +23,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Mutants of the implementation that each break one timing rule. All except {@link #HARMLESS} have a specification
- * mutant of the same name, which TLC refutes.
+ * Implementation mutants that each break one timing rule. Except for {@link #HARMLESS}, each matches a specification
+ * mutant of the same name that TLC kills.
  */
 public final class TimingMutants {
   /**
@@ -82,8 +82,8 @@ public final class TimingMutants {
   }
 
   /**
-   * Creates a mutant for which internal state is compared as well as the specification's variables, because a wrong
-   * timeout affects those variables only later.
+   * Creates a mutant whose internal state is also checked. A wrong timeout shows in the internal state before it
+   * affects the specification's variables.
    */
   private static Implementation.Mutant mutant(String name, TimingRules rules, String... actions) {
     return new Implementation.Mutant(name, new TimingFactory(rules), Set.of(actions),
@@ -97,7 +97,7 @@ public final class TimingMutants {
   /**
    * Creates a mutant with a wrong failure detection timeout.
    *
-   * @param timeout computes how long a node's heartbeat must stay unchanged, given that node's lease duration
+   * @param timeout computes the timeout from the monitored node's lease duration
    */
   private static Implementation.Mutant waiting(String name, BiFunction<Duration, MembershipConfig, Duration> timeout) {
     return polling(name, targets -> new Observer(targets) {

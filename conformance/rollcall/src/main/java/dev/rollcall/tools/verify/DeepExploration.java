@@ -40,7 +40,7 @@ final class DeepExploration {
     this.systems = systems;
   }
 
-  /** Explores each model of the manifest's "deep" set for a share of the given time, and returns the exit code. */
+  /** Explores the models in the manifest's "deep" set, dividing the given time among them. Returns the exit code. */
   int run(Duration time) throws IOException {
     List<Manifest.Model> models = Manifest.read(workspace.specDir()).models().stream()
         .filter(model -> model.set() == ModelSet.DEEP).toList();

@@ -113,7 +113,7 @@ final class DiffCommand implements Callable<Integer> {
     }
   }
 
-  /** Writes an HTML page with the diff and a player for the steps that only one version allows. */
+  /** Writes the diff as an HTML page, with a trace player for the newly allowed and newly forbidden steps. */
   private Path page(SpecDiff diff) throws IOException {
     RunPage page = ReportCommand.newPage(workspace, own);
     page.begin("What has changed since " + base, diff.text());
@@ -128,8 +128,8 @@ final class DiffCommand implements Callable<Integer> {
   private record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable {
 
     /**
-     * Finds the old version of the specification. {@code base} is either a directory that contains {@code file}, or a
-     * git revision from which the directory {@code now} is extracted.
+     * Finds the old version of the specification. If {@code base} is a directory that contains {@code file}, uses that
+     * directory. Otherwise treats it as a git revision, and extracts the directory {@code now} from git.
      */
     static SpecVersion of(String base, Path now, String file) throws IOException, InterruptedException {
       if (Files.isRegularFile(Path.of(base, file))) {
@@ -150,7 +150,8 @@ final class DiffCommand implements Callable<Integer> {
     }
 
     /**
-     * Copies all .tla and .cfg files from the source directory, then the given configuration under the model's name.
+     * Copies all .tla and .cfg files from the source directory. Then copies the given configuration, naming the copy
+     * after the model.
      */
     void add(Path source, Path cfg, TlcRun model) throws IOException {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(source, "[!.]*.{tla,cfg}")) {

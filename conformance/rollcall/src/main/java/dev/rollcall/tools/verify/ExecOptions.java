@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options with which a command checks an external program instead of Rollcall's implementation. */
+/** Options for checking an external program instead of Rollcall's implementation. */
 final class ExecOptions {
   static final String EXIT_CODES = "With --exec, 2 also means that the program crashed, hung or broke the protocol.";
   private static final String TIMEOUT = "--exec-timeout";
@@ -42,7 +42,7 @@ final class ExecOptions {
     }
   }
 
-  /** Returns a factory that runs the program of {@code --exec}. Closing it terminates the child processes. */
+  /** Returns a factory that runs the {@code --exec} program. Closing the factory terminates its child processes. */
   ChildProcess open(ChildProcess.Options subject) {
     return ChildProcess.factory(BadInputException.parsed("--exec", () -> Shell.split(command)),
         subject.withTimeout(timeout));

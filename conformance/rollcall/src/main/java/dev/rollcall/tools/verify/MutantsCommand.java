@@ -156,8 +156,8 @@ final class MutantsCommand implements Callable<Integer> {
   }
 
   /**
-   * Runs the mutants of one system's implementation. Traces are replayed only on request, because they may be out of
-   * date, or may kill mutants that the verify command would miss.
+   * Runs the implementation mutants of one system. By default no traces are replayed: they may be out of date, and they
+   * could hide that a mutant survives the verify command.
    */
   private boolean production(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {

@@ -61,7 +61,7 @@ final class ReportCommand implements Callable<Integer> {
       new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
       new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
 
-  /** How the HTML report's trace viewer draws the variables of ClusterMembership and ActorMigration. */
+  /** Display settings for the ClusterMembership and ActorMigration variables in the HTML trace viewer. */
   private static final List<Track> TRACKS = List.of(
       new Track("time", "time", Style.plain),
       new Track("viewNumber", "view", Style.plain),
@@ -130,7 +130,7 @@ final class ReportCommand implements Callable<Integer> {
     return Rollcall.exitCode(divergence.isEmpty());
   }
 
-  /** Creates an empty HTML report: for a single module if --spec names one, or else for the specification directory. */
+  /** Creates an empty HTML report for the module or directory given with --spec. */
   static RunPage newPage(Workspace workspace, OwnSpec own) throws IOException {
     Optional<TlcRun> model = own.model(workspace.spec());
     return model.isPresent() ? new RunPage(model.get()) : newPage(workspace);

@@ -20,7 +20,7 @@ import dev.rollcall.tools.spec.WorkerCommand;
 import java.util.List;
 import java.util.Optional;
 
-/** The commands that check a specification, or an implementation or a log against it. */
+/** The commands that check specifications, and that check implementations and logs against them. */
 public final class VerificationCommands implements CommandSet {
   @Override
   public List<Class<?>> commands() {

@@ -51,7 +51,7 @@ import picocli.CommandLine.Option;
         "  scripts/verify --details",
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
-  /** The properties that the console summary names. */
+  /** The properties shown in the console summary. */
   private static final List<String> HEADLINE =
       ReportCommand.GUARANTEES.stream().limit(2).map(Guarantee::property).toList();
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The mixin of commands that also take a user's own specification, as {@code --spec FILE.tla [--cfg FILE.cfg]}. */
+/** A mixin that lets a command accept a user's own specification: {@code --spec FILE.tla [--cfg FILE.cfg]}. */
 public final class OwnSpec {
   private static final String SUFFIX = ".tla";
 
@@ -25,8 +25,8 @@ public final class OwnSpec {
   private Libraries libraries;
 
   /**
-   * The option {@code --library}. It requires --spec FILE.tla, because the expected and cached results of a
-   * specification directory do not take library modules into account.
+   * The option {@code --library}, which requires --spec FILE.tla. A specification directory cannot use it, because the
+   * directory's expected and cached results do not track library modules.
    */
   public static final class Libraries {
     @Option(names = "--library", paramLabel = "DIR|JAR",
@@ -40,9 +40,9 @@ public final class OwnSpec {
   }
 
   /**
-   * Returns the model that the options name; empty if {@code --spec} is a directory.
+   * Returns the selected model, or empty if {@code --spec} is a directory.
    *
-   * @throws BadInputException if a file is missing, or the options do not fit together
+   * @throws BadInputException if a file is missing, or the options conflict
    */
   public Optional<TlcRun> model(Path spec) {
     if (!isModule(spec)) {
@@ -65,7 +65,7 @@ public final class OwnSpec {
     return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths));
   }
 
-  /** Like {@link #model(Path)}, but throws if --spec names a single module while other arguments need a manifest. */
+  /** Like {@link #model(Path)}, but rejects a single module if other arguments require a manifest. */
   public Optional<TlcRun> model(Path spec, boolean needsManifest, String arguments) {
     if (needsManifest && isModule(spec)) {
       throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
@@ -73,12 +73,12 @@ public final class OwnSpec {
     return model(spec);
   }
 
-  /** Creates a manifest entry for a model that has no manifest, so that messages and traces can name the model. */
+  /** Creates a manifest entry for a standalone model, so that messages and traces can refer to it by name. */
   public static Manifest.Proof entry(TlcRun model) {
     return new Manifest.Proof(model.model(), model.rootModule(), model.configFile().toString(), ModelSet.QUICK);
   }
 
-  /** Returns the command with the options that select the specification and the output directory, as given. */
+  /** Builds a command line that repeats this run's options for the specification and the output directory. */
   public String command(String name, Workspace workspace) {
     return Shell.rollcall() + " " + name + workspace.specOption() + (cfg == null ? "" : Shell.option("--cfg", cfg))
         + Stream.of(libraries.paths).map(path -> Shell.option("--library", path)).reduce("", String::concat)

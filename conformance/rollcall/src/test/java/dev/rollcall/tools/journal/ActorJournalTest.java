@@ -30,15 +30,17 @@ import org.junit.jupiter.api.Test;
 /** Tests that journal validation accepts real actor and election events, and rejects forged ones. */
 class ActorJournalTest {
   /**
-   * The forgeries that validation accepts, because the forged journal is still a valid behaviour. (1) Dropping an
-   * actor's last event leaves a valid prefix. (2) Dropping the deletion of an actor's record does not change the
-   * actor's next epoch, unless another deleted actor had a higher epoch. (3) If a placement is altered to name a
-   * different actor, the original actor has no host, so the same node can still activate it.
+   * The alterations that validation accepts, because the altered journal is still a valid behaviour. (1) An actor's
+   * last event is dropped. This leaves a valid prefix. (2) The deletion of an actor's record is dropped. The actor's
+   * next epoch stays the same, unless another deleted actor had a higher epoch. (3) A placement names a different
+   * actor. The original actor then has no host, so its later activation is still valid.
    */
   private static final Set<String> HARMLESS = Set.of("drop ForgetActors, though more happens to the actor",
       "drop MigrateActors", "OfPlacement PlaceActor, though more happens to the actor");
 
-  /** The forged election events that validation accepts: dropping an election's last event leaves a valid prefix. */
+  /**
+   * The alterations of election events that pass validation. Dropping an election's last event leaves a valid prefix.
+   */
   private static final Set<String> HARMLESS_TO_ELECTIONS = Set.of("drop TakeDueActor");
 
   private static final Set<String> ALL =
@@ -63,8 +65,8 @@ class ActorJournalTest {
   }
 
   /**
-   * Truncates the journal after the leader's resignation. Then appends one event that deletes the election's record,
-   * and one in which the same node wins the election again.
+   * Truncates the journal after the leader resigns, and appends two events. The first deletes the election's record.
+   * The second elects the former leader again.
    */
   private static Optional<List<JournalEvent>> forgotten(List<JournalEvent> journal) {
     return journal.stream().filter(event -> event.action().equals("DeactivateActor")).findFirst().map(vacated -> {
@@ -83,7 +85,7 @@ class ActorJournalTest {
         List.of(new Change.OfElection(ofElection)));
   }
 
-  /** Returns the forgeries that are accepted although they change the final contents of the store. */
+  /** Returns the journal alterations that change the store's final contents but still pass validation. */
   private static Set<String> accepted(List<List<JournalEvent>> journals, Set<String> actions) {
     assertThat(journals.stream().flatMap(List::stream).map(JournalEvent::action)).containsAll(actions);
     List<NodeId> nodes = IntStream.rangeClosed(1, 5).mapToObj(i -> NodeId.of("n" + i)).toList();
@@ -96,7 +98,7 @@ class ActorJournalTest {
     return accepted;
   }
 
-  /** Validates forged versions of the first event of each action, and collects the forgeries that are accepted. */
+  /** Alters each action's first event in several ways, and collects the alterations that pass validation. */
   private static void validateForgeries(
       List<JournalEvent> journal, JournalValidator validator, Set<String> actions, Set<String> accepted) {
     Result real = validator.validate(journal.iterator());
@@ -115,7 +117,7 @@ class ActorJournalTest {
     }
   }
 
-  /** Returns whether no later event in the journal concerns any of the actors that this event concerns. */
+  /** Returns whether this is the journal's last event for each of its actors. */
   private static boolean isLast(List<JournalEvent> journal, int place) {
     Set<ActorId> actors = actors(journal.get(place));
     return journal.subList(place + 1, journal.size()).stream()

@@ -31,7 +31,7 @@ import tla2sany.semantic.SubstInNode;
 import tla2sany.st.Location;
 import util.SimpleFilenameToStream;
 
-/** Extracts the conjuncts of all actions of a next-state relation with SANY, expanding action-level definitions. */
+/** Uses SANY to extract the conjuncts of each action in a next-state relation. Expands action-level definitions. */
 final class Conjuncts {
   /**
    * One conjunct of an action.
@@ -121,8 +121,8 @@ final class Conjuncts {
   }
 
   /**
-   * Rewrites a conjunct so that a test can switch it off. A conjunct that assigns a primed variable then also allows
-   * that variable to stay unchanged.
+   * Rewrites a conjunct so that a test can switch it off. If the conjunct assigns a primed variable, switching it off
+   * lets that variable stay unchanged.
    */
   private String droppable(SemanticNode formula, String isDropped) {
     String text = "(" + text(formula.getLocation()) + ")";
@@ -153,8 +153,8 @@ final class Conjuncts {
   }
 
   /**
-   * Returns the module's source, rewritten so that each conjunct can be switched off. A marker added to the set
-   * variable {@code cut} selects that conjunct. This variable is used because no action removes the marker from it.
+   * Returns the module's source, rewritten so that each conjunct can be switched off. To switch one off, a test adds
+   * that conjunct's marker to the set variable {@code cut}. This works because no action removes markers from that set.
    */
   String droppable(String module) {
     List<String> lines = lines(module);

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests journal validation when a leader's resignation is delayed, so that the leader's later steps commit first. */
+/** Tests journal validation when a leader's later steps overtake its delayed resignation. */
 class DelayedDeactivationTest {
   private static final ActorId ELECTION = ActorId.of("e");
 
@@ -41,7 +41,7 @@ class DelayedDeactivationTest {
   private ProcessState process = ProcessState.NEW;
 
   @Test
-  void a_resignation_that_reaches_the_store_after_its_node_began_to_leave_is_refused_with_a_valid_journal() {
+  void a_delayed_resignation_is_refused_once_its_node_is_leaving_and_the_journal_stays_valid() {
     assertThat(resignAfter(new NodeLeave(), new DeactivateActor()))
         .isEqualTo(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE));
     does(new NodeLeaveComplete());
@@ -56,13 +56,13 @@ class DelayedDeactivationTest {
   }
 
   @Test
-  void a_resignation_that_reaches_the_store_after_a_lease_renewal_takes_effect_with_a_valid_journal() {
+  void a_delayed_resignation_takes_effect_after_a_lease_renewal_and_the_journal_stays_valid() {
     assertThat(resignAfter(new SendHeartbeat(), new DeactivateActor())).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(lead()).isEqualTo(2);
     assertThat(validate().rejection()).isEmpty();
   }
 
-  /** Delays a leader's resignation until its lease has expired and it has taken the given step. */
+  /** Delays a leader's resignation. Meanwhile, the lease expires and the leader takes the given step. */
   private ActorOutcome resignAfter(ProtocolAction step, DeactivateActor deactivate) {
     does(new NodeJoin());
     long term = lead();

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that each guard has a specification mutant, which shows that some property depends on the guard. */
+/** Tests that each guard has a specification mutant. Such a mutant shows that some property needs the guard. */
 class GuardMutantsTest {
   private static final Path SPEC = Path.of("../../tla");
 
-  /** Patterns of the guards that need no mutant, each with the reason. */
+  /** The guards that need no mutant. Maps a regular expression to the reason for the exemption. */
   private static final Map<String, String> EXEMPT = Map.of(
       "(NodeCrash|CutStore|HealStore|CreatePartition|HealPartition|LeaseEnds): .*",
       "it only defines when the environment acts",

@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Removes guards from the implementation one at a time, and tests which removals journal validation detects. */
+/** Removes each guard from the implementation in turn, and tests whether journal validation detects the removal. */
 class JournalMutantsTest {
   private enum Found { NOTHING_DONE, ACCEPTED, REJECTED }
 
@@ -40,25 +40,22 @@ class JournalMutantsTest {
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
 
   /**
-   * The guards, in addition to the lease guards, whose removal journal validation cannot detect. Most depend on
-   * something that a journal does not record: clocks, reachability, or a process's settings or local state. Removing
-   * the others causes no write on these traces.
+   * Journal validation cannot detect the removal of these guards, nor of the lease guards. Most of them check something
+   * that no journal records: clocks, reachability, settings or local state. For the rest, removal causes no write on
+   * these traces.
    */
   private static final Set<String> UNSEEN = Set.of("ElectPrimary.quorum", "MarkNodeFailed.quorum",
       "MigrateActors.quorum", "NodeJoinComplete.quorum", "NodeRecover.superseded", "SyncViews.owns", "SyncViews.state",
       "NodeJoin.settings", "SendHeartbeat.clone");
 
   /**
-   * The guards whose removal does not change what is written to the store: another check still refuses the step, only
-   * local state differs, or no trace reaches a state in which the guard matters.
+   * Removing one of these guards changes no write to the store. Either another check still refuses the step, or only
+   * local state differs, or no trace exercises the guard.
    */
   private static final Set<String> WRITING_NOTHING =
       Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease");
 
-  /**
-   * Caches validation results. All mutants write the same journal up to the first step that their removed guard would
-   * have refused.
-   */
+  /** Caches validation results, because all mutants write identical journals until their missing guard matters. */
   private final Map<List<JournalEvent>, Boolean> rejected = new HashMap<>();
 
   /**
@@ -110,8 +107,7 @@ class JournalMutantsTest {
     try {
       return system.perform(step.action(), step.params()) instanceof StepResult.Performed;
     } catch (RuntimeException e) {
-      // Another check in the implementation stopped the step that the removed guard would have refused, so nothing was
-      // written.
+      // The guard is missing, but another check in the implementation stopped the step, so nothing was written.
       return false;
     }
   }
@@ -142,7 +138,7 @@ class JournalMutantsTest {
   }
 
   @Test
-  void journal_validation_detects_each_removed_guard_whose_effect_is_visible_in_a_journal() {
+  void journal_validation_detects_a_missing_guard_if_the_effect_is_visible_in_the_journal() {
     Map<String, Found> found = validating(validator -> {
       Map<String, Found> all = new TreeMap<>();
       List<Trace> ofMembership = TraceJournals.traces("membership");

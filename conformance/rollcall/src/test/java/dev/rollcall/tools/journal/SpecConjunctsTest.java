@@ -31,14 +31,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that journal validation depends on every conjunct of the specification: without the conjunct, some invalid
- * journal is accepted. When you add a conjunct, make sure that it forbids a step in some state of {@link #RUN}, or
- * exempt it in {@link #UNSEEN}.
+ * Tests that journal validation needs every conjunct of the specification: removing any conjunct lets an invalid
+ * journal pass. A new conjunct must forbid a step in some state of {@link #RUN}, or be listed in {@link #UNSEEN}.
  */
 class SpecConjunctsTest {
   private static final Path SPEC = Path.of("../../tla");
 
-  /** Regular expressions for the conjuncts whose removal no journal can reveal, each mapped to the reason. */
+  /** The conjuncts that have no visible effect on any journal. Maps a regular expression to the explanation. */
   private static final Map<String, String> UNSEEN = Map.ofEntries(
       Map.entry(".*: UNCHANGED (?!store$).*", "it cannot be dropped: its variables would have no next value"),
       Map.entry(".*: Connected\\(.\\)", "no event records when a process lost the store"),
@@ -117,9 +116,9 @@ class SpecConjunctsTest {
   @TempDir
   private Path temp;
 
-  /** The conjuncts whose removal has not yet made validation accept an invalid journal, by conjunct number. */
+  /** The conjuncts that the test has not yet shown to be necessary, by number. */
   private final Map<Integer, Conjunct> open = new HashMap<>();
-  /** Caches validation results: many conjuncts yield the same journals, and a rejection takes a long search. */
+  /** Caches validation results, because many conjuncts yield the same journals and rejecting a journal is slow. */
   private final Map<List<TraceState>, Boolean> rejected = new HashMap<>();
 
   private TlcRun spec(Conjuncts conjuncts) throws IOException {
@@ -132,7 +131,7 @@ class SpecConjunctsTest {
   }
 
   @Test
-  void removing_any_conjunct_whose_effect_shows_in_a_journal_makes_the_spec_accept_an_invalid_journal() throws Exception {
+  void each_conjunct_with_a_visible_effect_is_needed_to_reject_some_invalid_journal() throws Exception {
     Conjuncts conjuncts = new Conjuncts(SPEC, "TraceElections", "TraceElectionsNext");
     conjuncts.all().forEach(conjunct -> open.put(conjunct.number(), conjunct));
     assertThat(UNSEEN.keySet()).allMatch(pattern -> open.values().removeIf(each -> each.name().matches(pattern)));
@@ -168,7 +167,7 @@ class SpecConjunctsTest {
         .map(value -> " " + value.toString().replaceAll("\\W", "")).collect(Collectors.joining());
   }
 
-  /** Returns the journal with this step appended, or unchanged if the step's action produces no journal event. */
+  /** Returns the journal with the step's event appended, if the step produces one. */
   private static List<TraceState> after(List<TraceState> journal, ActionLabel action, StateHandle state) {
     if (!LOGGED.contains(action.action())) {
       return journal;
@@ -183,10 +182,7 @@ class SpecConjunctsTest {
     return longer;
   }
 
-  /**
-   * Switches off each conjunct not yet shown to be necessary, one at a time, and tries the steps that this enables in
-   * the given state.
-   */
+  /** Switches off each remaining conjunct in turn, and tries the newly enabled steps in the given state. */
   private void tryWithout(Evaluator spec, TraceValidator validator, StateHandle state, List<TraceState> journal) {
     for (ActionLabel drop : spec.actions(state)) {
       Conjunct conjunct = drop.action().equals("Drop") ? open.get(Integer.parseInt(text(drop).substring(5))) : null;
@@ -200,7 +196,7 @@ class SpecConjunctsTest {
       ActionLabel drop, List<TraceState> journal) {
     StateHandle without = spec.successors(state, drop).get(0);
     for (ActionLabel action : spec.actions(state)) {
-      // The conjuncts of the TLA+ formula ActorsFollow apply too, because it is part of every membership action.
+      // Every membership action includes the TLA+ formula ActorsFollow, so that formula's conjuncts apply too.
       if (conjunct.actions().contains(action.action()) || conjunct.actions().contains("ActorsFollow")) {
         List<Map<String, Value>> allowed =
             spec.successors(state, action).stream().map(SpecConjunctsTest::rest).toList();
@@ -218,14 +214,14 @@ class SpecConjunctsTest {
     return false;
   }
 
-  /** Returns all variables except {@code cut}, which this test uses to mark the conjunct that is switched off. */
+  /** Returns all variables except {@code cut}, which holds the marker of the disabled conjunct. */
   private static Map<String, Value> rest(StateHandle state) {
     Map<String, Value> values = new HashMap<>(state.values());
     values.remove("cut");
     return values;
   }
 
-  /** Returns whether the full specification rejects the journal, while the one without the conjunct accepts it. */
+  /** Returns whether the journal is rejected with the conjunct, but accepted without it. */
   private boolean decides(TraceValidator validator, ActionLabel drop, List<TraceState> journal) {
     List<TraceState> dropped = new ArrayList<>(journal);
     dropped.add(0, new TraceState(0, drop.action(), drop.params(), Map.of()));

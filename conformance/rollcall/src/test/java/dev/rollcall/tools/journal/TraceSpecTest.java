@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the specification used for journal validation allows no step that the protocol forbids. */
+/** Tests that the journal validation specification allows only steps that the protocol allows. */
 class TraceSpecTest {
   private static final String MODULE = """
       ---- MODULE Small ----

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests that exploration detects extra and missing writes, and reports the cases that a model does not cover. */
+/** Tests that exploration detects extra and missing writes, and that it reports a model's coverage gaps. */
 class EffectsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Map<String, ClosedModel> READ = new HashMap<>();
@@ -65,14 +65,14 @@ class EffectsTest {
   }
 
   @Test
-  void a_mutant_whose_resignation_also_clears_all_failure_votes_changes_the_explored_state_graph() {
+  void the_explored_state_graph_changes_if_a_mutant_clears_all_failure_votes_on_resignation() {
     Exploration found = explore("QuickBystanders",
         resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
     assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
   }
 
   @Test
-  void exploration_reports_a_step_that_writes_store_data_that_the_specification_does_not_model() {
+  void exploration_reports_an_unexpected_write_to_unmodelled_store_data() {
     Exploration found = explore("QuickClones",
         resigningAnd(registry -> registry.records().keySet().forEach(node -> registry.putEviction(node, 2))));
     assertThat(found.divergence().orElseThrow().text(""))
@@ -80,7 +80,7 @@ class EffectsTest {
   }
 
   @Test
-  void a_model_with_nodes_uninvolved_in_a_step_kills_every_mutant_that_drops_a_write_or_deletes_data() {
+  void a_model_with_bystander_nodes_kills_every_mutant_that_drops_a_write_or_deletes_data() {
     Exploration found = explore("QuickBystanders", new MembershipFactory());
     assertThat(found.digest()).isEqualTo(pinnedDigest());
     assertThat(found.effects().situations())
@@ -94,7 +94,7 @@ class EffectsTest {
   }
 
   @Test
-  void exploring_a_single_node_model_reports_a_coverage_gap_for_the_effects_of_actions_on_other_nodes() {
+  void exploration_reports_that_a_single_node_model_does_not_cover_effects_on_other_nodes() {
     assertThat(explore("QuickClones", new MembershipFactory()).effects().situations())
         .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), false)
         .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), false)

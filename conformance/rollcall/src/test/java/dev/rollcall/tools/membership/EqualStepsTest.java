@@ -23,10 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests that injecting store failures into only one of each group of equivalent steps finds the same bugs as injecting
- * them into every step.
- */
+/** Tests that fault injection misses no bugs when it tries only one step from each group of equivalent steps. */
 class EqualStepsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final ClosedModel MODEL =
@@ -39,7 +36,7 @@ class EqualStepsTest {
   }
 
   @Test
-  void fault_injection_that_skips_equivalent_steps_still_covers_each_kind_of_failure_in_each_action() {
+  void fault_injection_still_covers_each_failure_kind_in_each_action_when_it_skips_equivalent_steps() {
     Exploration all = explore(Protocol.standard(), ALL_STEPS);
     Exploration reduced = explore(Protocol.standard(), ALL_STEPS.skippingEqualWork());
     assertThat(reduced.passed()).isTrue();
@@ -62,7 +59,7 @@ class EqualStepsTest {
 
   @ParameterizedTest
   @MethodSource("rareSituations")
-  void fault_injection_that_skips_equivalent_steps_still_finds_a_rare_bug_in_resolving_unknown_commits(Predicate<Attempt> isWrong) {
+  void fault_injection_still_finds_a_rare_commit_resolution_bug_when_it_skips_equivalent_steps(Predicate<Attempt> isWrong) {
     Protocol flawed = Protocol.standard()
         .with(new Settlement((attempt, receipt) -> isWrong.test(attempt) || Settlement.APPLIED.test(attempt, receipt)));
     assertThat(explore(flawed, ALL_STEPS.skippingEqualWork()).divergence().orElseThrow().text(""))

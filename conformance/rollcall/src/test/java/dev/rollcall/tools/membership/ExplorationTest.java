@@ -17,10 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests what state exploration needs from the membership adapter: snapshots, access to the state that the specification
- * does not model, and fault injection.
- */
+/** Tests the membership adapter's support for state exploration: snapshots, unmodelled state and fault injection. */
 class ExplorationTest {
   private final ExplorableSystem system = start();
 
@@ -89,9 +86,10 @@ class ExplorationTest {
   }
 
   @Test
-  void repeating_the_same_steps_from_the_same_state_gives_an_equal_snapshot_including_observed_heartbeats() {
+  void repeating_the_same_steps_from_the_same_state_gives_an_equal_snapshot_even_if_they_poll_heartbeats() {
     String[] path = {"LeaseEnds n2", "FindSilent n1,n2", "SendHeartbeat n1"};
-    // Join before taking the snapshot: each join stores a unique token, so repeating it would give a different state.
+    // Join before taking the snapshot. Each join stores a unique token, so a repeated join would give a different
+    // state.
     take("NodeJoin n1", "NodeJoin n2");
     Object start = system.snapshot();
     take(path);
@@ -114,7 +112,7 @@ class ExplorationTest {
   }
 
   @Test
-  void the_unmodelled_state_records_which_running_process_if_any_has_a_stored_incarnation() {
+  void the_unmodelled_state_records_whether_a_stored_incarnation_belongs_to_a_running_process() {
     assertThat(hiddenAfter("NodeJoin n1", "NodeCrash n1").toString())
         .contains("incarnation in the record of n1 = 3").contains("incarnation of the primary = 3");
     assertThat(hiddenAfter("NodeJoin n1").toString()).contains("incarnation in the record of n1 = 1");
@@ -170,7 +168,7 @@ class ExplorationTest {
   }
 
   @Test
-  void the_refusal_reasons_of_an_action_include_those_of_its_guards_and_store_unavailability() {
+  void an_action_has_one_refusal_reason_for_each_guard_and_one_for_a_store_outage() {
     Map<String, Set<String>> reasons = new MembershipFactory().refusalReasons();
     assertThat(reasons).hasSameSizeAs(Protocol.standard().actions())
         .containsEntry("NodeJoin", Set.of("NOT_IN_THIS_STATE", "OTHER_SETTINGS", "STORE_UNAVAILABLE"))

@@ -166,8 +166,8 @@ class JournalReplayTest {
     }
 
     /**
-     * Checks that the journal and the trace agree on which process owns each node's record. Crashed and cloned
-     * processes are skipped, because the journal does not record crashes or cloning.
+     * Checks that each node's record has the same owner in the journal as in the trace. Skips crashed and cloned
+     * processes, because the journal records neither crashes nor cloning.
      */
     private void assertOwners(TraceState state) {
       for (NodeId node : constants.nodes()) {

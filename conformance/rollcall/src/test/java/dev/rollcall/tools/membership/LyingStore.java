@@ -23,7 +23,7 @@ final class LyingStore extends ForwardingStore {
     this.lie = lie;
   }
 
-  /** Returns a store that, after the given number of correct commits, acknowledges a commit but drops it. */
+  /** Returns a store that handles the given number of commits correctly, and then acknowledges one but drops it. */
   static Store losing(int after) {
     return new LyingStore(after, transaction -> {
       transaction.close();
@@ -31,7 +31,9 @@ final class LyingStore extends ForwardingStore {
     });
   }
 
-  /** Returns a store that, after the given number of correct commits, applies a commit but reports a conflict. */
+  /**
+   * Returns a store that handles the given number of commits correctly, and then applies one but reports a conflict.
+   */
   static Store applyingAConflict(int after) {
     return new LyingStore(after, transaction -> {
       transaction.tryCommit();

@@ -107,7 +107,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void each_change_of_the_cluster_state_yields_a_new_fingerprint_and_leaves_earlier_ones_unchanged() {
+  void fingerprints_are_immutable_and_differ_after_each_change_of_the_cluster_state() {
     SystemUnderTest system = start();
     Value link = Value.setOf(Value.of("n1"), Value.of("n2"));
     Object first = system.fingerprint();
@@ -128,7 +128,7 @@ class MembershipSystemTest {
   }
 
   @Test
-  void heartbeats_and_polls_that_the_harness_adds_to_a_spec_action_are_reported_only_for_that_step() {
+  void the_harness_reports_its_extra_heartbeats_and_polls_only_for_the_latest_step() {
     SystemUnderTest system = start();
     system.perform("NodeJoin", process("n1"));
     system.perform("FindSilent", Map.of("d", Value.of("n1"), "t", Value.of("n2")));

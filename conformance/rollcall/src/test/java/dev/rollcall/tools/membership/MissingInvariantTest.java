@@ -20,7 +20,7 @@ class MissingInvariantTest {
   private static final Path SPECS = Path.of("../../tla");
 
   @Test
-  void tlc_confirms_the_counterexamples_to_induction_caused_by_a_missing_invariant(@TempDir Path temp)
+  void omitting_an_invariant_yields_counterexamples_to_induction_and_tlc_confirms_them(@TempDir Path temp)
       throws IOException {
     TlcRun run = Manifest.read(SPECS).proofs().stream().filter(proof -> proof.name().equals("ClusterMembership"))
         .findFirst().orElseThrow().runIn(SPECS);

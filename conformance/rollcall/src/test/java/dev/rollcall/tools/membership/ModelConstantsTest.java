@@ -51,7 +51,7 @@ class ModelConstantsTest {
   }
 
   @Test
-  void the_required_failure_votes_and_whether_processes_can_pause_are_read_from_the_trace_constants() {
+  void the_trace_constants_set_the_failure_vote_threshold_and_enable_process_pauses() {
     constants.put("Votes", Value.of(2));
     constants.put("Faults", Value.setOf(Value.of("cut"), Value.of("pause")));
     assertThat(read().votes()).isEqualTo(2);
@@ -85,21 +85,21 @@ class ModelConstantsTest {
   }
 
   @Test
-  void a_process_not_named_after_a_node_is_rejected_unless_a_constant_declares_it_as_a_second_process() {
+  void a_process_must_be_named_after_a_node_or_be_declared_as_the_second_process_of_a_node() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n1"));
     isRejected("Second", "whose id it shares");
   }
 
   @Test
-  void a_second_process_for_a_node_is_rejected_unless_a_constant_says_which_node_it_belongs_to() {
+  void the_constants_must_name_the_node_of_a_second_process() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("Second", Value.of("n1b"));
     isRejected("First", "found null");
   }
 
   @Test
-  void a_process_that_is_declared_to_share_the_id_of_an_unknown_node_is_rejected() {
+  void a_second_process_for_an_unknown_node_is_rejected() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("First", Value.of("n9"));
     constants.put("Second", Value.of("n1b"));

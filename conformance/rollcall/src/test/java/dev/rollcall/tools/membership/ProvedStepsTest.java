@@ -20,7 +20,7 @@ class ProvedStepsTest {
   }
 
   @Test
-  void the_prover_and_tlc_agree_on_membership_steps() {
+  void the_prover_allows_the_same_membership_steps_as_tlc() {
     Result result = compare("MCClusterMembership", "Quick.cfg");
 
     assertThat(result.actions()).contains("NodeJoin", "NodeLeave", "SendHeartbeat", "MarkNodeFailed", "ElectPrimary");
@@ -28,7 +28,7 @@ class ProvedStepsTest {
   }
 
   @Test
-  void the_prover_and_tlc_agree_on_actor_steps() {
+  void the_prover_allows_the_same_actor_steps_as_tlc() {
     Result result = compare("MCActorMigration", "ActorsQuick.cfg");
 
     assertThat(result.actions()).contains("ActivateActor", "DeactivateActor", "MigrateActors", "NodeRecover");

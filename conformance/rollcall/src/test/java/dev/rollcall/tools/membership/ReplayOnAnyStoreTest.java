@@ -121,8 +121,8 @@ class ReplayOnAnyStoreTest {
   void replay_detects_a_store_that_commits_but_reports_a_conflict(int honest) throws IOException {
     List<Diverged> found = divergences(() -> LyingStore.applyingAConflict(honest));
     assertThat(found).extracting(Diverged::kind).contains(Kind.REFUSED);
-    // During the FindSilent step, the harness sends heartbeats for the monitoring node. If one is refused, that node's
-    // lease expires and it detects no timeout, so the state differs from the trace.
+    // During a FindSilent step, the harness renews the monitoring node's lease. If a renewal is refused, the lease
+    // expires and the node detects no timeout. The state then differs from the trace.
     assertThat(found).filteredOn(diverged -> diverged.kind() != Kind.REFUSED).allSatisfy(diverged -> {
       assertThat(diverged.kind()).isEqualTo(Kind.STATE_DIFFERS);
       assertThat(diverged.expected().action()).isEqualTo("FindSilent");
@@ -132,7 +132,7 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void replay_detects_that_another_client_wrote_to_the_store_during_a_step_that_a_guard_refused() {
+  void replay_detects_a_write_by_another_client_during_a_refused_step() {
     Store shared = new MemoryStore();
     Store disturbed = new ForeignWriteStore(shared, 12);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> disturbed), TwoNodes.join());
@@ -185,7 +185,7 @@ class ReplayOnAnyStoreTest {
       }
     }
 
-    /** Disables transactions on a cached read version: their retries would shift the fault to another transaction. */
+    /** Disables cached read versions. They cause retries, so the injected fault would hit the wrong transaction. */
     @Override
     public Optional<Transaction> beginSpeculative(Duration timeout) {
       return Optional.empty();

@@ -59,7 +59,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void a_transaction_on_a_cached_read_version_misses_the_latest_write_even_after_a_read_only_step() {
+  void a_cached_read_version_stays_stale_after_a_step_that_only_reads() {
     step(reading -> reading.get(UPDATED));
     try (Transaction stale = speculative()) {
       assertThat(stale.getAll(List.of(KEPT, UPDATED, DELETED, INSERTED))).containsExactly(OLD, OLD, OLD, null);
@@ -100,7 +100,10 @@ class StaleSnapshotsTest {
         factory, ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT);
   }
 
-  /** The model clones a process. The clone's heartbeat must detect that the original has since become primary. */
+  /**
+   * In this model a process is cloned. When the clone sends a heartbeat, it must detect that the original has become
+   * primary in the meantime.
+   */
   @Test
   void a_store_that_ignores_explicit_read_conflict_ranges_changes_the_explored_state_graph() {
     ExplorableSystem.Factory flawed = new MembershipFactory().withStoreWrapper(store -> new InterceptedStore(store,

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the Java versions of the TLA+ action properties reject the steps that TLC rejects. State exploration
- * checks that they accept the steps that TLC accepts.
+ * Tests that the Java versions of the TLA+ action properties reject the same steps as TLC. Accepted steps are not
+ * tested here, because state exploration covers them.
  */
 class StepPropertiesTest {
   private static final Path SPEC = Path.of("../../tla");

@@ -40,7 +40,7 @@ class StoreRulesTest {
   }
 
   @Test
-  void replay_detects_a_heartbeat_that_needlessly_writes_a_token_for_resolving_unknown_commit_outcomes() throws IOException {
+  void replay_detects_a_heartbeat_that_writes_an_unnecessary_commit_receipt() throws IOException {
     SystemUnderTest.Factory factory = new MembershipFactory(Protocol.standard().with(new SendHeartbeat() {
       @Override
       protected Receipt writeReceipt(Attempt attempt) {

@@ -43,7 +43,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void the_possible_migration_batches_are_all_assignments_of_actors_to_nodes_within_the_batch_size() {
+  void migration_batches_cover_every_assignment_of_actors_to_nodes_up_to_the_batch_size() {
     List<NodeId> nodes = List.of(NodeId.of("n1"), NodeId.of("n2"));
     assertThat(read(HOST, Value.of(1)).batches(nodes).keySet().stream().map(Value::toString))
         .containsExactlyInAnyOrder("(a1 :> n1)", "(a1 :> n2)", "(a2 :> n1)", "(a2 :> n2)");
@@ -53,7 +53,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void the_possible_deletion_batches_are_all_sets_of_deletable_actors_within_the_batch_size() {
+  void deletion_batches_cover_every_set_of_deletable_actors_up_to_the_batch_size() {
     assertThat(read(HOST, Value.of(1)).forgettableBatches().values()).containsExactlyInAnyOrder(Set.of(A1), Set.of(A2));
     assertThat(read(HOST, Value.of(2)).forgettableBatches()).hasSize(3)
         .containsEntry(Value.setOf(Value.of("a1"), Value.of("a2")), Set.of(A1, A2));
@@ -71,7 +71,7 @@ class ActorConstantsTest {
   }
 
   @Test
-  void a_trace_is_rejected_if_its_constant_for_the_releasable_actors_is_not_a_set() {
+  void a_trace_is_rejected_unless_it_gives_the_releasable_actors_as_a_set() {
     assertThatThrownBy(() -> read(HOST, Value.of(1), Value.of("a2"))).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expected a set, found a2");
   }

@@ -88,7 +88,7 @@ class ActorInvariantsTest {
   }
 
   @Test
-  void two_processes_running_one_actor_violate_single_activation() {
+  void the_single_activation_invariant_is_violated_if_two_processes_run_the_same_actor() {
     hosts.restore(List.of(running(0, 1), running(1, 1)));
     assertThat(violated()).containsExactly("SingleActivation", "RunsWherePlaced");
   }
@@ -118,7 +118,7 @@ class ActorInvariantsTest {
 
   @Test
   void an_invariant_is_violated_if_two_processes_both_pass_the_fence_check_for_the_same_actor() {
-    // The fence check compares incarnations, so two processes can both pass it only if theirs are equal.
+    // Two processes can both pass the fence check only if they have the same incarnation.
     shared.restore(MemorySnapshot.EMPTY, MemorySnapshot.EMPTY);
     start(functionOf("n1"), Map.of("First", Value.of("n1"), "Second", Value.of("n2")));
     take("NodeJoin", "n1");

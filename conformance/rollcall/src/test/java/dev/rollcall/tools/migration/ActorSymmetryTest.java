@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that TLC's symmetry requirements are not ASSUMEs, which would narrow what the proofs cover. */
+/**
+ * Tests that the conditions for symmetry reduction apply only to models that use it. If they were ASSUME statements,
+ * they would also restrict the proofs.
+ */
 class ActorSymmetryTest {
   private static final Path SPEC = Path.of("../../tla");
 
@@ -20,7 +23,7 @@ class ActorSymmetryTest {
   private Path temp;
 
   @Test
-  void a_model_that_treats_actors_differently_is_valid_but_is_rejected_if_it_uses_symmetry_reduction() throws IOException {
+  void a_model_with_asymmetric_actors_is_rejected_only_if_it_uses_symmetry_reduction() throws IOException {
     String config = Files.readString(SPEC.resolve("ActorsQuick.cfg")).replace("Actors = {a1}", "Actors = {a1, a2}")
         .replace("Releasable = {}", "Releasable = {a1}").replace("Forgettable = {}", "Forgettable = {a2}")
         .replace("MaxViewNumber = 3", "MaxViewNumber = 0");

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the check that a delayed transaction with a stale epoch or incarnation writes nothing. The check must fail for
- * mutated guards and pass for the real ones.
+ * A delayed transaction with a stale epoch or incarnation must write nothing. Tests that the check of this rule passes
+ * with the real guards and fails with mutated ones.
  */
 class DelayedTransactionsTest {
   private static final String LEFT = "NodeJoin n1, ActivateActor n1, NodeLeave n1";
@@ -34,9 +34,9 @@ class DelayedTransactionsTest {
   private static final String BACK_WITHOUT_ACTOR = "NodeJoin n1, NodeLeave n1, NodeLeaveComplete n1, NodeJoin n1";
 
   /**
-   * A test case: the steps to run first, and a mutated action.
+   * A test case: setup steps and a mutated action.
    *
-   * @param stale describes the stale epoch or incarnation that the mutant wrongly accepts after those steps
+   * @param stale describes the stale epoch or incarnation that the mutant wrongly accepts
    */
   record Case(String steps, ActorAction mutant, String stale) {
     @Override

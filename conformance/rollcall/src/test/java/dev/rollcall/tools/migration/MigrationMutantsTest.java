@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the checked-in traces kill every mutant of the actor actions that replay is able to detect. */
+/** Tests that the checked-in traces kill all actor protocol mutants, except those that replay cannot detect. */
 class MigrationMutantsTest {
   private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
@@ -35,7 +35,7 @@ class MigrationMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void each_mutant_that_removes_a_guard_of_an_actor_action_is_killed_by_a_checked_in_trace(SystemUnderTest.Factory mutant) throws Exception {
+  void the_committed_traces_detect_the_removal_of_each_actor_guard(SystemUnderTest.Factory mutant) throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 

@@ -47,13 +47,13 @@ class MigrationSystemTest {
     return system.project().get(variable);
   }
 
-  /** n1 is primary, n2 hosted a1 and is leaving. */
+  /** Makes n1 the primary. Then n2 activates actor a1 and begins to leave. */
   private void leave() {
     take("NodeJoin n1", "NodeJoin n2", "NodeJoinComplete n2", "ActivateActor n2", "NodeLeave n2");
   }
 
   @Test
-  void the_adapter_lists_the_membership_steps_and_the_steps_for_each_actor_and_each_migration_batch() {
+  void the_adapter_enumerates_membership_steps_as_well_as_actor_and_migration_steps() {
     assertThat(system.instances()).extracting(ActionInstance::step)
         .contains("NodeJoin(p = n1)", "ActivateActor(p = n2, a = a1)", "DeactivateActor(p = n1, a = a1)",
             "MigrateActors(p = n1, moves = (a1 :> n2))")
@@ -88,7 +88,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void restoring_a_snapshot_restores_both_the_spec_variables_and_the_state_that_the_spec_does_not_model() {
+  void restoring_a_snapshot_restores_both_the_spec_variables_and_the_internal_state() {
     leave();
     Object snapshot = system.snapshot();
     Map<String, Value> projected = system.project();
@@ -102,7 +102,7 @@ class MigrationSystemTest {
   }
 
   @Test
-  void a_pending_actor_activation_is_tracked_as_implementation_state_that_the_spec_does_not_model() {
+  void the_adapter_tracks_a_pending_actor_activation_as_internal_state_outside_the_spec() {
     leave();
     take("MigrateActors n1");
     Object waiting = system.hiddenState();

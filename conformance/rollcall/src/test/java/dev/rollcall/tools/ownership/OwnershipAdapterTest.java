@@ -61,13 +61,13 @@ class OwnershipAdapterTest {
   }
 
   @Test
-  void the_full_ownership_spec_extends_the_java_state_machine_only_by_actions_of_the_store_and_of_peers() {
+  void the_full_ownership_spec_adds_only_store_and_peer_actions_to_those_of_the_java_state_machine() {
     assertThat(actions(read("OwnershipProperties", "OwnershipProof.cfg"))).containsExactlyInAnyOrderElementsOf(
         Stream.concat(TRANSITIONS.stream(), OwnershipAdapter.OTHER_ACTIONS.stream()).toList());
   }
 
   @Test
-  void the_java_contract_check_and_the_spec_agree_on_which_actions_need_no_external_event() {
+  void the_java_contract_checker_lists_the_same_automatic_actions_as_the_spec() {
     String automatic = ModuleFiles.definition(SPECS, "OwnershipSystem", "Automatic").orElseThrow().text();
 
     assertThat(Pattern.compile("\\W+").splitAsStream(automatic).skip(1))

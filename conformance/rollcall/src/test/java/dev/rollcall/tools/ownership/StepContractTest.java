@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests violations of the ownership state machine's event handling contract that no generated mutant covers. */
+/**
+ * Tests the checker of the ownership state machine's event handling contract. Covers the violations that the generated
+ * mutants do not produce.
+ */
 class StepContractTest {
   private static final MachineRules.Call STEP = MachineRules.STANDARD.step();
 
   /**
-   * A state in which the lease is valid and an activation's transaction is in flight. When it succeeds, the state
-   * machine completes the caller's request and schedules the actor's start.
+   * A state with a valid lease and an activation in flight. When the activation commits, the state machine completes
+   * the caller's request and schedules the actor to start.
    */
   private final MachineState acquiring = after(OwnershipAction.JOIN, OwnershipAction.RENEW, OwnershipAction.ACTIVATE);
 

@@ -44,7 +44,7 @@ class DistributedCheckTest {
   void a_distributed_check_starts_local_workers_and_finds_the_expected_numbers_of_states_and_transitions() {
     assertThat(check()).as(err).isZero();
     assertThat(out).contains("ok   Small: 21 distinct states, 24 transitions, depth about ", "Acquire", "Release");
-    // Assert only that one worker joined, because it may finish the model before the second one joins.
+    // Expect only one worker to join, because the first worker may finish the model before the second connects.
     assertThat(err).contains("serving at 127.0.0.1:", "joined, 1 now");
   }
 

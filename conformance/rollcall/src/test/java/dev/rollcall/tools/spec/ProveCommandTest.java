@@ -131,7 +131,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void prove_with_the_infer_option_prints_the_missing_invariant_and_changes_no_file() throws IOException {
+  void the_infer_option_prints_the_missing_invariant_and_changes_no_file() throws IOException {
     String spec = SPEC.replace("  /\\ holders = {}\n", "  /\\ latest = None\n");
     write("Lock.tla", spec);
     assertThat(prove().out()).contains(

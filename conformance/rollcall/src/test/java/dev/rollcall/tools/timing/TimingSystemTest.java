@@ -87,7 +87,7 @@ class TimingSystemTest {
   }
 
   @Test
-  void a_node_that_sends_no_heartbeat_for_the_timeout_can_be_suspected_until_its_next_heartbeat() {
+  void a_node_can_be_suspected_after_a_heartbeat_timeout_and_its_next_heartbeat_clears_the_suspicion() {
     take("Tick n2", "Tick n2", "Tick n2");
     n1WatchesForATimeout();
     assertThat(shown("watch", "n1", "n2", "silent")).isEqualTo(Value.of(true));

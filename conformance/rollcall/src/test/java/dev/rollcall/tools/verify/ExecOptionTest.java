@@ -45,7 +45,7 @@ class ExecOptionTest {
         program(fault), "--exec-timeout", "2m"), Stream.of(more)).toArray(String[]::new));
   }
 
-  /** Runs the command line that the output of an earlier command suggests. */
+  /** Runs the command line suggested in an earlier command's output. */
   private static CommandRun paste(CommandRun earlier, String command) {
     List<String> words = Shell.split(
         earlier.out().lines().filter(line -> line.contains("rollcall " + command + " ")).findFirst().orElseThrow());
@@ -62,7 +62,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void the_report_on_a_conforming_program_shows_the_steps_per_second_and_the_checks_that_were_skipped() throws IOException {
+  void explore_reports_its_speed_and_the_skipped_checks_when_a_program_conforms() throws IOException {
     CommandRun run = run("explore", "none");
 
     assertThat(run.out()).as(run.err()).contains("ok   Counter: 9 of 9 states, 18 steps performed, 18 refused",
@@ -72,7 +72,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void explore_names_the_guard_that_a_program_lacks_and_prints_commands_that_reproduce_the_failure() {
+  void explore_reports_the_missing_guard_of_a_program_and_prints_commands_to_reproduce_the_failure() {
     CommandRun run = run("explore", "unguarded");
 
     assertThat(run.exit()).isEqualTo(1);
@@ -154,7 +154,7 @@ class ExecOptionTest {
   }
 
   @Test
-  void replay_without_a_specification_reports_that_it_did_not_check_whether_disabled_steps_are_refused() {
+  void replay_reports_that_it_cannot_check_disabled_steps_without_a_specification() {
     CommandRun run = CommandRun.of("replay", "--out", out.toString(), "--exec", program("unguarded"), "--exec-timeout",
         "2m", coveringTraces());
 

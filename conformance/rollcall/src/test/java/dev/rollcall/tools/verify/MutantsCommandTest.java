@@ -33,7 +33,7 @@ class MutantsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--replay=", "--traces="})
-  void a_trace_passed_to_the_mutants_command_can_kill_a_mutant_but_an_outdated_trace_fails_the_run(String option, @TempDir Path temp) throws IOException {
+  void the_mutants_command_kills_a_mutant_with_a_supplied_trace_but_fails_if_a_trace_is_outdated(String option, @TempDir Path temp) throws IOException {
     assertThat(mutant(temp, option + "../traces/SecondNodeJoins.itf.json").out())
         .containsPattern("ok   production: ElectPrimary.vacant .* of SecondNodeJoins.itf.json");
     Path stale = staleTrace(temp);
@@ -44,7 +44,7 @@ class MutantsCommandTest {
   }
 
   @Test
-  void the_mutants_command_with_the_pin_option_saves_the_counterexample_of_a_spec_mutant_to_a_file(@TempDir Path temp) {
+  void the_pin_option_saves_the_counterexample_of_a_spec_mutant_to_a_file(@TempDir Path temp) {
     DoorSpec door = DoorSpec.in(temp);
     CommandRun run = CommandRun.of("mutants", "Acquire.free", "--pin", "--spec", door.directory().toString(),
         "--out", temp.resolve("out").toString());

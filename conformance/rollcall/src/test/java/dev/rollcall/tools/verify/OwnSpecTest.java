@@ -63,7 +63,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void validate_lists_variables_as_not_checked_if_the_log_sets_them_directly_instead_of_by_an_action() throws IOException {
+  void validate_reports_a_variable_as_unchecked_if_the_log_sets_it_without_an_action() throws IOException {
     CommandRun run = validate("{\"action\": \"Given\", \"state\": {\"count\": {\"b\": 1}}}\n" + UP);
 
     assertThat(run.out()).as(run.err()).contains("VERIFIED", "not checked: count, as set by 1 Given event");
@@ -85,7 +85,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void validate_infers_the_steps_of_an_action_that_is_declared_as_missing_from_the_log() throws IOException {
+  void validate_infers_the_missing_steps_of_an_action_that_is_declared_as_unlogged() throws IOException {
     CommandRun run = validate(UP.repeat(3), "--unlogged", "Clear");
 
     assertThat(run.exit()).isZero();
@@ -166,12 +166,12 @@ class OwnSpecTest {
     for (Path file : TraceFiles.in(temp.resolve("traces/covering-Counter"))) {
       ItfReader.readAll(file).states().stream().skip(1).forEach(to -> transitions.add(to.step() + to.vars()));
     }
-    // The model has 9 states, and in each of them both counters can take exactly one step.
+    // The model has 9 states. Each state has two transitions, one per counter.
     assertThat(transitions).hasSize(18);
   }
 
   @Test
-  void validate_converts_string_keys_in_a_log_to_integers_where_the_spec_needs_them_and_says_so_once() throws IOException {
+  void validate_converts_string_keys_to_integers_where_needed_and_reports_the_conversion_once() throws IOException {
     spec = Files.writeString(temp.resolve("Slots.tla"), """
         ---- MODULE Slots ----
         EXTENDS Naturals

@@ -21,10 +21,7 @@ class ReportCommandTest {
   @TempDir
   private Path folder;
 
-  /**
-   * The report assumes that if a model checks a property, the property is also asserted on the implementation in every
-   * state of that model.
-   */
+  /** The report assumes that each property of a model is also asserted on the implementation, in every state. */
   @Test
   void every_guarantee_that_a_model_checks_is_also_asserted_on_the_implementation() throws IOException {
     Manifest manifest = Manifest.read(Path.of("../../tla"));

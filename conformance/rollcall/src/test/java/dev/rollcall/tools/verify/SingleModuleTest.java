@@ -68,7 +68,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void check_accepts_a_module_with_proofs_and_liveness_and_unnamed_actions_and_adds_no_files_next_to_it() throws IOException {
+  void the_check_command_accepts_a_standalone_module_and_adds_no_files_to_its_directory() throws IOException {
     Path other = write("spec/Other.cfg", "unused");
 
     expect(run("check"), 0, "ok   Ring: 4 distinct states, 4 transitions");
@@ -98,7 +98,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void a_step_that_conjoins_one_named_action_with_a_condition_is_reported_under_the_name_of_that_action() throws IOException {
+  void an_action_keeps_its_name_in_the_output_when_it_is_conjoined_with_a_condition() throws IOException {
     write("spec/Ring.tla", RING.replaceFirst("Next == .*", "Tick == x' = x + 1\nNext == Tick /\\\\ x' <= Max"));
     configure("");
 
@@ -178,7 +178,7 @@ class SingleModuleTest {
   }
 
   @Test
-  void diff_checks_the_old_version_of_a_spec_with_the_configuration_in_the_directory_of_that_version() throws IOException {
+  void diff_checks_the_old_version_of_a_spec_with_the_old_configuration() throws IOException {
     write("old/Ring.tla", RING);
     write("old/Ring.cfg", "SPECIFICATION Spec CONSTANT Max = 2");
 

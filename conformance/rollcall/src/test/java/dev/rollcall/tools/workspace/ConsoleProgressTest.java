@@ -30,7 +30,7 @@ class ConsoleProgressTest {
 
   @ParameterizedTest
   @CsvSource({"FULL, 31", "BRIEF, 2"})
-  void verbosity_sets_how_often_progress_is_printed_without_a_terminal(
+  void verbosity_sets_how_often_progress_is_printed_if_the_output_is_not_a_terminal(
       ConsoleProgress.Verbosity verbosity, int lines) {
     try (Progress progress = progress(0, 1, verbosity)) {
       for (int second = 1; second <= 300; second++) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
- * A fast equality test for states. Both the spec and the system reuse most value objects between states, so this class
- * caches, by identity, the spec value that each system value last equalled. Not thread-safe.
+ * A fast equality test for states. Both the spec and the system reuse most value objects between states. This class
+ * therefore caches pairs of equal values by object identity. Not thread-safe.
  */
 public final class CachedEquals implements BiPredicate<Map<String, Value>, Map<String, Value>> {
   private static final int MAX_CACHED = 100_000;

@@ -31,14 +31,14 @@ public final class CanonicalHash {
   private VariableMap.Names variables;
   private VariableHashes[] byVariable;
 
-  // These fields hold the hashes that the latest call to state() computed.
+  // The results of the latest call to state().
   private long[][] hashes;
   private long high;
   private long low;
   private long plain;
   private int permutation;
 
-  /** A 128-bit hash whose halves are added separately, which is as good as a 128-bit addition and cheaper. */
+  /** A 128-bit hash. Addition omits the carry between the halves, which is cheaper and hashes just as well. */
   private record Hash(long high, long low) {
     Hash plus(Hash other) {
       return new Hash(high + other.high, low + other.low);
@@ -52,7 +52,7 @@ public final class CanonicalHash {
 
   private record Step(String action, Map<String, Value> params) {}
 
-  /** Creates a hasher for the model's symmetry permutations, given without the identity. */
+  /** Creates a hasher from the model's symmetry permutations. The list omits the identity permutation. */
   public CanonicalHash(List<Map<Value, Value>> symmetry) {
     permutations.add(Map.of());
     permutations.addAll(symmetry);
@@ -85,7 +85,7 @@ public final class CanonicalHash {
     }
   }
 
-  /** Returns the upper 64 bits of the latest state's hash, enough to distinguish a few million states. */
+  /** Returns the upper 64 bits of the last computed state hash. They suffice to distinguish a few million states. */
   public long high() {
     return high;
   }
@@ -94,12 +94,12 @@ public final class CanonicalHash {
     return low;
   }
 
-  /** Returns the upper 64 bits of the latest state's hash without symmetry reduction. */
+  /** Returns a 64-bit hash of the last hashed state, without symmetry reduction. */
   public long plain() {
     return plain;
   }
 
-  /** Returns the index of the symmetry permutation that gave the smallest hash for the most recently hashed state. */
+  /** Returns the index of the symmetry permutation that minimized the last state's hash. */
   public int permutation() {
     return permutation;
   }

@@ -6,11 +6,11 @@ import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import java.util.List;
 
-/** Helpers that all searches share to build a counterexample trace and to compute its length. */
+/** Builds counterexample traces and computes their length. All searches share these helpers. */
 public final class Divergences {
   private Divergences() {}
 
-  /** Returns the number of steps of a counterexample, including a final attempted step that is not in its trace. */
+  /** Returns a counterexample's number of steps. A final attempted step counts, although the trace omits it. */
   public static int length(Divergence found) {
     return found.diverged().step() + (found.diverged().tried().isPresent() ? 1 : 0);
   }

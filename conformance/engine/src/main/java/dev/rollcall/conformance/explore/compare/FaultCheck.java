@@ -39,8 +39,8 @@ public final class FaultCheck {
   }
 
   /**
-   * Injects an unknown commit outcome, once applied and once not. After resolution, the variables and the hidden state
-   * must equal those after one fault-free execution.
+   * Runs a step twice with an unknown commit outcome: once the commit is applied, and once it is not. After resolving
+   * the outcome, each run must have the same variables and hidden state as a fault-free run.
    */
   public Optional<Mismatch> unknownOutcomes(ActionInstance step, Object from, Successors successors, Object hidden) {
     return unknownOutcome(step, StoreFault.UNKNOWN_COMMITTED, from, successors, hidden)

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Skips failure injection for a step that has already passed it in a state with the same footprint, that is, the same
- * values of all data that the step reads or writes. Not thread-safe.
+ * Skips redundant failure injection. A step's footprint is the values of all data that it reads or writes. Once a step
+ * has passed with one footprint, it is skipped in other states with that footprint. Not thread-safe.
  *
- * <p>This is sound because a footprint is cached only if it covers all data that any execution accessed, and if
- * executions with an unknown commit outcome left the same values as the fault-free execution. In another state with
- * that footprint, each execution reads the same values, so it writes the same values and accesses nothing else. There
- * too, a failed execution changes nothing, and an execution with an unknown outcome ends like the fault-free one, which
- * is checked in every state.
+ * <p>This is sound because a footprint is cached only on two conditions. It must cover all data that any execution
+ * accessed. Also, executions with an unknown commit outcome must have left the same values as the fault-free execution.
+ * In another state with that footprint, each execution reads the same values, so it writes the same values and accesses
+ * nothing else. A failed execution therefore still changes nothing, and an execution with an unknown outcome still
+ * matches the fault-free one. The fault-free execution is checked in every state.
  */
 public final class FootprintCache {
   private static final List<StoreFault> UNKNOWN =
@@ -29,8 +29,8 @@ public final class FootprintCache {
   }
 
   /**
-   * Runs {@code check}, which throws on failure, unless it has already passed for this step in a state where the data
-   * that the step accesses was the same.
+   * Runs {@code check}, which throws on failure. Skips it if this step has already passed in an equivalent state.
+   * States are equivalent if the step accesses the same data, with the same values, in both.
    */
   public void runOnce(ActionInstance step, Object from, Runnable check) {
     system.restore(from);

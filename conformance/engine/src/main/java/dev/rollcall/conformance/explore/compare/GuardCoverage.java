@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Records which guards of the specification were the only reason for a refusal. An implementation may lack any other
- * guard and still pass. Not thread-safe.
+ * Records which guards of the spec were tested. A guard counts as tested once it is the only false guard of a refused
+ * step. An implementation could omit an untested guard and still pass. Not thread-safe.
  */
 public final class GuardCoverage {
-  /** For each action and guard, whether a step was ever refused while only that guard was false. */
+  /** For each action and guard, whether it was ever the only false guard of a refused step. */
   private final Map<String, Map<String, Boolean>> isTried = new HashMap<>();
   private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
 
   /**
-   * Returns the spec's enabled and disabled steps in a state, grouped by the call to the implementation that each maps
-   * to. Also registers their guards for coverage.
+   * Maps each implementation call to the corresponding spec steps in this state, whether enabled or not. Also registers
+   * the guards of those steps for coverage.
    */
   public Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, StateHandle state) {
     Map<ActionInstance, List<ActionLabel>> steps = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ public final class GuardCoverage {
   }
 
   /**
-   * Records a refusal. A guard is covered if it alone disables the step in every state that the system may be in.
+   * Records a refusal. It covers a guard if that is the step's only false guard in every possible current state.
    *
    * @param labels for each such state, the spec's steps that correspond to the refused request
    */

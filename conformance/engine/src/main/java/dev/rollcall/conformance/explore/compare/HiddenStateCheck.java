@@ -40,7 +40,7 @@ public final class HiddenStateCheck {
     return firstSeen.size();
   }
 
-  /** Returns the number of distinct internal states that the implementation had, over all spec states. */
+  /** Returns the total number of distinct internal states seen in the implementation. */
   public int hiddenStates() {
     return hiddenStates.size();
   }

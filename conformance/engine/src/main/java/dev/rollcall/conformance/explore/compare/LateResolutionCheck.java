@@ -46,10 +46,10 @@ public final class LateResolutionCheck {
   /** The result of the other process's step, and the system's state after both steps. */
   private record PairResult(StepResult other, SystemState then) {}
 
-  /** The result of running a step without faults, and a lazily filled cache of the results of each next step. */
+  /** The result of a fault-free step. Also caches the result of each step that follows it, computed on demand. */
   private record FirstStep(StepResult result, Object snapshot, SystemState then, PairResult[] followed) {}
 
-  /** Sets the state to check next, given its snapshot and the steps that the spec enables and disables in it. */
+  /** Sets the next state to check. Takes its snapshot, its enabled steps and its disabled steps. */
   public void begin(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     this.from = from;
     this.taken = taken;
@@ -58,8 +58,8 @@ public final class LateResolutionCheck {
   }
 
   /**
-   * Gives the enabled step with this index an unknown commit outcome, and tries each step of the other processes before
-   * that outcome is resolved.
+   * Runs the given enabled step with an unknown commit outcome. Before the outcome is resolved, tries each step of the
+   * other processes.
    */
   public Optional<Mismatch> check(int step) {
     // If the commit was not applied, the store is unchanged and disabled steps stay disabled, so only the enabled steps
@@ -94,10 +94,11 @@ public final class LateResolutionCheck {
 
   /**
    * Takes a step with an unknown commit outcome, runs steps of other processes, and then resolves the outcome. Most of
-   * those steps change nothing, so they are checked in one batch. If one of several steps does change the state, it is
-   * rolled back and must be checked individually.
+   * those steps change nothing, so they are checked in one batch. If a batched step does change the state, it is rolled
+   * back and must be checked individually.
    *
-   * @param alone receives the steps to check individually: those that were rolled back, or all after an exception
+   * @param alone receives the steps to check individually: the rolled-back steps, or the whole batch if an exception
+   *     occurs
    */
   private Optional<Mismatch> resolveAfter(List<Integer> others, List<Integer> alone, int step, StoreFault fault) {
     try {
@@ -183,7 +184,7 @@ public final class LateResolutionCheck {
     return new SystemState(system.project(), system.hiddenState());
   }
 
-  /** Repeats a failing interleaving, so that the differences can be read from the system for the report. */
+  /** Reruns a failing interleaving, so that the report can show the system's resulting state. */
   private Optional<Mismatch> mismatch(StoreFault fault, int step, int other, PairResult seen, PairResult expected) {
     ActionInstance meanwhile = instance(other);
     unsettled(fault, step, List.of(other), new ArrayList<>());

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The spec states that are consistent with all observations of an implementation so far, each with one behaviour that
+ * The spec states that an implementation may be in, given the observations so far. Each state comes with one path that
  * leads to it. If all variables are observed, there is exactly one state. Immutable.
  *
  * @param states the possible states, keyed by their variables; not empty
  * @param length the number of steps that were performed or refused since the start
- * @param refusals the refusals that ruled out states, as sentences for a report
+ * @param refusals for reports, a message about each refusal that ruled out states
  */
 public record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List<String> refusals) {
   static final int MAX_STATES = 1_000;
@@ -42,9 +42,9 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
   /**
    * A step to request from the implementation.
    *
-   * @param request the step, with values for its nondeterministic choices added as extra parameters
-   * @param wanted the next state that the implementation should choose; empty if the step is disabled in every state
-   *     that it may be in
+   * @param request the step, plus an extra parameter for each nondeterministic choice
+   * @param wanted the next state that the implementation should choose; empty if every possible current state disables
+   *     the step
    */
   public record Move(ActionInstance step, ActionInstance request, Map<String, Value> wanted) {}
 
@@ -98,7 +98,7 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
     return new PossibleStates(distinct(successors), length + 1, refusals);
   }
 
-  /** Returns the states that the implementation may be in after it refused a step: those that disable the step. */
+  /** Returns the states that remain possible after a refusal: those in which the refused step is disabled. */
   PossibleStates refused(ActionInstance step, List<Possible> disabling) {
     List<String> all = new ArrayList<>(refusals);
     all.add("In state " + (length - refusals.size()) + " the implementation refused " + step + ", which ruled out "
@@ -113,7 +113,7 @@ public record PossibleStates(Map<Map<String, Value>, Possible> states, int lengt
     return states;
   }
 
-  /** Returns whether any state in this set is within the CONSTRAINTs. If none is, the search does not go on from it. */
+  /** Returns whether any state in this set satisfies the CONSTRAINTs. The search expands only such sets. */
   public boolean isInModel() {
     return states.values().stream().anyMatch(each -> each.isInModel);
   }

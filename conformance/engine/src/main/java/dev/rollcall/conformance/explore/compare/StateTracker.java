@@ -39,9 +39,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Narrows the {@link PossibleStates} by what an implementation does. A performed step keeps the successors that have
- * the observed variables and the returned value; a refusal keeps the states that disable the step. If nothing is left,
- * the implementation diverges. Not thread-safe.
+ * Updates the {@link PossibleStates} of an implementation after each step. If the step was performed, keeps the
+ * successors that match the observed variables and the return value. If it was refused, keeps the states that disable
+ * it. If no state remains, the implementation diverges from the spec. Not thread-safe.
  */
 public final class StateTracker {
   private final TraceHeader header;
@@ -64,10 +64,10 @@ public final class StateTracker {
   }
 
   /**
-   * The result of checking one step against the spec states that the implementation may be in.
+   * The result of checking one step against the implementation's possible spec states.
    *
-   * @param next the states that it may be in afterwards; unchanged after a divergence, or if it refused a step that all
-   *     of those states disable
+   * @param next the possible states after the step; unchanged after a divergence, or after a refusal that rules out no
+   *     state
    * @param refusal the refusal reason; empty if the step was performed
    */
   public record Observation(PossibleStates next, Optional<String> refusal, Optional<Divergence> divergence) {}
@@ -122,13 +122,13 @@ public final class StateTracker {
     return guards.map(coverage -> coverage.offered(system, in.state)).orElse(Map.of());
   }
 
-  /** Records guard coverage for a refused step that is disabled in every state that the system may be in. */
+  /** Records guard coverage for a refused step. The step must be disabled in every possible current state. */
   public void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
     guards.ifPresent(coverage -> coverage.refused(step.action(), in.states().values().stream()
         .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 
-  /** Returns one request to the implementation for each state that the step can lead to from the given states. */
+  /** Finds the step's successors from the given states, and returns a request that steers the system to each. */
   public List<Move> moves(SystemUnderTest system, Collection<Possible> from, ActionInstance step) {
     return from.stream().flatMap(each -> allowed(system, each).getOrDefault(step, List.of()).stream()
         .flatMap(to -> Successors.requests(factory, step, each.state, to).stream()
@@ -136,10 +136,7 @@ public final class StateTracker {
         .distinct().toList();
   }
 
-  /**
-   * Returns whether a step can be tested: either it is enabled in every state that the system may be in, or the system
-   * is allowed to refuse it.
-   */
+  /** Returns whether a step can be tested. If the step might be disabled, the system must be allowed to refuse it. */
   public boolean canTake(SystemUnderTest system, PossibleStates from, ActionInstance step) {
     return disabling(system, from, step).isEmpty()
         || (triesRefusals && system.instances().stream().anyMatch(other -> other.action().equals(step.action())));
@@ -214,8 +211,8 @@ public final class StateTracker {
   }
 
   /**
-   * Returns a divergence at the last step of a trace. If {@code tried} is not null, the divergence is instead at that
-   * step, which was attempted in the trace's last state.
+   * Returns a divergence at the end of a trace. The failing step is {@code tried}, attempted in the trace's last state.
+   * If that argument is null, the trace's own last step failed.
    */
   private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried,
       Mismatch mismatch) {

@@ -43,8 +43,8 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
   }
 
   /**
-   * Returns a request for each combination of nondeterministic choices with which the step takes the given transition.
-   * Returns just the step if the system does not accept choices as parameters.
+   * Returns the requests that steer a step to the given transition, one per combination of nondeterministic choices.
+   * Returns the step unchanged if the system does not accept choices as parameters.
    */
   public static List<ActionInstance> requests(
       ExplorableSystem.Factory factory, ActionInstance step, StateHandle from, Transition to) {
@@ -54,8 +54,8 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
   }
 
   /**
-   * Returns a request for each combination of values that the existential quantifiers inside an action range over in
-   * this state, including values that a guard rules out.
+   * Returns a request for each combination of nondeterministic choices in this state, even if a guard forbids it. A
+   * choice is the value of an existentially quantified variable inside an action.
    */
   public static Stream<Move> offers(SystemUnderTest system, StateHandle from) {
     return from.offered().stream().flatMap(label -> from.choices(label, Optional.empty()).stream()
@@ -64,20 +64,20 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
         .filter(move -> system.instances().contains(move.step()));
   }
 
-  /** Returns a transition's action label, extended by the requested nondeterministic choices, which replay needs. */
+  /** Adds the request's nondeterministic choices to a transition's action label, so that the step can be replayed. */
   public static ActionLabel label(Transition step, ActionInstance request) {
     Map<String, Value> params = new LinkedHashMap<>(step.label().params());
     params.putAll(request.params());
     return new ActionLabel(step.label().id(), step.label().action(), params, step.label().anonymous());
   }
 
-  /** Compares a return value with the values that the spec allows on transitions to the reached state. */
+  /** Checks that the spec allows this return value, given the state that the step reached. */
   public static Optional<Mismatch> compare(Returned returned, List<Transition> steps, StateHandle reached) {
     return StepCheck.compare(returned, steps.stream().filter(step -> step.to().values().equals(reached.values()))
         .map(step -> returned.expected(step.label().params(), reached.values())).toList());
   }
 
-  /** Returns the next state that differs least from the given state, among those that the spec allows. */
+  /** Returns the allowed next state that differs least from the given state. */
   public StateHandle nearest(Map<String, Value> actual) {
     return allowed.values().stream().map(Transition::to)
         .min(Comparator.comparingInt(to -> Difference.betweenStates(to.values(), actual).stream()
@@ -86,8 +86,8 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
   }
 
   /**
-   * Returns the transition that the system took if it reached a valid next state other than the requested one. The
-   * result is empty if the spec does not allow the system's state, or a property is violated.
+   * The system may reach a valid next state other than the requested one. If so, returns that transition. The result is
+   * empty if the spec does not allow the system's state, or a property is violated.
    */
   public Optional<Transition> choice(SystemUnderTest system, Optional<Mismatch> mismatch) {
     boolean isElsewhere = mismatch.isPresent() && mismatch.get().kind() == Kind.STATE_DIFFERS

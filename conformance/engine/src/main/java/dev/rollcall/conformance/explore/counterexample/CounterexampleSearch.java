@@ -40,8 +40,8 @@ public final class CounterexampleSearch {
   private boolean isRepeatable = true;
 
   /**
-   * Set {@code mergesPaths} to continue only one of the paths that end in the same state. This requires that instances
-   * with equal internal state behave the same.
+   * If {@code mergesPaths} is set and several paths reach the same state, the search extends only one of them.
+   * Instances with equal internal state must then behave identically.
    */
   public CounterexampleSearch(StateTracker tracker, boolean mergesPaths, BooleanSupplier cancelled) {
     this.tracker = tracker;
@@ -61,10 +61,10 @@ public final class CounterexampleSearch {
   }
 
   /**
-   * Returns a shortest counterexample, or the given one with a note that a shorter one may exist.
+   * Returns a shortest counterexample. If the search cannot finish, returns the original with a note that a shorter one
+   * may exist.
    *
-   * @param length the length of the given counterexample, including refused steps that narrowed down the system's
-   *     possible states
+   * @param length the original's length. A refused step counts if it ruled out any possible spec states
    */
   public Divergence shorten(Divergence found, int length) {
     try {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A set of walks from initial states that together cover every edge of a graph. Immutable and deterministic.
+ * A set of walks that start in initial states and together cover every edge of a graph. Immutable and deterministic.
  *
- * <p>The search is greedy. It takes an uncovered edge, preferring one that leads to more. If there is none, it takes a
- * shortest path to the nearest one, or starts a new walk if that is shorter. The result is not optimal (that is the
- * directed rural postman problem); {@link #minSteps} gives a lower bound.
+ * <p>The search is greedy: a walk takes an uncovered edge, and prefers one that leads to more uncovered edges. At a
+ * dead end, it takes a shortest path to the nearest uncovered edge, unless a new walk gets there sooner. The result is
+ * not optimal, as that would require solving the directed rural postman problem. {@link #minSteps} gives a lower bound.
  */
 public final class CoveringSuite {
   private final TransitionGraph graph;
@@ -25,7 +25,7 @@ public final class CoveringSuite {
    * @param maxVisited the maximum number of states searched for one detour, which bounds the running time
    */
   public record Options(int maxWalkLength, int maxDetour, int maxVisited) {
-    /** Limits that keep traces short enough to read, and cover about 500,000 edges in seconds. */
+    /** With these limits, traces are short enough to read, and covering about 500,000 edges takes seconds. */
     public static final Options DEFAULT = new Options(500, 12, 400);
 
     public Options {
@@ -58,8 +58,8 @@ public final class CoveringSuite {
   }
 
   /**
-   * Returns a lower bound on the total length of any set of walks that covers every edge. The walks must enter each
-   * state once per incoming edge. They must also enter a non-initial state at least as often as it has outgoing edges.
+   * Returns a lower bound on the number of steps needed to cover every edge. Each state must be entered at least once
+   * per incoming edge. A non-initial state must also be entered at least once per outgoing edge.
    */
   public long minSteps() {
     int[] arrivals = new int[graph.states()];

@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 /** Finds shortest paths by breadth-first search. Each search overwrites the previous result. Not thread-safe. */
 final class PathSearch {
   private final TransitionGraph graph;
-  /** For each state, the number of the latest search that visited it. */
+  /** For each state, the id of the last search that visited it. */
   private final int[] seenIn;
   private final int[] arrivingEdge;
   private final int[] distance;

@@ -27,9 +27,9 @@ public final class EffectCheck {
   /** The coverage of one action: whether it ran while another node was alive, and which variables it preserved. */
   private static final class ActionSituations {
     boolean hadAnotherNode;
-    /** The variables in the store that this action has left unchanged at least once. */
+    /** The stored variables that this action has left unchanged at least once. */
     final Set<String> unchanged = new HashSet<>();
-    /** The variables in the store that this action has not yet been seen to preserve at a non-initial value. */
+    /** The stored variables still to cover. One is covered once this action preserves a non-initial value of it. */
     final List<String> open;
 
     ActionSituations(Set<String> stored) {

@@ -52,8 +52,8 @@ public final class VariantCheck {
   }
 
   /**
-   * Runs an enabled step on the mutant. Compares its variables with the spec, and its internal state with
-   * {@code hidden}, that of the unmutated system.
+   * Runs an enabled step on the mutant. Compares the mutant's variables with the spec, and its internal state with the
+   * original system's ({@code hidden}).
    */
   public void take(ActionInstance step, Object from, Successors successors, Object hidden) {
     if (wants(Check.TRANSITION, step) || wants(Check.HIDDEN_STATE, step)) {
@@ -82,8 +82,8 @@ public final class VariantCheck {
   }
 
   /**
-   * Runs each enabled step on the mutant with an unknown commit outcome, which is resolved only after a step of another
-   * process.
+   * Runs each enabled step on the mutant, and injects an unknown commit outcome. Another process takes a step before
+   * the outcome is resolved.
    */
   public void resolveLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     late.begin(from, taken, disabled);
@@ -94,7 +94,9 @@ public final class VariantCheck {
     }
   }
 
-  /** Tries a disabled step on the mutant. {@code reason} is why the unmutated system refused it, or null if unknown. */
+  /**
+   * Tries a disabled step on the mutant. {@code reason} is the original system's refusal reason, or null if unknown.
+   */
   public void refuse(ActionInstance step, String reason, Object from, Map<String, Value> vars) {
     boolean mayDiffer = reason == null || variant.refusals().isEmpty() || variant.refusals().contains(reason);
     if (mayDiffer && wants(Check.REFUSAL, step)) {
@@ -105,7 +107,7 @@ public final class VariantCheck {
     }
   }
 
-  /** Records which checks killed each mutant, and the first step at which each did so. Thread-safe. */
+  /** Records which checks killed each mutant, and the step of each check's first kill. Thread-safe. */
   public static final class VariantKills {
     private final List<Variant> variants;
     private final Map<String, Map<Check, String>> kills = new ConcurrentHashMap<>();

@@ -68,7 +68,7 @@ public final class ClosedWorker {
     this.system = system;
     this.frontier = frontier;
     this.audit = audit;
-    // Skip the evaluation of action properties if the model checks none that the system implements.
+    // Skip action properties if the model and the system have no property in common.
     this.properties = system.properties().isEmpty() || system.properties().stream().anyMatch(properties::contains)
         ? properties : Set.of();
     this.listener = listener;
@@ -186,8 +186,8 @@ public final class ClosedWorker {
   }
 
   /**
-   * Records a step, whose target state must have just been hashed. Returns whether that state is new and satisfies the
-   * CONSTRAINTs.
+   * Records a step. The caller must have just hashed its target state. Returns whether that state is new and satisfies
+   * the CONSTRAINTs.
    */
   private boolean arrive(Step step, boolean isInBounds) {
     step.performed++;
@@ -300,7 +300,7 @@ public final class ClosedWorker {
     return steps.stream().mapToLong(step -> step.performed).sum();
   }
 
-  /** Returns how many steps of an action satisfied the CONSTRAINTs, and how many of those reached a new state. */
+  /** Counts an action's steps that stayed within the CONSTRAINTs, and how many of them reached a new state. */
   public ActionCount count(String action) {
     List<Step> named = steps.stream().filter(step -> step.instance.action().equals(action)).toList();
     return new ActionCount(action, named.stream().mapToLong(step -> step.performed - step.excluded).sum(),

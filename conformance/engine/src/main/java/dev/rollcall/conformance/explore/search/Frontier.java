@@ -123,8 +123,8 @@ public final class Frontier {
   }
 
   /**
-   * Queues a state for exploration after TLC finishes. The system reached the state by a different step than TLC did,
-   * so TLC may already be past it.
+   * Queues a state to explore after TLC finishes. The system and TLC reached this state by different steps, so TLC may
+   * have expanded it already.
    */
   void detour(StateHandle state, long source, int label, Object snapshot) {
     hasDetours = true;
@@ -133,10 +133,7 @@ public final class Frontier {
     }
   }
 
-  /**
-   * A state that is explored after TLC finishes, because a nondeterministic system reached it by a different step than
-   * TLC did.
-   */
+  /** A state to explore after TLC finishes. TLC reached it by one step, but a nondeterministic system by another. */
   private record Detour(StateHandle state, long source, int label, Object snapshot) {}
 
   /** Returns the next state that remains unexplored after TLC has finished, or null if there is none. */
@@ -155,7 +152,7 @@ public final class Frontier {
     }
   }
 
-  /** Returns whether the system reached any state by another step than TLC did. If so, paths may not be shortest. */
+  /** Returns whether the system and TLC reached any state by different steps. If so, shorter paths may exist. */
   public boolean hasDetours() {
     return hasDetours;
   }
@@ -196,7 +193,7 @@ public final class Frontier {
     private final List<Object> snapshots = new ArrayList<>();
     private long reached;
 
-    /** Creates a replayer that looks up the step for each label number in {@code instances}. */
+    /** Creates a replayer. {@code instances} maps the id of an action label to its step. */
     PathReplayer(Frontier frontier, ExplorableSystem system, IntFunction<ActionInstance> instances) {
       this.frontier = frontier;
       this.system = system;
@@ -219,7 +216,7 @@ public final class Frontier {
       return snapshots.get(snapshots.size() - 1);
     }
 
-    /** Returns the number of leading states that this path shares with the previously replayed path, at least 1. */
+    /** Returns the length of the common prefix of this path and the last replayed path: at least one state. */
     private int sharedPrefix(StatePath path) {
       if (states.isEmpty() || states.get(0) != path.initial()) {
         truncate(0);

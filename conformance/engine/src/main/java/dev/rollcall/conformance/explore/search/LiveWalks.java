@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Repeats every explored transition in long walks, on systems that are never restored from a snapshot. Snapshots can
- * hide a bug, because copying separates objects that the original shared by mistake. Thread-safe.
+ * Repeats every explored transition in long walks through the state graph, without restoring snapshots. Snapshots can
+ * hide an aliasing bug, because copying turns a wrongly shared object into separate objects. Thread-safe.
  */
 public final class LiveWalks {
   private static final String AFTER_REFUSALS =
@@ -111,8 +111,8 @@ public final class LiveWalks {
 
   private Optional<Divergence> take(Walk walk, TransitionGraph all, RefusalPass pass) {
     List<TraceState> path = new ArrayList<>();
-    // Shrink the counterexample only after the walk has closed its system, which may hold files or ports that the next
-    // instance needs.
+    // Close the walk's system before shrinking the counterexample, because the next instance may need the same files or
+    // ports.
     return take(walk, all, pass, path).map(diverged -> shrunk(path, pass.noted(diverged)));
   }
 
@@ -166,15 +166,15 @@ public final class LiveWalks {
   }
 
   /**
-   * Builds a trace state. If the walk tests disabled steps, the state lists the enabled ones, so that a replay can tell
-   * which steps are disabled and test them too.
+   * Builds a trace state. If this walk tests disabled steps, a replay must test them too. The state then lists its
+   * enabled steps, so that the replay can derive the disabled ones.
    */
   private TraceState state(int index, String action, Map<String, Value> params, StateHandle at) {
     TraceState state = new TraceState(index, action, params, at.values());
     return triesRefusals ? state.withEnabled(at.enabled()) : state;
   }
 
-  /** Checks that disabled steps are refused. The walk continues on the same instance, to expose their side effects. */
+  /** Checks that disabled steps are refused. Later steps reuse the instance, to expose any side effect of a refusal. */
   private Optional<Diverged> tryDisabled(
       SystemUnderTest system, StepCheck check, StateHandle at, RefusalPass pass, List<TraceState> path) {
     if (!triesRefusals) {
@@ -195,7 +195,10 @@ public final class LiveWalks {
     return triesRefusals && pass.isFirst() ? mismatch.withNote(AFTER_REFUSALS) : mismatch;
   }
 
-  /** Returns the parameters that the system chose. A replay needs them in the trace to check the return value. */
+  /**
+   * Returns the parameter values that the system chose. The trace records them, so that a replay can check the step's
+   * return value.
+   */
   private static Map<String, Value> params(List<Transition> allowed, StateHandle to, Returned returned) {
     List<Map<String, Value>> all = allowed.stream().filter(step -> step.to().values().equals(to.values()))
         .map(step -> step.label().params()).toList();
@@ -203,7 +206,9 @@ public final class LiveWalks {
         .orElse(all.get(0));
   }
 
-  /** Returns the transition taken if the system chose a different valid successor than during exploration. */
+  /**
+   * The system may choose a different valid successor than it did during exploration. If so, returns that transition.
+   */
   private static Optional<Transition> choice(
       StateHandle at, ActionInstance step, SystemUnderTest system, Optional<Mismatch> mismatch) {
     List<Transition> allowed = allowed(at, step, system).toList();

@@ -73,8 +73,8 @@ public final class UnobservedExplorer {
   private int length;
 
   /**
-   * Set {@code replays} if states are restored by replaying their steps, in which case a nondeterministic system may
-   * choose different values for its unobserved variables than the first time.
+   * Set {@code replays} if states are restored by replay. Each replay may then give the unobserved variables of a
+   * nondeterministic system different values.
    */
   public UnobservedExplorer(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
     this.replays = replays;
@@ -85,8 +85,8 @@ public final class UnobservedExplorer {
   }
 
   /**
-   * A queued search node: the set of spec states that the system may be in. {@code steered} is the state that the
-   * engine asked the system to reach.
+   * A queued search node, which holds the system's possible spec states. {@code steered} is the target state that the
+   * engine last requested.
    */
   private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, MoveChain path) {}
 
@@ -160,8 +160,8 @@ public final class UnobservedExplorer {
   }
 
   /**
-   * Returns the requests to try. If the system's internal state cannot be inspected, prefers the transitions from the
-   * state that the system was last asked to reach.
+   * Returns the requests to try. If the system's internal state cannot be inspected, prefers transitions that start in
+   * the last requested target state.
    */
   private List<Move> moves(ExplorableSystem system, Node node) {
     List<Move> all = tracker.moves(system, node.possible);
@@ -234,7 +234,7 @@ public final class UnobservedExplorer {
           length = seen.next().length() + 1;
           return notRefused;
         }
-        // A nondeterministic system may be in another state than during exploration, so skip steps it cannot take.
+        // A nondeterministic system may leave the path that it took during exploration. Skip steps it cannot take now.
         if (tracker.canTake(system, seen.next(), path.get(i).step())) {
           length = seen.next().length() + 1;
           seen = tracker.take(system, seen.next(), path.get(i));
@@ -246,12 +246,12 @@ public final class UnobservedExplorer {
   }
 
   /**
-   * Tries the steps that are disabled in every state that the system may be in. If refusing one has a side effect,
-   * later steps can expose it.
+   * Tries the steps that are disabled in every possible current state. If a refusal has a side effect, later steps can
+   * expose it.
    */
   private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
-    // Skip requests in which only the value of a nondeterministic choice is invalid. The system may ignore that value
-    // and perform the step, but it must stay in the current state here.
+    // The system must stay in its current state here. Skip requests that are invalid only in a nondeterministic choice,
+    // because the system may ignore the choice and perform the step.
     List<ActionInstance> disabled = tracker.moves(system, possible).stream()
         .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).map(Move::step).toList();
     return pass.tryDisabled(disabled,
@@ -317,7 +317,7 @@ public final class UnobservedExplorer {
     return Optional.empty();
   }
 
-  /** Returns the counterexample's length, including refused steps that narrowed down the system's possible states. */
+  /** Returns the counterexample's length. A refused step counts if it ruled out any possible spec states. */
   public int length() {
     return length;
   }

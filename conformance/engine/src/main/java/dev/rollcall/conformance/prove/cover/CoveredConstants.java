@@ -16,11 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the constant values of a model against the types that {@link Theory} derives from a proof's configuration.
+ * Checks a model's constant values against the types that a proof assumes. {@link Theory} derives those types from the
+ * proof's configuration.
  *
- * <p>A proof may have constants that the model lacks. If such a constant is a set that the behavior spec or a property
- * uses, it is treated as empty. For example, a proof for any set of misconfigured processes also applies to a model
- * without misconfigured processes. Other missing constants keep the value from the proof's configuration.
+ * <p>The model may lack some of the proof's constants. A missing set is treated as empty if the behavior spec or a
+ * property uses it. For example, a proof for any set of misconfigured processes also applies to a model without such
+ * processes. Other missing constants keep their values from the proof's configuration.
  */
 public final class CoveredConstants {
   private final Spec proof;
@@ -76,7 +77,7 @@ public final class CoveredConstants {
     return Optional.empty();
   }
 
-  /** Returns the proof's requirements on a constant; none if the proof relies only on ASSUME statements. */
+  /** Returns the proof's requirements on a constant's value, apart from those in ASSUME statements. */
   private List<Requirement> requirements(Symbol constant, Spec source) {
     Value example = proof.constants().get(constant);
     if (example instanceof Value.Int number) {
@@ -89,8 +90,8 @@ public final class CoveredConstants {
     }
     List<Requirement> requirements =
         example instanceof Value.Set set && !set.elements().isEmpty() ? setRequirements(set, source) : List.of();
-    // Infer the value's type in both specs. A record is typed as a function only if its field names form a constant
-    // set, and the constant sets of the proof and the model may differ.
+    // Infer the value's type in both the proof and the model, because their constant sets may differ. Those sets affect
+    // the type: a record counts as a function only if its field names form a constant set.
     return !requirements.isEmpty() ? requirements : Theory.configuredType(constant, proof)
         .map(type -> new Requirement("an element of " + type, value -> Stream.of(source, proof)
             .flatMap(spec -> Theory.configuredType(value, spec).stream()).anyMatch(type::includes)))
@@ -110,7 +111,7 @@ public final class CoveredConstants {
 
   private List<Requirement> setRequirements(Value.Set example, Spec source) {
     if (isSetOf(example, element -> isModelValue(element, proof))) {
-      // The proof assumes that a standalone model value, such as None, is in no set of model values.
+      // The proof assumes that no constant set of model values contains a standalone model value such as None.
       List<Value> apart = source.modelValues().stream().sorted().map(Value::of)
           .filter(name -> isModelValue(name, proof) && setsOfNames(set -> set.contains(name)).isEmpty()).toList();
       return List.of(new Requirement("a set of model values"
@@ -130,8 +131,8 @@ public final class CoveredConstants {
   }
 
   /**
-   * Returns the proof's constants that are configured as non-empty sets of strings or model values, and whose value
-   * satisfies the predicate.
+   * Returns the proof's constant sets that match the predicate. Considers only non-empty sets of strings or model
+   * values.
    */
   private List<Symbol> setsOfNames(Predicate<Value.Set> test) {
     return proof.constants().entrySet().stream()

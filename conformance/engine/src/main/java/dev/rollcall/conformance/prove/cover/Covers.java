@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a proof covers a model, so that TLC may skip the proved properties. The behavior and those properties
- * must have the same definitions after the overrides of both configurations, and the model's constants must have the
- * proof's types and satisfy its assumptions. Thread-safe.
+ * Checks that a proof applies to a model, so that TLC may skip the proved properties. The proof and the model must
+ * define the behavior spec and those properties identically, after overrides. The model's constants must also satisfy
+ * the proof's types and assumptions. Thread-safe.
  */
 public final class Covers {
   private static final String BOTH = "RollcallCovers";
@@ -40,10 +40,10 @@ public final class Covers {
   }
 
   /**
-   * Returns why the model is not an instance of the proof; empty if it is one. The model's own assumptions are not
-   * evaluated here: TLC does that when it checks the model.
+   * Returns why the proof does not apply to the model; empty if it applies. Does not evaluate the model's own
+   * assumptions, because TLC does that when it checks the model.
    *
-   * @param proved the names of the properties that are proved
+   * @param proved the names of the proved properties
    */
   public Optional<String> mismatch(Manifest.Proof proof, Set<String> proved, Manifest.Configured model)
       throws IOException {

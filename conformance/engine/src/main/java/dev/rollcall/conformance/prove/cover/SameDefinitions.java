@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares the syntax trees of a proof and of a model, through all definitions that they use. Only the names of
- * parameters and of definitions may differ. The proof's tree always comes first. Not thread-safe.
+ * Compares the syntax trees of a proof's spec and a model's spec, including all definitions that they use. Only
+ * parameter names and definition names may differ. Methods take the proof's tree before the model's. Not thread-safe.
  */
 final class SameDefinitions {
   private static final Set<String> FAIRNESS = Set.of("$WF", "$SF");
@@ -31,7 +31,7 @@ final class SameDefinitions {
   /** Describes the innermost definition that differs between the proof and the model; empty if none is known. */
   private String difference = "";
 
-  /** @param empty the proof's constants that the model lacks, and that are treated as the empty set */
+  /** @param empty the proof's constants to treat as empty sets, because the model lacks them */
   SameDefinitions(Set<Symbol> empty) {
     this.empty = empty;
   }
@@ -51,7 +51,7 @@ final class SameDefinitions {
     return isSame ? Optional.empty() : Optional.of(what + " is not the one that was proved" + difference);
   }
 
-  /** Returns the first conjunct of the proof's formulas that is not among those of the model. */
+  /** Returns the first conjunct that occurs in the proof's formulas but not in the model's. */
   Optional<Expression> firstMissing(List<Expression> proof, List<Expression> model) {
     List<Expression> given = model.stream().flatMap(SameDefinitions::conjuncts).toList();
     return proof.stream().flatMap(SameDefinitions::conjuncts)

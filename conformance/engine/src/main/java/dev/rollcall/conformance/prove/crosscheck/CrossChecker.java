@@ -72,7 +72,7 @@ public final class CrossChecker {
         ? Optional.empty()
         : new Variations(run, spec, proved, instances).check(effort.varied(), run.timeLimit().orElse(TIME_LIMIT));
     CrossCheck shown = violated.orElse(configured);
-    // A run with changed constant values declares helper constants for its model values. Omit those from the result.
+    // Omit the helper constants for model values. Only the runs with changed constant values declare them.
     Map<String, Value> constants = new TreeMap<>(shown.spec().constants());
     constants.keySet().retainAll(configured.spec().constants().keySet());
     SpecInfo loaded = new SpecInfo(constants, shown.spec().variables(), shown.spec().actions(),
@@ -128,8 +128,9 @@ public final class CrossChecker {
   /** Counts and samples the states and steps that TLC checks, and stops TLC at the bound. */
   private static final class BoundedSampler implements TransitionListener {
     /**
-     * The Fibonacci hashing multiplier, 2^64 divided by the golden ratio. Keeping the steps whose sequence numbers have
-     * the smallest hashes spreads the samples evenly over TLC's search, without a random seed.
+     * The Fibonacci hashing multiplier, 2^64 divided by the golden ratio. The sampler hashes each step's sequence
+     * number, and keeps the steps with the smallest hashes. This spreads the samples evenly over TLC's search, without
+     * a random seed.
      */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 

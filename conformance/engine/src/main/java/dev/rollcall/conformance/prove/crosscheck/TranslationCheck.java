@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the encoding allows the states and steps that TLC found with the configured constants. An encoding that
- * drops a behavior is unsound, even if no property is violated at this size. Not thread-safe.
+ * Checks that the Z3 encoding allows the states and steps that TLC found with the configured constants. An encoding
+ * that excludes a behavior is unsound, even if TLC finds no violation in this model. Not thread-safe.
  */
 final class TranslationCheck {
   /** Z3's resource limit (rlimit) for one check: about one CPU second, independent of machine load. */
@@ -46,7 +46,7 @@ final class TranslationCheck {
 
   final Encoding encoding;
   final ValueEncoder encoder;
-  /** A solver in which the assumptions about the constants, and the constants' configured values, are asserted. */
+  /** A solver preloaded with the spec's assumptions and the configured constant values. */
   final Solver solver;
   private final Spec spec;
   /** The strings and model values in the constants, the initial predicate and the next-state relation. */
@@ -78,7 +78,10 @@ final class TranslationCheck {
     }
   }
 
-  /** Calls the function with a check whose finite Z3 sorts include all strings and model values in the given states. */
+  /**
+   * Creates a translation check and passes it to the function. The check's finite Z3 sorts include all strings and
+   * model values in the given states.
+   */
   static <T> T using(Spec spec, List<Map<String, Value>> states, Function<TranslationCheck, T> work) {
     Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
         states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
@@ -108,8 +111,8 @@ final class TranslationCheck {
   }
 
   /**
-   * Returns the elements of each finite Z3 sort: the members of the constant sets that the sort represents, and the
-   * strings and model values that the spec compares with those members.
+   * Returns the elements of each finite Z3 sort. A sort contains the members of its constant sets, plus any string or
+   * model value that the spec compares with those members.
    */
   private static Map<String, Set<String>> universe(Spec spec, Map<String, String> sorts, Set<String> names) {
     Map<String, Set<String>> universe = new TreeMap<>();
@@ -122,8 +125,7 @@ final class TranslationCheck {
     spec.constants().forEach((constant, value) -> {
       if (value instanceof Value.Set set) {
         Set<String> sort = sortOf.apply(constant.name());
-        // In a set of sets, such as a set of quorums, each inner set is represented by an index in the outer set's
-        // sort.
+        // For a set of sets, such as quorums, the Z3 sort gets one index for each inner set.
         set.elements().stream().filter(element -> element instanceof Value.Str || element instanceof Value.Set)
             .forEach(element -> sort.add(element instanceof Value.Str name ? name.value() : "#" + sort.size()));
       }
@@ -221,7 +223,8 @@ final class TranslationCheck {
    * pass it as both states.
    */
   Status allows(Step step, Map<String, Value> from, Map<String, Value> to) {
-    // Avoids most Z3 calls: a step cannot match if it leaves a variable unchanged that differs in the two states.
+    // If a variable differs between the two states, a step that leaves it unchanged cannot match. This avoids most Z3
+    // calls.
     boolean changesOthers = encoding.before.entrySet().stream()
         .filter(variable -> variable.getValue().equals(step.values().get(variable.getKey())))
         .map(variable -> variable.getKey().name()).anyMatch(name -> !from.get(name).equals(to.get(name)));
@@ -242,7 +245,7 @@ final class TranslationCheck {
     }
   }
 
-  /** Returns the formula that the variables have the given values. */
+  /** Returns a formula that is true if the variables have the given values. */
   BoolExpr haveValues(Map<Symbol, Term> state, Map<String, Value> values) {
     return encoding.logic.and(spec.variables().stream().map(variable -> {
       Value value = values.get(variable.name());

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class ValueEncoder {
   private final Logic logic;
   private final SetOps sets;
-  /** The elements of constant sets, each with the name of its set. */
+  /** Maps each element of a constant set to the set's name. */
   private final Map<String, String> elements = new TreeMap<>();
 
   /** @param logic must have a finite universe */
@@ -46,8 +46,8 @@ public final class ValueEncoder {
   }
 
   /**
-   * Returns the formula that the term equals the value. Sets are compared element by element, so that the result does
-   * not depend on how the prover translates set equality.
+   * Returns a formula that is true if the term equals the value. Sets are compared element by element, so that the
+   * result does not depend on the prover's translation of set equality.
    */
   public BoolExpr hasValue(Term term, Value value) {
     if (term instanceof Term.Union union) {
@@ -106,8 +106,8 @@ public final class ValueEncoder {
   }
 
   /**
-   * Returns the formula that a symbolic set has exactly these elements. It covers all three operations of the set:
-   * testing membership, quantifying over it, and picking an element.
+   * Returns a formula that is true if the symbolic set has exactly these elements. The formula exercises all three set
+   * operations: membership, quantification and picking an element.
    */
   private BoolExpr hasElements(SetTerm set, List<Value> elements) {
     Function<Term, BoolExpr> isOne = element -> logic.or(elements.stream().map(value -> hasValue(element, value)));
@@ -118,7 +118,7 @@ public final class ValueEncoder {
         all.add(
             logic.all(set.element(), element -> logic.implies(set.contains().apply(element), isOne.apply(element))));
         if (set.element().contains(Type.SetOf.class::isInstance)) {
-          // Mention each inner set in a trivial equation, since Z3 knows of a set only if a term for it is in the
+          // Add a trivial equation for each inner set, because Z3 considers only sets that occur as terms in the
           // formula.
           elements.forEach(element -> logic.arguments.with(List.of(), term(element, set.element()), set.element())
               .forEach(part -> all.add(logic.z3.mkEq(part, part))));

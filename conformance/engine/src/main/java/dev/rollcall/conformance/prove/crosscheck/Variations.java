@@ -44,9 +44,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks the proved properties with TLC for constant values close to the configured ones, since the proof claims to
- * hold for those values too. A violated property fails the proof. An evaluation error does not, because a definition
- * may be valid only for the configured values. Single-use.
+ * Checks the proved properties with TLC, using slightly different constant values. The proof claims to hold for those
+ * values too, so a violation fails the proof. An evaluation error is tolerated, because a definition may be valid only
+ * for the configured values. Single-use.
  */
 final class Variations {
   /** The name prefix of a generated state predicate that wraps a constant-level property. */
@@ -54,7 +54,7 @@ final class Variations {
 
   private final TlcRun run;
   private final Spec spec;
-  /** A copy of the spec in which each constant's value is an example of the type that the proof assumes for it. */
+  /** A copy of the spec with example constant values. Each example stands for the type that the proof assumes. */
   private final Spec kinds;
   private final Set<String> proved;
   private final Set<String> modelValues;
@@ -134,7 +134,7 @@ final class Variations {
     return new Instance(constants, result.name().toLowerCase(Locale.ROOT), CrossChecker.progress(run, result));
   }
 
-  /** Returns the hypothesis of the proof that these values violate. */
+  /** Returns the proof hypothesis that these constant values violate, if any. */
   private Optional<String> excluded(Map<Symbol, Value> changes) {
     return new CoveredConstants(kinds, changed(changes, modelValues)).mismatch();
   }
@@ -147,8 +147,8 @@ final class Variations {
   }
 
   /**
-   * Returns the example value -1 for each integer constant whose type is declared by an ASSUME. The constant is then
-   * typed as Int instead of Nat, so negative values are not skipped as outside the proof.
+   * Maps each integer constant to the example value -1 if an ASSUME declares its type. This makes the inferred type Int
+   * instead of Nat, so the cross-check does not skip negative values.
    */
   private Map<Symbol, Value> signed(Map<String, String> sorts) {
     try (Context z3 = Solvers.context()) {
@@ -203,10 +203,7 @@ final class Variations {
     return value instanceof Value.Int number ? number.value().longValue() : value.parts().size();
   }
 
-  /**
-   * Removes an element from a constant set and from the constants that are its subsets. Prefers an element that is not
-   * the value of another constant.
-   */
+  /** Removes an element from a constant set and its constant subsets. Prefers an element that no constant equals. */
   private Optional<Map<Symbol, Value>> smaller(Value.Set set) {
     return set.elements().stream().reduce((kept, next) -> spec.constants().containsValue(next) ? kept : next)
         .map(removed -> change(other -> other.contains(removed) && set.elements().containsAll(other.elements()),
@@ -214,8 +211,8 @@ final class Variations {
   }
 
   /**
-   * Enlarges a constant set by one element. The element comes from a superset that an ASSUME declares, if possible.
-   * Otherwise a new element is added to the set and to all constant sets that include it.
+   * Adds one element to a constant set. If an ASSUME declares a superset, an element of that superset is preferred.
+   * Otherwise a new element is created, and is also added to all constant supersets.
    */
   private Optional<Map<Symbol, Value>> larger(Symbol constant, Value.Set set) {
     return spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null))
@@ -262,7 +259,7 @@ final class Variations {
     return changes;
   }
 
-  /** Calls the function with a TLC run that has the changed constants. Omits SYMMETRY, which they may invalidate. */
+  /** Calls the function with a TLC run that uses the changed constants. Omits SYMMETRY, which may no longer hold. */
   private <T> T with(Map<Symbol, Value> changes, boolean isConstrained, Function<TlcRun, T> work) {
     List<String> module = new ArrayList<>(List.of("RollcallIntegers == INSTANCE Integers"));
     List<String> entries = new ArrayList<>();
@@ -274,8 +271,8 @@ final class Variations {
     });
     for (Symbol property : Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList()) {
       if (proved.contains(property.name())) {
-        // Turn a constant-level property into a state predicate. If it is false, TLC would otherwise refuse to load the
-        // spec before checking whether the constants satisfy the ASSUME statements.
+        // Turn a constant-level property into a state predicate. TLC refuses to load a spec with a false constant-level
+        // property, and would then never check the ASSUME statements.
         boolean isConstant = !ExpressionFinder.forVariables().in(property.body(), null);
         if (isConstant) {
           module.add(IN_STATE + property + " == " + property + " /\\ ENABLED TRUE");

@@ -30,9 +30,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Collects the atomic formulas from which lemmas are built. They are generated from the types of the spec's variables,
- * and extracted from its guards, assignments and properties. Each bound variable in a formula is replaced by an
- * anonymous parameter of the same type. Not thread-safe.
+ * Collects the atomic formulas for building lemmas. Some are generated from the types of the spec's variables. Others
+ * come from the spec's guards, assignments and properties. Each bound variable becomes an anonymous parameter of the
+ * same type. Not thread-safe.
  */
 final class AtomCollector {
   private static final Place NOWHERE = new Place("", 0);

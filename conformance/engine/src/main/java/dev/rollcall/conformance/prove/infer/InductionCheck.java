@@ -93,8 +93,8 @@ final class InductionCheck implements AutoCloseable {
     return logic.elements(set.element())
         .map(all -> all.stream().map(value -> new Element(value, set.contains().apply(value))).toList())
         .orElseGet(() -> {
-          // An ASSUME may require the set to have its configured size, so allow at least that many elements, except in
-          // the checks for the smallest sizes.
+          // Allow at least the configured number of elements, because an ASSUME may require that many. The checks for
+          // the smallest set sizes keep their lower limit.
           List<Element> few = Stream.generate(() -> set.some().apply("element"))
               .limit(size < LemmaSearch.FIRST_SIZE ? size : Math.max(size, range.size())).toList();
           bounds.add(set.each().apply(value -> logic
@@ -169,7 +169,7 @@ final class InductionCheck implements AutoCloseable {
     return IntStream.range(0, ranges.size()).mapToObj(i -> elements.get(ranges.get(i)).get(assignment.get(i))).toList();
   }
 
-  /** The Z3 formula of each atom in one state, laid out like the truth tables of a sampled state. */
+  /** The symbolic truth tables of one state. Each entry is a Z3 formula, in the same layout as for a sampled state. */
   private final class State {
     private final List<List<BoolExpr>> tables;
     private final Map<Lemma, BoolExpr> lemmas = new HashMap<>();

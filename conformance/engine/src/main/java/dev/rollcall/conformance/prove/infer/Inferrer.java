@@ -33,13 +33,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Infers the invariants that a proof lacks. Nothing here has to be trusted: lemmas are reported only after their text
- * has been parsed, proved by {@link Prover} and cross-checked like any other invariant.
+ * Infers the invariants that a proof lacks. A bug here cannot make a proof unsound: before a lemma is reported, its
+ * text is parsed, proved by {@link Prover} and cross-checked like any other invariant.
  */
 public final class Inferrer {
   /**
-   * The maximum size of constant sets in the lemma search. The search is repeated with larger sets as long as the
-   * lemmas that it finds hold only for small ones.
+   * The maximum size of constant sets in the lemma search. If the lemmas hold only for small sets, the search repeats
+   * with larger sets, up to this size.
    */
   private static final int LAST_SIZE = 5;
   private static final String ADVICE = """

@@ -46,8 +46,8 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     }
 
     /**
-     * Returns the complexity of this lemma template. A literal counts twice as much as a quantified variable, because
-     * it adds more candidate lemmas.
+     * Returns the complexity of this lemma template. Literals weigh twice as much as quantified variables, because an
+     * extra literal yields more candidate lemmas.
      */
     int size() {
       return 2 * literals + prefix.ranges.size();
@@ -59,8 +59,8 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
   }
 
   /**
-   * Returns whether TLC can evaluate the lemma, which requires that at most one literal can be undefined. That literal
-   * is placed last, so that the others guard it.
+   * Returns whether TLC can evaluate the lemma. At most one literal may be undefined in some states. That literal is
+   * placed last, so that the others guard it.
    */
   boolean isEvaluable() {
     return literals.stream().filter(this::isPartial).count() <= 1;

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The candidate lemmas that hold in a growing set of states. There are too many to list, so they are found on demand,
- * as hitting sets: a clause holds if it has a literal in every row (see {@link Prefix}). Not thread-safe.
+ * The candidate lemmas that hold in all states seen so far. There are too many to list, so they are computed on demand
+ * as hitting sets: a clause holds if every truth-table row contains one of its literals (see {@link Prefix}). Not
+ * thread-safe.
  */
 final class LemmaCandidates {
   private final List<Shape> shapes;
@@ -42,8 +43,8 @@ final class LemmaCandidates {
   }
 
   /**
-   * The truth table of the literals under one quantifier prefix. A row is the set of literals that are true in one
-   * state for one assignment to the quantified variables. Duplicate rows are omitted.
+   * The truth table for one quantifier prefix. Each combination of a state and values of the quantified variables
+   * yields a row: the set of true literals. Duplicate rows are omitted.
    */
   private final class RowIndex {
     private final Prefix prefix;
@@ -83,10 +84,7 @@ final class LemmaCandidates {
       return found.stream().filter(Lemma::isEvaluable).min(Comparator.naturalOrder());
     }
 
-    /**
-     * Finds every way to add at most {@code max} literals to a clause so that it becomes true in all truth-table rows
-     * that it does not satisfy yet.
-     */
+    /** Finds every way to make a clause true in all truth-table rows by adding at most {@code max} literals. */
     private void complete(BitSet clause, int max, BitSet choices, BitSet open, Consumer<BitSet> found) {
       budget.check();
       BitSet next = (BitSet) choices.clone();

@@ -27,9 +27,7 @@ final class LemmaSearch implements AutoCloseable {
   private final List<Shape> shapes;
   private final List<StateSample> reachable;
   private final SearchBudget budget;
-  /**
-   * One induction check for each size of the constant sets, smallest first, as small counterexamples are found faster.
-   */
+  /** One induction check per size of the constant sets. Small sizes come first: they yield counterexamples faster. */
   private final List<InductionCheck> inductions = new ArrayList<>();
   /** The counterexamples found so far. Most also refute later attempts, which saves calls to Z3. */
   private final List<Counterexample> counterexamples = new ArrayList<>();
@@ -42,7 +40,7 @@ final class LemmaSearch implements AutoCloseable {
     this.budget = budget;
   }
 
-  /** Returns the simplest lemmas that complete the proof for constant sets up to the given size; empty if none do. */
+  /** Returns the simplest lemmas that complete the proof, if any. Considers constant sets up to the given size. */
   Optional<SortedSet<Lemma>> run(int elements) {
     while (inductions.size() < elements) {
       budget.report("translating for sets of size " + (inductions.size() + 1));
@@ -60,7 +58,10 @@ final class LemmaSearch implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Repeatedly drops the most complex lemma or replaces it by simpler ones, until all are needed or time runs out. */
+  /**
+   * Tries to drop each lemma or replace it with simpler ones, starting with the most complex. Stops when all remaining
+   * lemmas are needed or time runs out.
+   */
   private SortedSet<Lemma> simplest(SortedSet<Lemma> first) {
     SortedSet<Lemma> lemmas = first;
     SortedSet<Lemma> needed = new TreeSet<>();
@@ -82,9 +83,7 @@ final class LemmaSearch implements AutoCloseable {
     }
   }
 
-  /**
-   * Extends the given lemmas with candidates that pass the filters until the induction succeeds; empty if it cannot.
-   */
+  /** Adds allowed candidates to the given lemmas until the induction succeeds. Returns empty if it never succeeds. */
   private Optional<SortedSet<Lemma>> sufficient(Set<Lemma> given, List<Shape> allowed, Predicate<Lemma> isAllowed) {
     LemmaCandidates candidates = new LemmaCandidates(allowed, reachable, budget);
     SortedSet<Lemma> lemmas = new TreeSet<>(given);
@@ -94,8 +93,8 @@ final class LemmaSearch implements AutoCloseable {
       if (excluding.isPresent()) {
         lemmas.add(excluding.get());
       } else {
-        // No candidate lemma excludes the state before this step. A lemma that is false after the step therefore cannot
-        // be part of an inductive set, and is discarded.
+        // No candidate lemma excludes the state before this step, so inductive lemmas must also hold after the step.
+        // Discard the lemmas that are false there.
         candidates.requireTrueIn(step.after());
         lemmas.removeIf(lemma -> !lemma.holdsIn(step.after()));
         if (step.breaksGoal() || !lemmas.containsAll(given)) {

@@ -36,8 +36,8 @@ final class LemmaVocabulary {
   private static final int MAX_ELEMENTS = 8;
 
   /**
-   * Matches the tokens that count towards the complexity of an atomic formula. A string literal counts twice, so that a
-   * formula that names a set is preferred to one that spells out strings.
+   * Matches the tokens that count towards an atomic formula's complexity. A string literal counts twice, so a named set
+   * is preferred to a list of strings.
    */
   private static final Pattern WEIGHTED_TOKEN = Pattern.compile("(?<![\\w\\\\])\\w+|\"(?=\\w)");
 

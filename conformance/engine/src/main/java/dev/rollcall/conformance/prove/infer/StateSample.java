@@ -78,7 +78,7 @@ record StateSample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
     return states;
   }
 
-  /** Returns the unvisited successors of a random action that has any. */
+  /** Picks a random action that leads to unvisited states, and returns those states. */
   private static List<StateHandle> successors(Evaluator tlc, StateHandle state, Random random, Set<Long> seen) {
     try {
       List<ActionLabel> actions = new ArrayList<>(tlc.actions(state));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prints simple expressions as TLA+ that keeps its meaning when appended to the root module. Immutable. */
+/** Prints simple expressions as TLA+. The text keeps its meaning when appended to the root module. Immutable. */
 final class TlaPrinter {
   /** Maps each relational operator to its TLA+ symbol and, if there is one, the symbol of its negation. */
   private static final Map<String, List<String>> RELATIONS = Map.of("=", List.of("=", "#"),

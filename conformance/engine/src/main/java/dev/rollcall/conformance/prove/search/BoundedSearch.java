@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Searches for a step that violates a property, with constant sets small enough for a readable counterexample. */
+/** Searches for a step that violates a property. Uses small constant sets to keep the counterexample readable. */
 public final class BoundedSearch {
   static final int MAX_SIZE = 3;
   /** Counterexamples with integers up to this value are preferred. */
@@ -85,8 +85,8 @@ public final class BoundedSearch {
   }
 
   /**
-   * Finds a Z3 model of the formulas. Z3 tends to pick infinite sets, so this prefers a model with only small integers,
-   * and next one that also has integers close to the formulas' integer literals.
+   * Finds a Z3 model of the formulas. Z3 tends to pick infinite sets, so the search prefers models with only small
+   * integers. As a second choice, it also allows integers close to the formulas' literals.
    */
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
@@ -124,10 +124,7 @@ public final class BoundedSearch {
     return solver;
   }
 
-  /**
-   * Returns the constraint that each integer result of a function, or integer in a set, is either small or one of the
-   * given integers.
-   */
+  /** Returns a constraint that limits a function's results or a set's elements to small integers and the given ones. */
   private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
     Context z3 = logic.z3;
     Expr<?>[] args =

@@ -51,8 +51,7 @@ public final class CounterexampleCheck {
   }
 
   /**
-   * @param abstractions given a property's name, returns the expressions in that property and in the step that the Z3
-   *     translation over-approximates
+   * @param abstractions maps a property's name to the over-approximated expressions in that property and in the step
    */
   Gap of(Failure failure, GivenStep step, Function<String, Map<Place, String>> abstractions) {
     Optional<String> unread = step.states().stream().flatMap(state -> Stream.of(state.vars(), state.params()))

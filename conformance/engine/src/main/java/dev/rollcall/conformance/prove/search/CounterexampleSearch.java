@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Finds a counterexample for each failed part of a proof. It tries larger sets and the other branches of the action
- * until TLC confirms one, and otherwise keeps the smallest. Not thread-safe.
+ * Finds a counterexample for each failed proof goal. Tries larger sets and other branches of the action until TLC
+ * confirms a counterexample. If that never happens, keeps the smallest counterexample. Not thread-safe.
  */
 public final class CounterexampleSearch {
   private final Spec spec;
@@ -48,7 +48,7 @@ public final class CounterexampleSearch {
     BoundedSearch small;
     try (Encoding general = new Encoding(spec, sorts, Map.of())) {
       failures.forEach(failure -> gaps.computeIfAbsent(failure, key -> undecided(general, failure)));
-      // Translating the obligations collects the strings and model values that a counterexample may contain.
+      // Translate the obligations only to collect their strings and model values, which a counterexample may contain.
       failures.stream().flatMap(failure -> steps(general, failure).stream()).distinct().forEach(general::obligations);
       small = new BoundedSearch(spec, sorts, general.logic.literals());
     }
@@ -115,7 +115,7 @@ public final class CounterexampleSearch {
         all.putAll(encoding.translator
             .abstractionsIn(List.of(encoding.logic.equal(value, encoding.before.get(variable)))));
       } catch (Untranslatable | Untranslatable.SortsOverlap e) {
-        // Safe to ignore: the new value does not have the variable's type, which is a violation in itself.
+        // Safe to ignore: the step assigns a value of the wrong type, and that is already a violation.
       }
     });
     return all;

@@ -79,7 +79,7 @@ final class ModelReader {
     return status == Status.SATISFIABLE;
   }
 
-  /** Returns the value, in which each part that cannot be read exactly is {@link Value.Unserializable}. */
+  /** Returns the term's value. Components that cannot be read exactly become {@link Value.Unserializable}. */
   Value of(Term term) {
     try {
       return read(term);
@@ -154,10 +154,10 @@ final class ModelReader {
     throw new Untranslatable("cannot be evaluated");
   }
 
-  /** Returns a set's elements by testing candidate values for membership; empty if it has other elements too. */
+  /** Finds a set's elements by testing candidate values. Returns empty if some element is not among the candidates. */
   private Optional<List<Term>> elements(SetTerm set) {
-    // Collect the elements that the set expression lists explicitly, which works for any element type. The callback
-    // receives them outside any quantifier (depth 0), and all other elements as quantified variables.
+    // First collect the explicitly listed elements, which works for any element type. The callback receives these at
+    // quantifier depth 0. It receives all other elements as quantified variables.
     List<Term> written = new ArrayList<>();
     BoolExpr hasNoOthers =
         set.each().apply(element -> logic.depth() == 0 && written.add(element) ? logic.yes : logic.no);
@@ -174,8 +174,8 @@ final class ModelReader {
   }
 
   /**
-   * Returns the integers to test for membership in the set: the integer literals in its definition, their neighbours,
-   * and all integers in short gaps between those.
+   * Returns candidate integers for the set's elements: the literals in its definition and their neighbours. Short gaps
+   * between candidates are filled in.
    */
   private Set<BigInteger> numbers(SetTerm set) {
     SortedSet<BigInteger> numbers = set.element() == Type.Basic.ANY ? new TreeSet<>()
@@ -202,7 +202,7 @@ final class ModelReader {
         .flatMap(number -> range(-1, 1).stream().map(number::add)).toList());
   }
 
-  /** Enumerates the values of a type that contain only the given integers. Returns empty if there are too many. */
+  /** Enumerates a type's values, using only the given integers. Returns empty if there are too many values. */
   private Optional<List<Term>> all(Type type, Set<BigInteger> numbers) {
     if (type == Type.Basic.INTEGER) {
       return Optional.of(numbers.stream().<Term>map(number -> new IntTerm(logic.z3.mkInt(number.toString()))).toList());

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that a proof is not vacuous. Some constants must satisfy the assumptions and have an initial state, with every
- * set non-empty that is non-empty in the configuration. Not thread-safe.
+ * Checks that a proof is not vacuous: there must be constant values that satisfy the assumptions and allow an initial
+ * state. Sets that are non-empty in the configuration must stay non-empty. Not thread-safe.
  */
 public final class VacuityCheck {
   /** Z3's resource limit (rlimit) for one check: about one CPU second, independent of machine load. */

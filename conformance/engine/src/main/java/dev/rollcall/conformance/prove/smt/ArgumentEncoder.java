@@ -25,9 +25,7 @@ public final class ArgumentEncoder {
   private static final String NOTHING = "#nothing";
 
   private final Logic logic;
-  /**
-   * The optional parts of quantified variables, such as record fields, keyed by the condition that they are present.
-   */
+  /** The optional components of quantified variables, such as record fields, keyed by their presence condition. */
   private final Map<BoolExpr, Field> quantified = new HashMap<>();
 
   ArgumentEncoder(Logic logic) {
@@ -42,8 +40,8 @@ public final class ArgumentEncoder {
   }
 
   /**
-   * Returns the formula that a value has the structure of the given type. This needs a separate check, because
-   * {@link #with} ignores components that the type does not have.
+   * Returns a formula that is true if the value has the structure of the given type. This check is needed because
+   * {@link #with} ignores any extra components of the value.
    */
   BoolExpr fits(Term term, Type type) {
     if (term instanceof Union union) {
@@ -75,8 +73,8 @@ public final class ArgumentEncoder {
   }
 
   /**
-   * Returns the constraint that an optional part of a quantified variable, such as a record field, equals a default
-   * value whenever it is absent. The part can then be passed to a Z3 function directly, without an if-then-else.
+   * Returns a constraint for an optional component of a quantified variable, such as a record field: if absent, the
+   * component equals a default value. It can then be passed to a Z3 function without an if-then-else.
    */
   BoolExpr normal(Field part) {
     quantified.put(part.present(), part);
@@ -122,7 +120,7 @@ public final class ArgumentEncoder {
     }
   }
 
-  /** Appends an optional part of a value, such as a record field, to the Z3 arguments; a default if it is absent. */
+  /** Appends an optional component, such as a record field, to the Z3 arguments. Uses a default if it is absent. */
   private void addOptional(Field part, Type type, List<Expr<?>> args) {
     add(part == null ? defaultValue(type) : part.equals(quantified.get(part.present())) ? part.value()
         : logic.ite(part.present(), part.value(), defaultValue(type)), type, args);

@@ -79,13 +79,13 @@ public abstract class Connectives {
     return number(ite(z3.mkGe(number, z3.mkInt(0)), number, z3.mkInt(0)));
   }
 
-  /** Returns a universal quantifier that Z3 instantiates for terms that match all patterns of the trigger. */
+  /** Returns a universal quantifier with a trigger. Z3 instantiates it when all patterns of the trigger match. */
   BoolExpr forAll(List<Expr<?>> variables, List<Expr<?>> trigger, int weight, BoolExpr formula) {
     return variables.isEmpty() ? formula : z3.mkForall(variables.toArray(Expr[]::new), formula, weight,
         new Pattern[] {z3.mkPattern(trigger.toArray(Expr[]::new))}, null, null, null);
   }
 
-  /** Returns the constants and the applications of functions that occur in the formulas, in order. */
+  /** Returns the constants and function applications in the formulas, in order. */
   public static Set<Expr<?>> applications(List<? extends Expr<?>> formulas) {
     Set<Expr<?>> seen = new LinkedHashSet<>();
     formulas.forEach(formula -> addApplications(formula, seen));

@@ -57,7 +57,7 @@ public final class Logic extends Connectives {
   private final List<BoolExpr> facts = new ArrayList<>();
   /** The variables of the quantifiers that enclose the current formula, outermost first. */
   private final List<Expr<?>> bound = new ArrayList<>();
-  /** Collects the Z3 variables that represent a quantified TLA+ variable while it is being created; otherwise null. */
+  /** Collects the Z3 variables for the quantified TLA+ variable under construction. Null at all other times. */
   private PendingVariable pending;
   private int mixedUses;
 
@@ -92,9 +92,9 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Records the use of a construct that allows a property, if unproved, to be left for TLC to check: {@code :>},
-   * {@code @@}, IsFiniteSet, a function, record or tuple constant without an ASSUME, or a mix of types such as an
-   * integer and None.
+   * Records a construct that lets an unproved property fall back to TLC. These constructs are: the operators
+   * {@code :>}, {@code @@} and IsFiniteSet; function, record or tuple constants without an ASSUME; and union types such
+   * as "integer or None".
    */
   public void noteMixedUse() {
     mixedUses++;
@@ -148,7 +148,9 @@ public final class Logic extends Connectives {
     }
   }
 
-  /** Calls the supplier so that the Z3 symbols it creates are not bound by the quantifier that is being built. */
+  /**
+   * Runs the supplier outside the quantifier under construction, so that the quantifier does not bind new Z3 symbols.
+   */
   <T> T outsideQuantifier(Supplier<T> work) {
     return pending(null, work);
   }
@@ -203,9 +205,9 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Returns a dummy argument, to which a function is applied to find its result type. Each call returns a new term. If
-   * nested bound variables p and q shared one, the condition {@code p = q} would simplify to TRUE, and the type of its
-   * ELSE branch would be missed.
+   * Returns a dummy argument for finding a function's result type. Each call returns a new term. If nested bound
+   * variables p and q shared a term, an IF on {@code p = q} would simplify to its THEN branch and lose the type of its
+   * ELSE branch.
    */
   public Term sample(Type type) {
     return any("sample", type);
@@ -217,8 +219,8 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Narrows a value of mixed type, such as an integer or None, for an operator that accepts no strings or model values.
-   * If the value is a string or model value, the result is unspecified.
+   * Narrows a union type by dropping strings and model values, for operators that do not accept them. For example,
+   * "integer or None" becomes an integer, which is unspecified if the value is None.
    */
   public Term withoutName(Term term) {
     return term instanceof Union union ? ite(union.hasName(), unspecified(typeOf(union.other())), union.other())
@@ -317,8 +319,8 @@ public final class Logic extends Connectives {
   }
 
   /**
-   * Creates a symbolic set. A string or model value never equals a value of another type, so a membership test that
-   * mixes the two is false without a call to {@code contains}.
+   * Creates a symbolic set. A string or model value never equals a value of another type. A membership test with such a
+   * type mismatch is therefore false, and does not call {@code contains}.
    */
   SetTerm set(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each) {
@@ -357,7 +359,7 @@ public final class Logic extends Connectives {
     return ite(choice.condition(), atom(choice.yes(), sort), atom(choice.no(), sort));
   }
 
-  /** Returns the formula that the literal strings and model values of each sort are distinct. */
+  /** Returns a formula stating that the literal strings and model values of each sort are distinct. */
   public BoolExpr distinctLiterals() {
     return and(literals.entrySet().stream().filter(entry -> entry.getValue().size() > 1).map(entry -> z3.mkDistinct(
         entry.getValue().stream().map(literal -> atom(new NameLiteral(literal),
@@ -404,7 +406,7 @@ public final class Logic extends Connectives {
     return Basic.LITERAL;
   }
 
-  /** Returns the formula that the term has the given type. */
+  /** Returns a formula that is true if the term has the given type. */
   public BoolExpr hasType(Term term, Type type) {
     if (term instanceof FunctionTerm function && type instanceof Type.Function of) {
       return and(of.domain() == null ? yes : equal(function.domain(), of.domain()),

@@ -28,8 +28,8 @@ public final class SequenceOps {
 
   public Sequence of(Term term) {
     if (term instanceof Union union) {
-      // For a value that is a tuple or None, convert the tuple to a sequence first. Otherwise the unspecified result
-      // for None would be assumed to have the tuple's length.
+      // If the value may be a tuple or None, convert the tuple to a sequence first. Otherwise None would become a
+      // sequence of the tuple's length, although the result must be unspecified.
       return (Sequence) logic.withoutName(new Union(union.hasName(), union.name(), of(union.other())));
     } else if (term instanceof Sequence sequence) {
       return sequence;

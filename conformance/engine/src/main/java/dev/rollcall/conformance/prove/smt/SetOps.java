@@ -40,8 +40,8 @@ public final class SetOps {
     if (term instanceof SetTerm set) {
       return set;
     } else if (term instanceof Union union && union.other() instanceof SetTerm set) {
-      // If the value is a model value such as None instead of a set, each test on it gets an unspecified result. Using
-      // an unspecified set instead would make too much provable, for example that None is a subset of Int.
+      // The value may be a model value such as None instead of a set. Each set operation then has an unspecified
+      // result. Treating None as an unspecified set would be unsound: Z3 could prove that None is a subset of Int.
       UnaryOperator<BoolExpr> unlessName =
           formula -> logic.choose(union.hasName(), ((BoolTerm) logic.any("unspecified", Basic.BOOLEAN)).value(),
               formula);
@@ -117,7 +117,10 @@ public final class SetOps {
         });
   }
 
-  /** Over-approximates CHOOSE: returns an element that satisfies the condition, if any, but not always the same one. */
+  /**
+   * Over-approximates CHOOSE: returns any element that satisfies the condition, if one exists. Two evaluations may
+   * return different elements.
+   */
   public Term chosen(String name, SetTerm set, Function<Term, BoolExpr> condition) {
     Element element = set.some().apply(name);
     logic.addFact(logic.or(set.each().apply(other -> logic.not(condition.apply(other))),
@@ -143,8 +146,8 @@ public final class SetOps {
         formula -> sets.each().apply(set -> asSet(set).each().apply(formula)), name -> {
           Element set = sets.some().apply(name);
           SetTerm inner = asSet(set.value());
-          // The element type was inferred from a dummy inner set. The inner set picked here may be the empty set, which
-          // has no element type.
+          // The inner set picked here may be the empty set, which has no element type. In that case, use the element
+          // type that was inferred from a dummy inner set.
           Element element = inner.element() == Basic.ANY ? new Element(logic.any(name, members.element()), logic.no)
               : inner.some().apply(name);
           return new Element(element.value(), logic.and(set.condition(), element.condition()));

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 public final class SetSort {
   /**
-   * A quantifier weight that keeps Z3 from eagerly instantiating an axiom with terms that the axiom itself created. Z3
-   * instantiates eagerly only if the weight plus the terms' generation (instantiation depth) is at most 10.
+   * A quantifier weight that prevents matching loops, in which an axiom is eagerly instantiated with its own results.
+   * Z3 instantiates eagerly only if the weight plus the terms' instantiation depth is at most 10.
    */
   private static final int ONCE = 9;
 
@@ -30,9 +30,11 @@ public final class SetSort {
   public enum Laws {
     /** The cardinality axioms that distinguish sets with zero, one and several elements. */
     SIZES,
-    /** Axioms that cardinality is monotone and additive for disjoint sets. They imply that two majorities intersect. */
+    /**
+     * Axioms: cardinality is monotone, and the sizes of disjoint sets add up. They imply that two majorities intersect.
+     */
     SUMS,
-    /** Axioms that cardinality is monotone, and that adding or removing an element changes it by one. */
+    /** Axioms: cardinality is monotone, and adding or removing an element changes it by one. */
     STEPS,
     ALL
   }
@@ -76,8 +78,8 @@ public final class SetSort {
   }
 
   /**
-   * Returns a set's cardinality. If {@code isCompared} is true, the axioms relate it to the cardinalities of other such
-   * sets, at a cost that is cubic in the number of those sets.
+   * Returns a set's cardinality. The axioms compare the sizes of all sets for which {@code isCompared} is true. The
+   * cost is cubic in the number of those sets.
    */
   Expr<IntSort> size(Expr<?> set, boolean isCompared) {
     isCounted = true;
@@ -103,8 +105,8 @@ public final class SetSort {
   }
 
   /**
-   * Returns the finite-set axioms of the given group that this sort needs: extensionality if its sets are used as
-   * function arguments, and cardinality axioms if their sizes are used.
+   * Returns this sort's finite-set axioms from the given group. Includes extensionality only if a set is used as a
+   * function argument, and cardinality axioms only if a set's size is used.
    */
   List<BoolExpr> laws(Laws wanted) {
     Expr<?> a = variable("a");
@@ -201,8 +203,8 @@ public final class SetSort {
   }
 
   /**
-   * Returns the predicate "set a is not a subset of set b". Z3 tries FALSE first, so it introduces a witness element
-   * only if needed.
+   * Returns the predicate "a is not a subset of b". It is negated because Z3 tries FALSE first, and so introduces a
+   * witness element only if needed.
    */
   private BoolExpr exceeds(Expr<?> a, Expr<?> b) {
     return (BoolExpr) symbol("exceeds", z3.mkBoolSort(), List.of(a, b));
@@ -212,7 +214,9 @@ public final class SetSort {
     return (BoolExpr) symbol("meets", z3.mkBoolSort(), List.of(a, b));
   }
 
-  /** If a has at most one element outside b, then |a| is at most |b| + |a \ b|, and less if b \ a is not empty. */
+  /**
+   * Axiom: if |a \ b| is at most 1, then |a| is at most |b| + |a \ b|. The inequality is strict if b \ a is not empty.
+   */
   private BoolExpr step(Expr<?> a, Expr<?> b) {
     Term second = witness("another", List.of(a, b));
     Expr<IntSort> max = z3.mkAdd(size(b), logic.count(Stream.of(exceeds(a, b))));

@@ -18,8 +18,8 @@ final class SmallCount {
   private SmallCount() {}
 
   /**
-   * @param otherwise supplies the set's size if it cannot be counted by enumeration, because there are too many
-   *     possible elements or an element contains an integer outside the enumerated range
+   * @param otherwise supplies the set's size if enumeration fails. That happens if there are too many possible
+   *     elements, or if an element contains an integer outside the enumerated range
    */
   static Expr<IntSort> of(Logic logic, SetTerm set, Supplier<Expr<IntSort>> otherwise) {
     if (!logic.isBounded()) {

@@ -20,8 +20,9 @@ public final class Solvers {
   private Solvers() {}
 
   /**
-   * Returns a context that frees nothing until it is closed. Z3 reuses the identifiers of freed expressions and its
-   * search depends on them, so its work would vary with Java's garbage collector. Reset a solver after use.
+   * Returns a context that frees nothing until it is closed, which makes Z3 deterministic. Z3's search depends on
+   * expression IDs, and Z3 reuses freed IDs, so Java's garbage collector would otherwise affect the search. Reset each
+   * solver after use.
    */
   public static Context context() {
     Context z3 = new Context();
@@ -43,7 +44,7 @@ public final class Solvers {
     return field;
   }
 
-  /** Keeps one reference to each native object and releases the others, so repeated reads use no extra memory. */
+  /** Keeps one reference to each native Z3 object and releases duplicates, so repeated reads use no extra memory. */
   private static final class Retaining extends ReferenceQueue<Object> {
     private final Field address;
     private final Set<Long> retained = new HashSet<>();
@@ -96,7 +97,9 @@ public final class Solvers {
     solver.add(new BoolExpr[] {formula});
   }
 
-  /** Returns SATISFIABLE if the formula is true in the model. The solver decides quantifiers over integers. */
+  /**
+   * Returns SATISFIABLE if the formula is true in the Z3 model. Uses the solver if quantifiers over integers remain.
+   */
   public static Status evaluate(Model model, BoolExpr formula, Supplier<Solver> solver) {
     BoolExpr value = (BoolExpr) model.eval(formula, true);
     return value.isTrue() ? Status.SATISFIABLE

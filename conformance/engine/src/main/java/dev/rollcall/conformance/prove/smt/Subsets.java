@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 /**
  * Represents finite sets as Z3 values, so that they can be counted, quantified over and nested. Not thread-safe.
  *
- * <p>In general a set is a term of a {@link SetSort}, and {@link #facts} define its elements. If the element type has
- * few values, a set is one Boolean for each value, and no facts are needed.
+ * <p>A set is normally a term of a {@link SetSort}, and the axioms from {@link #facts} define its elements. If the
+ * element type has few values, the set is encoded as one Boolean per value and needs no axioms.
  */
 public final class Subsets {
-  /** The maximum number of values of an element type whose subsets are enumerated. */
+  /** The subsets of an element type are enumerated only if the type has at most this many values. */
   private static final int MAX_LISTED = 8;
   /** Matches the names of bound variables and of the terms that {@link Logic#any} creates. */
   private static final Pattern ARBITRARY = Pattern.compile("#\\d");
@@ -42,16 +42,16 @@ public final class Subsets {
   private final Map<Type, SetSort> sorts = new LinkedHashMap<>();
   private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
   /**
-   * The integer intervals with constant bounds. Their cardinalities are always given to Z3, because a spec tests for a
-   * majority of {@code 1 .. N} by comparing with N, without mentioning the interval's cardinality.
+   * The integer intervals with constant bounds. Z3 always gets their sizes, even if the spec never applies Cardinality
+   * to them: a spec tests for a majority of {@code 1 .. N} by comparing with N directly.
    */
   private final Map<Extent, SetTerm> intervals = new LinkedHashMap<>();
   private final Map<BoolExpr, Set<FuncDecl<?>>> symbolsIn = new HashMap<>();
   private int symbols;
   private int uses;
   /**
-   * The nesting depth of the set definitions being translated. The axioms that compare the sizes of sets are not
-   * applied to a Cardinality inside such a definition.
+   * The current nesting depth of set definitions. Inside a definition, Cardinality does not use the axioms that compare
+   * set sizes.
    */
   private int defining;
 
@@ -72,7 +72,7 @@ public final class Subsets {
   }
 
   private SetSort sort(Type element) {
-    // Normalize the element type through a dummy term, which maps the type of literals to the type of their Z3 sort.
+    // Normalize the element type by creating a dummy term. This gives literals the type of their Z3 sort.
     return sorts.computeIfAbsent(logic.typeOf(logic.sample(element)).general(),
         type -> new SetSort(logic, type, "set" + sorts.size()));
   }
@@ -118,7 +118,7 @@ public final class Subsets {
     });
   }
 
-  /** Returns a list of terms that includes every element of the set; empty if the set cannot be listed explicitly. */
+  /** Returns a superset of the set's elements as a list of terms; empty if the elements cannot be listed. */
   private Optional<List<Term>> listed(SetTerm set) {
     int outside = logic.depth();
     List<Term> candidates = new ArrayList<>();
@@ -143,8 +143,8 @@ public final class Subsets {
   }
 
   /**
-   * Returns a set as a Z3 value. Set expressions that differ only in their free variables become applications of the
-   * same Z3 function, so Z3 knows that they are equal when those variables are.
+   * Returns a set as a Z3 value. Set expressions share one Z3 function if they differ only in their free variables. Z3
+   * can then deduce that equal variables give equal sets.
    */
   private Expr<?> term(SetTerm set, SetSort sort, String name) {
     requireFinite(set);

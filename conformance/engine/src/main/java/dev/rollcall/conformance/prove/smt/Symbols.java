@@ -20,13 +20,15 @@ public final class Symbols {
   private final Map<String, Name> functions = new HashMap<>();
   private final Map<String, Name> sorts = new HashMap<>();
 
-  /** The component of a composite value that a Z3 symbol represents. */
+  /** Identifies which component of a composite value a Z3 symbol represents. */
   enum Role {
     /** Whether an optional record field is present. */
     IS_PRESENT("?"),
-    /** The tag of a value of mixed type, such as an integer or None: true if it is a string or model value. */
+    /** The tag of a union type such as "integer or None". True if the value is a string or model value. */
     HAS_NAME("!hasName"),
-    /** The two alternatives of a value of mixed type: a string or model value, and a value of any other type. */
+    /**
+     * The two alternatives of a union type. The first holds strings and model values, and the second all other values.
+     */
     NAME("!name"), OTHER("!other"), LENGTH("!length"), DOMAIN("!domain"),
     /** The result of applying a function, indexing a sequence, or testing membership in a set. */
     AT("[]");
@@ -39,10 +41,10 @@ public final class Symbols {
   }
 
   /**
-   * The name of a Z3 symbol, and the thing that it denotes.
+   * The name and meaning of a Z3 symbol.
    *
    * @param parent the enclosing composite value, or null for a top-level symbol
-   * @param meaning the component of the enclosing value, or the declaration that the symbol represents
+   * @param meaning what the symbol represents: a declaration, or a component of the enclosing value
    */
   record Name(String text, Name parent, Object meaning) {
     /** Returns the name of an auxiliary symbol that the translation introduces. */

@@ -69,7 +69,7 @@ public sealed interface Term {
     }
   }
 
-  /** The size information that follows from a set's syntax: finite, an interval, or unknown. */
+  /** What a set's syntax reveals about its size: the set is finite, is an interval, or has an unknown size. */
   sealed interface Extent {
     enum Size implements Extent {
       FINITE, ANY

@@ -51,7 +51,7 @@ public sealed interface Type {
     }
   }
 
-  /** A record. Fields that only some records of this type have are optional. */
+  /** A record type. A field is optional if some records of this type lack it. */
   record RecordOf(SortedMap<String, Type> types, List<String> optional) implements Type {
     @Override
     public String toString() {
@@ -87,7 +87,7 @@ public sealed interface Type {
     }
   }
 
-  /** The type of a value that belongs to one of two constant sets. Comparing such values merges the sets' Z3 sorts. */
+  /** The union of the element types of two constant sets. Comparing values of this type merges the two Z3 sorts. */
   record Mixed(Atom first, Atom second) implements Type {
     @Override
     public String toString() {
@@ -95,7 +95,10 @@ public sealed interface Type {
     }
   }
 
-  /** A string or model value, or another type, as in {@code Nat \cup {None}}. TLC compares no other mixed types. */
+  /**
+   * A type extended with strings or model values, such as {@code Nat \cup {None}}. Other unions are not needed, because
+   * TLC cannot compare their values.
+   */
   record Union(Type name, Type other) implements Type {
     @Override
     public String toString() {
@@ -106,8 +109,8 @@ public sealed interface Type {
   /**
    * Returns the type of a TLC value.
    *
-   * @param sets the values of the constant sets. A record or tuple whose domain is one of these sets gets a function
-   *     type, since a record or tuple type would restrict the set to its configured elements
+   * @param sets the values of the constant sets. If the domain of a record or tuple is one of these sets, the value is
+   *     typed as a function. A record or tuple type would fix that set to its configured elements
    * @throws Untranslatable if the value has no supported type
    */
   static Type of(Value value, List<Value.Set> sets) {
@@ -189,7 +192,7 @@ public sealed interface Type {
     return change.apply(changed);
   }
 
-  /** Returns this type with the domains of its function types erased, since they may differ between values. */
+  /** Returns this type with all function domains erased, because values of one type may have different domains. */
   default Type general() {
     return keepingDomains(domain -> false);
   }

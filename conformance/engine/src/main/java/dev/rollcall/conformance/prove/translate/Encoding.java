@@ -43,19 +43,19 @@ public final class Encoding implements AutoCloseable {
   public final Theory theory;
   private final Spec spec;
   private final Set<ProofGoal> unproved;
-  /** Whether the invariants declare a type for every variable, and no type is mixed, such as "integer or None". */
+  /** True if the invariants declare every variable's type, and use no union type such as "integer or None". */
   private final boolean hasPlainTypes;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<ProofGoal> assumed = new ArrayList<>();
 
   /**
-   * The formula that must be proved for one goal and one step.
+   * The formula to prove for one goal and one step.
    *
    * @param stronger a formula that implies the goal and is easier for Z3, or null
-   * @param unknown the location and reason of each untranslatable part; if there are any, the goal is not proved
+   * @param unknown the location of each untranslatable subformula, with the reason; any entry leaves the goal unproved
    * @param counts whether the goal uses Cardinality or quantifies over sets
-   * @param isOptional whether the goal, if unproved, is left for TLC to check instead of failing the proof; existing
-   *     proofs rely on this fallback
+   * @param isOptional whether the goal falls back to TLC if Z3 cannot prove it; existing proofs would fail without this
+   *     fallback
    */
   public record Obligation(ProofGoal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown,
       boolean counts, boolean isOptional) {}
@@ -126,7 +126,9 @@ public final class Encoding implements AutoCloseable {
     return all;
   }
 
-  /** Requires the v of {@code [][Next]_v} to include all variables, since any other could change at any time. */
+  /**
+   * Requires the subscript of {@code [][Next]_v} to list all variables. An omitted variable could change at any time.
+   */
   private void requireNoOtherSteps() {
     parts(spec, Kind.STEP).forEach(goal -> {
       Expression unchanged = new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(), goal.formula().at());
@@ -213,7 +215,10 @@ public final class Encoding implements AutoCloseable {
         }).toList();
   }
 
-  /** Returns the obligation that a variable keeps its type. The encoding assumes it, so it cannot be left to TLC. */
+  /**
+   * Returns the obligation that a step preserves a variable's type. The encoding relies on that type, so the obligation
+   * cannot fall back to TLC.
+   */
   private Obligation hasType(Obligation membership, Symbol variable, Step step) {
     BoolExpr formula = logic.hasType(step.values().get(variable), logic.typeOf(before.get(variable)));
     return new Obligation(membership.goal,
@@ -236,7 +241,7 @@ public final class Encoding implements AutoCloseable {
     }
   }
 
-  /** Returns whether an obligation needs no solver: it is TRUE, or an assumed invariant that the step leaves alone. */
+  /** Returns whether an obligation needs no solver, because it is TRUE or identical to an induction hypothesis. */
   public boolean isTrivial(Step step, Obligation obligation) {
     return obligation.formula.equals(logic.yes) || !step.isInitial() && hypotheses.contains(obligation.formula);
   }

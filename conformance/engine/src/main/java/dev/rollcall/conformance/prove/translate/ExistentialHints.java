@@ -14,8 +14,9 @@ import dev.rollcall.conformance.tlc.Expression.Use;
 import java.util.List;
 
 /**
- * Strengthens an action property by instantiating its existential quantifiers with the values that the action's own
- * existential quantifiers bind, so that Z3 does not have to search for witnesses. Not thread-safe.
+ * Strengthens an action property, so that Z3 does not have to search for witnesses. An action chooses values with
+ * existential quantifiers, and this class uses those values to instantiate the property's existential quantifiers. Not
+ * thread-safe.
  */
 final class ExistentialHints {
   private final Translator translator;

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Describes the assumptions that a proof takes from the configuration, for its verdict. {@link Theory} adds an entry
- * for every constant that it defines. Not thread-safe.
+ * Describes the assumptions that a proof takes from the TLC configuration. They appear in the proof's result.
+ * {@link Theory} adds an entry whenever it defines a constant. Not thread-safe.
  */
 public final class Hypotheses {
-  /** For a constant whose type is stated in an ASSUME: the proof has no further assumption to report. */
+  /** Used if an ASSUME states the constant's type, so that there is no implicit assumption to report. */
   public static final Hypothesis NONE = new Hypothesis("", "", "");
-  /** For a constant whose value is fixed by an ASSUME: the proof neither generalizes over it nor assumes more. */
+  /** Used if an ASSUME fixes the constant's value. The proof covers only that value, and assumes nothing else. */
   static final Hypothesis FIXED = new Hypothesis(null, "", "");
 
   private final Map<Symbol, Hypothesis> all = new HashMap<>();
@@ -47,7 +47,8 @@ public final class Hypotheses {
 
     static Hypothesis of(Type type) {
       String finite = type.contains(Type.SetOf.class::isInstance) ? " with finite sets" : "";
-      // A tuple type limits the proof to sequences of the configured length, so print it next to the constant's name.
+      // Print a tuple type next to the constant's name, because it limits the proof to sequences of the configured
+      // length.
       return type.contains(Type.Tuple.class::isInstance) ? new Hypothesis(" \\in " + type + finite, "", "")
           : in(type + finite);
     }
@@ -64,8 +65,8 @@ public final class Hypotheses {
   }
 
   /**
-   * Returns the assumptions that the proof's summary lists, as in "where Max is in Nat". Includes constants that occur
-   * only in an ASSUME, since they may restrict other constants.
+   * Returns the assumptions for the proof's summary, as in "where Max is in Nat". A constant is included even if it
+   * occurs only in an ASSUME, since it may restrict other constants.
    */
   public List<String> clauses(Spec spec) {
     List<Symbol> used = spec.constantsInUse();

@@ -12,7 +12,7 @@ public record Scope(Symbol symbol, Meaning meaning, Scope outer) {
 
   record BoundTerm(Term value) implements Meaning {}
 
-  /** An expression that is substituted for a name, and evaluated in the state in which the name is used. */
+  /** An expression that is substituted for a name. Each use of the name evaluates it in the current state. */
   record Substitution(Expression expression, Scope scope) implements Meaning {}
 
   public static Scope with(Scope outer, Symbol symbol, Term value) {

@@ -16,10 +16,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Proves the obligations of one step from its premises. The finite-set axioms are added only as a last resort: most
- * formulas do not need them, and with them Z3 exhausts its resource limit on a false formula. For the same reason, the
- * solver gives up early on a formula that has a small counterexample. Create the step's obligations before creating
- * this solver. Not thread-safe.
+ * Proves the obligations of one step from its premises. The finite-set axioms are a last resort: most formulas do not
+ * need them, and they make Z3 exhaust its resource limit on a false formula. To avoid that cost, the solver also gives
+ * up early if it finds a small counterexample. Create the step's obligations before this solver. Not thread-safe.
  */
 public final class StepSolver implements AutoCloseable {
   /** Z3's resource limit (rlimit) for one formula: a few CPU seconds, independent of machine load. */
@@ -46,7 +45,7 @@ public final class StepSolver implements AutoCloseable {
     /** E-matching on existing terms, which finds proofs but no counterexamples. */
     TERMS,
     /**
-     * E-matching after merging nested quantifiers, since a quantifier over an interval may lack a trigger of its own.
+     * Merges nested quantifiers and then uses E-matching. A quantifier over an interval may otherwise lack a trigger.
      */
     NESTED_TERMS,
     /** Both model-based instantiation and E-matching. */

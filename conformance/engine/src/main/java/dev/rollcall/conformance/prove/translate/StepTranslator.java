@@ -50,7 +50,8 @@ public final class StepTranslator {
   }
 
   /**
-   * A condition whose violation is an error in TLC: the argument of an Assert, or that some arm of a CASE is true.
+   * A condition that must hold, or TLC reports an error. An Assert requires a true argument, and a CASE requires a
+   * matching arm.
    *
    * @param path the path conditions under which TLC evaluates the assertion
    * @param problem the message to report if the assertion is not proved
@@ -110,7 +111,7 @@ public final class StepTranslator {
     }
   }
 
-  /** Returns all branches of the conjunction of the formulas. Each branch must assign all the given variables. */
+  /** Conjoins the formulas and splits the result into branches. Each branch must assign all the given variables. */
   List<Step> of(List<Substitution> formulas, Set<Symbol> variables) {
     Step empty = new Step(before == null, null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
     List<Step> steps = conjoined(formulas, empty).stream().flatMap(step -> resolveDeferred(step).stream()).toList();
@@ -124,8 +125,8 @@ public final class StepTranslator {
   }
 
   /**
-   * Like {@link #of}, but skips the branches of an action that cannot be translated. These occur during type inference,
-   * while the types of the variables are still too narrow.
+   * Like {@link #of}, but skips untranslatable branches. Such branches occur during type inference, while the
+   * variables' types are still too narrow.
    */
   List<Step> translatableOf(List<Substitution> formulas, Set<Symbol> variables) {
     skipsUntranslatable = true;
@@ -201,7 +202,7 @@ public final class StepTranslator {
       if (use.args().isEmpty()) {
         return steps(alias.expression(), alias.scope(), step);
       }
-      // An operator passed as an argument is resolved where it was passed. Its own arguments use the current scope.
+      // Resolve an operator argument in the scope that passed it, but evaluate its operands in the current scope.
       symbol = ((Use) alias.expression()).symbol();
       home = alias.scope();
     }
@@ -246,8 +247,8 @@ public final class StepTranslator {
   }
 
   /**
-   * Returns whether a formula selects among other definitions through disjunctions or existential quantifiers, as Next
-   * does. Steps are then named after those definitions.
+   * Returns whether a formula dispatches to other definitions, as Next does with disjunctions and existential
+   * quantifiers. If so, steps are named after those definitions.
    */
   private boolean isDispatch(Expression formula) {
     if (formula instanceof Use use) {
@@ -309,8 +310,8 @@ public final class StepTranslator {
   }
 
   /**
-   * When None is assigned to a variable x of a type such as {@code Nat \cup {None}}, gives x an unspecified integer
-   * alternative too, so that a formula such as {@code busy => x > 0} remains translatable.
+   * Widens an assigned value such as None to the variable's union type, such as {@code Nat \cup {None}}. The integer
+   * alternative is unspecified. This keeps a formula such as {@code busy => x > 0} translatable.
    */
   private Term widened(Symbol variable, Term value) {
     return before != null && before.get(variable) instanceof Term.Union union && value.isName()

@@ -53,8 +53,8 @@ public final class Theory {
       }
     });
     assumptions.forEach(this::defineTyped);
-    // Make a second pass for constants that are still undefined: the set that an ASSUME gives as their type may be
-    // untranslatable, or may depend on a constant that was not defined yet.
+    // Retry the constants that are still undefined. Their type in an ASSUME may be untranslatable, or may depend on a
+    // constant that was defined later.
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
@@ -66,7 +66,9 @@ public final class Theory {
     translator.takeUnknown();
   }
 
-  /** Replaces a constant by its value if an ASSUME fixes it, because Z3 handles only multiplication by literals. */
+  /**
+   * Inlines a constant if an ASSUME fixes its value, because Z3 handles multiplication only if a factor is a literal.
+   */
   private void defineFixed(Expression assumption) {
     Symbol constant = fixed(assumption);
     if (constant != null) {
@@ -139,8 +141,8 @@ public final class Theory {
   }
 
   /**
-   * Defines a constant that is a set of subsets of a constant set, such as a set of quorums. It is encoded as a set of
-   * indices of a separate Z3 sort, and a function from each index to its subset.
+   * Defines a constant that holds subsets of a constant set, such as quorums. Each subset gets an index in a separate
+   * Z3 sort, and a function maps the indices to the subsets.
    */
   private void defineFamily(Symbol constant, Value.Set family) {
     sets.keySet().stream().filter(set -> family.elements().stream().allMatch(

@@ -61,7 +61,7 @@ public final class Translator {
   private final Map<Place, String> unknown = new LinkedHashMap<>();
   /** The location and reason of each over-approximated expression. Its Z3 symbol contains its index in this list. */
   private final List<Map.Entry<Place, String>> abstractions = new ArrayList<>();
-  /** The parameterless TLA+ definitions, such as the action being taken, that the current step is known to satisfy. */
+  /** The parameterless TLA+ definitions that are known to hold for the current step, such as the step's own action. */
   private Set<Symbol> assumed = Set.of();
 
   Translator(Logic logic) {
@@ -144,7 +144,7 @@ public final class Translator {
     if (meaning instanceof BoundTerm known) {
       return known.value();
     } else if (meaning instanceof Substitution alias) {
-      // An operator passed as an argument is resolved where it was passed. Its own arguments use the caller's scope.
+      // Resolve an operator argument in the scope that passed it, but evaluate its operands in the caller's scope.
       return args.isEmpty() ? value(alias.expression(), alias.scope(), state)
           : applied(((Use) alias.expression()).symbol(), args, alias.scope(), callers, state);
     } else if (symbol.kind() == Symbol.Kind.VARIABLE && state != null) {

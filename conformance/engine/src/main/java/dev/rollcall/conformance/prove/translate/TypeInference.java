@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Infers the types of the variables that no invariant declares. The inferred type is the least fixed point that
- * includes the initial values and the values after every step, so it holds in all reachable states by induction.
- * Whether a variable's sets are finite is inferred in the same way. Not thread-safe.
+ * Infers a variable's type if no invariant declares it. The type is the least fixed point that includes the initial
+ * values and the values after every step. By induction, it holds in all reachable states. The same computation infers
+ * whether a variable's sets are finite. Not thread-safe.
  */
 final class TypeInference {
   /**
@@ -31,7 +31,7 @@ final class TypeInference {
   private final Set<Symbol> variables;
   private final Map<Symbol, Type> declared;
   private final Map<Symbol, Type> types = new LinkedHashMap<>();
-  /** The domains of the functions in the initial states. Only these domains are certain not to depend on a variable. */
+  /** The domains of the functions in the initial states. Any other domain might depend on a variable. */
   private final List<SetTerm> initialDomains = new ArrayList<>();
 
   TypeInference(Logic logic, Set<Symbol> variables, Map<Symbol, Type> declared) {
@@ -52,8 +52,8 @@ final class TypeInference {
     widen(initial, true);
     if (variables.stream().anyMatch(variable -> !declared.containsKey(variable)
         && types.get(variable).contains(Type.Basic.LITERAL::equals))) {
-      // Use the initial values themselves first, not just their types. IF x = None THEN 0 ELSE x + 1 is well-typed if x
-      // is known to be None, but not if x is an arbitrary string or model value.
+      // Start from the actual initial values, not just their types. For example, "IF x = None THEN 0 ELSE x + 1" is
+      // well-typed if x is None, but not if x is an arbitrary string or model value.
       logic.scoped(() -> widen(steps.apply(initial.get(0).values()), false));
     }
     for (int round = 0; variables.stream().anyMatch(this::mayGrow); round++) {
@@ -101,8 +101,8 @@ final class TypeInference {
 
   private Type widened(Symbol variable, Type type, Term value, boolean isInitial) {
     try {
-      // Compute the type twice, with different dummy arguments, and join the results. This erases the domain of an
-      // inner function if that domain depends on the outer function's argument.
+      // Join two computations of the type, which use different dummy arguments. If a nested function's domain depends
+      // on the outer argument, the two results differ and the join erases that domain.
       return type.or(logic.typeOf(value).or(logic.typeOf(value)).keepingDomains(
           domain -> isInitial ? initialDomains.add(domain) : initialDomains.stream().anyMatch(domain::isSame)));
     } catch (Untranslatable e) {

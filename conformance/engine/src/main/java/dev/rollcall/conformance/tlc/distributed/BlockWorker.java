@@ -125,7 +125,7 @@ final class BlockWorker implements TLCWorkerRMI {
     private TLCState from;
     private TLCState to;
 
-    /** Expands the states, checking every step and every successor that is new to the server. */
+    /** Expands the states. Checks every step, but checks a successor state only if it is new to the server. */
     Block of(TLCState[] states) throws CheckFailure, IOException {
       try {
         for (TLCState state : states) {

@@ -45,7 +45,7 @@ final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
     } catch (UnknownHostException e) {
       throw new ClusterException("unknown host " + host);
     }
-    // Set RMI's host name, or else RMI looks up this machine's name, which is unnecessary and can be slow.
+    // Set RMI's host name to avoid a needless and possibly slow lookup of this machine's name.
     if (System.getProperty(RMI_HOST) == null) {
       System.setProperty(RMI_HOST, host);
     }

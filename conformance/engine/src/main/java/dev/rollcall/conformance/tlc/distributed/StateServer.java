@@ -24,8 +24,8 @@ import tlc2.util.LongVec;
 
 /**
  * Extends TLC's server, which holds the state queue, the fingerprints, each state's predecessor, and a thread per
- * worker. It is not exported, and TLC's main loop is bypassed, because that loop listens on all addresses, skips
- * ASSUMEs, and does not name the violated property. Thread-safe.
+ * worker. This subclass is not exported through RMI, and bypasses TLC's main loop. That loop would listen on all
+ * addresses, skip ASSUMEs, and fail to name the violated property. Thread-safe.
  */
 final class StateServer extends TLCServer {
   private final long[] taken;

@@ -51,7 +51,8 @@ final class WorkJob {
   long perform() throws IOException, InterruptedException {
     ServerLink link = ServerLink.open(run);
     ServerApi serverApi = link.serverApi();
-    // Must precede any interning: TLC orders strings by intern number, on which all processes have to agree.
+    // Do this before interning any string. TLC orders strings by intern number, so all processes must use the same
+    // numbers.
     UniqueString.setSource(serverApi);
     Recorder.install();
     Job job = job(serverApi);

@@ -67,7 +67,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
       throw new IOException("the run is over");
     }
     RemoteWorker joined = new RemoteWorker(worker, name);
-    // Add and notify atomically, so that workers that join concurrently are reported with distinct counts.
+    // Add and notify atomically, so that concurrent joins report distinct worker counts.
     synchronized (workers) {
       workers.add(joined);
       run.listener().joined(name, workers.size());
@@ -117,8 +117,9 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
   }
 
   /**
-   * The server's proxy for a worker. After any failed call, the worker is dropped permanently and TLC reassigns its
-   * block. TLC's own handling of a recovered worker can lose states, or end the run while others are still busy.
+   * The server's proxy for a worker. After any failed call, the proxy drops the worker permanently, and TLC reassigns
+   * the worker's states. If the worker were allowed to recover, TLC could lose states, or end the run while other
+   * workers are still busy.
    */
   private final class RemoteWorker implements TLCWorkerRMI {
     private static final long POLL_MILLIS = 500;
@@ -198,8 +199,8 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
     }
 
     /**
-     * Always returns true. Given false, TLC would drop the worker but leave its server thread running. A lost worker is
-     * detected by a failed remote call instead.
+     * Always returns true; a lost worker is detected by a failed remote call instead. If this returned false, TLC would
+     * drop the worker but leave its server thread running.
      */
     @Override
     public boolean isAlive() {

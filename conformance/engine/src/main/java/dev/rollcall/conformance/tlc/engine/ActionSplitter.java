@@ -39,17 +39,17 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 
 /**
- * Splits the next-state relation into named actions, further than TLC does. TLC splits it once, without a state, so
- * {@code \E t \in open : Close(t)} stays one unnamed action if {@code open} is a variable. This class compiles such
- * formulas into parts, and {@link Part#split} finds their named actions in each state. Single-use and not thread-safe;
- * the parts are immutable.
+ * Splits the next-state relation into named actions, further than TLC does. TLC splits the relation only once, without
+ * a state. So {@code \E t \in open : Close(t)} stays one unnamed action if {@code open} is a variable. This class
+ * compiles such formulas, and {@link Part#split} then finds their named actions in each state. Single-use and not
+ * thread-safe; the compiled formulas are immutable.
  */
 final class ActionSplitter {
   private final FastTool tool;
   private final OpDefNode next;
   /**
-   * Whether the configuration overrides a non-action with an action. The TLA+ levels (constant, state, action) that the
-   * parser computed are then wrong.
+   * Whether the configuration overrides a constant or state expression with an action. If so, the parser's TLA+ levels
+   * (constant, state, action) are wrong.
    */
   private final boolean raisesLevel;
   /** If present, splitting also yields the actions that are disabled by a false guard in the next-state relation. */
@@ -63,10 +63,7 @@ final class ActionSplitter {
     this.raisesLevel = isRaisedAbove(LevelConstants.VariableLevel);
   }
 
-  /**
-   * Returns whether the configuration replaces a symbol of at most the given TLA+ level (constant, state, action) with
-   * a definition above that level.
-   */
+  /** Returns whether a configuration override raises a symbol above the given TLA+ level (constant, state, action). */
   private boolean isRaisedAbove(int level) {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     return Stream.<LevelNode>concat(Arrays.stream(root.getOpDefs()), Arrays.stream(root.getConstantDecls()))
@@ -83,10 +80,10 @@ final class ActionSplitter {
         && BuiltInOPs.getOpCode(definition.getName()) == 0 ? definition : null;
   }
 
-  /** A condition in the next-state relation, and the truth value that it must have for an action to be enabled. */
+  /** A condition in the next-state relation. An action is enabled only if the condition has the expected value. */
   record Guard(Scoped condition, boolean expected) {}
 
-  /** A candidate action, with the still unevaluated conditions that guard it in the next-state relation. */
+  /** A candidate action and its guards from the next-state relation. The guards are not evaluated yet. */
   record Offer(Action action, List<Guard> guards) {
     Offer guardedBy(Guard guard) {
       return new Offer(action, Stream.concat(Stream.of(guard), guards.stream()).toList());
@@ -94,7 +91,7 @@ final class ActionSplitter {
   }
 
   interface Splitter {
-    /** Splits a subformula into its actions in a state. Each action's TLC context binds its parameters. */
+    /** Splits a subformula into actions for the given state. Each action carries its parameters in its TLC context. */
     void split(Context context, TLCState state, Consumer<Offer> found);
   }
 
@@ -131,7 +128,7 @@ final class ActionSplitter {
     return new Part(List.of(leaf), true, leaf);
   }
 
-  /** Returns TLC's actions, split further wherever the split depends only on constants. */
+  /** Returns TLC's actions, after splitting those that can be split without a state. */
   List<Action> actions() {
     List<Action> found = new ArrayList<>();
     boolean areConstant = areConstantsFixed();
@@ -224,8 +221,8 @@ final class ActionSplitter {
   }
 
   /**
-   * Splits a conjunction into actions: splits the one conjunct that contains named actions, and adds the remaining
-   * conjuncts to each of those actions.
+   * Splits a conjunction into actions, as in G /\ (A \/ B). Only the conjunct with the named actions is split. The
+   * other conjuncts are added to each resulting action.
    */
   private Part conjunction(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     Part leaf = leaf(around.apply(formula), name);
@@ -236,8 +233,8 @@ final class ActionSplitter {
     List<Integer> naming =
         IntStream.range(0, conjuncts.length).boxed().filter(i -> countNamedActions(conjuncts[i], name) > 0).toList();
     if (naming.size() > 1) {
-      // Split the conjunct that has several actions. A conjunct with only one, such as a clock tick, becomes part of
-      // each resulting action.
+      // Split the conjunct that has several actions. Each resulting action also includes the single-action conjuncts,
+      // such as a clock tick.
       naming = naming.stream().filter(i -> countNamedActions(conjuncts[i], name) > 1).toList();
     }
     if (naming.size() != 1) {
@@ -258,7 +255,7 @@ final class ActionSplitter {
     for (int i = guards - 1; i >= 0; i--) {
       split = when(conjuncts[i], true, split);
     }
-    // Wrap even a single action in a disjunction. Unwrapped, it would keep TLC's name for the whole conjunction.
+    // Wrap even a single action in a disjunction. Otherwise it would be named after the whole conjunction.
     return guards == 0 ? either(List.of(split)) : withFallback(split, around.apply(formula));
   }
 
@@ -268,7 +265,7 @@ final class ActionSplitter {
         .filter(leaf -> isNamed(leaf.name())).count();
   }
 
-  /** Returns whether an action can take its name from this definition: true for any but the next-state relation. */
+  /** Returns whether this definition can name an action. Every definition can, except the next-state relation. */
   boolean isNamed(OpDefNode name) {
     return name != null && name != next;
   }
@@ -302,8 +299,8 @@ final class ActionSplitter {
   }
 
   /**
-   * Splits a quantifier over a filtered set, an intersection or a difference: enumerates the underlying set, and treats
-   * the membership condition as a guard. Returns false if the quantifier ranges over any other kind of set.
+   * Splits a quantifier whose range is a filtered set, an intersection or a difference. Enumerates the underlying set,
+   * and treats the membership condition as a guard. Returns false for any other kind of range.
    */
   private boolean splitFiltered(OpApplNode exists, Part body, Context context, TLCState state, Consumer<Offer> found) {
     ExprOrOpArgNode bound = exists.getBdedQuantBounds()[0];
@@ -371,8 +368,9 @@ final class ActionSplitter {
   }
 
   /**
-   * Wraps a subformula so that TLC evaluates it unsplit if splitting hits an evaluation error. TLC then either finds no
-   * step, because a conjunct with primed variables guards the failing expression, or reports a real error in the spec.
+   * Adds a fallback: if splitting hits an evaluation error, TLC evaluates the whole subformula instead. A conjunct with
+   * primed variables may guard the failing expression, and TLC then finds no step. Otherwise TLC reports a real error
+   * in the spec.
    */
   private Part withFallback(Part part, SemanticNode formula) {
     return new Part(part, true, (context, state, found) -> {
@@ -380,8 +378,8 @@ final class ActionSplitter {
       try {
         part.split(context, state, actions::add);
       } catch (RuntimeException e) {
-        // When disabled actions are listed too, a quantifier behind a false guard may have an undefined set. It then
-        // yields no actions, and needs no fallback.
+        // Skip the fallback when listing disabled actions too. A quantifier behind a false guard may then have an
+        // undefined range, and simply yields no actions.
         if (guardReader.isEmpty()) {
           new Leaf(formula, part.leaves().get(0).name()).split(context, state, found);
           return;

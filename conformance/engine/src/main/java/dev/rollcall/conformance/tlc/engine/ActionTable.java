@@ -47,7 +47,7 @@ public final class ActionTable {
 
   private final FastTool tool;
   private final List<Action> actions;
-  /** For each element of {@link #actions}, a compiled form that splits it into named actions in a given state. */
+  /** The compiled form of each element of {@link #actions}, used to find the named actions in a state. */
   private final List<Part> parts;
   /** The list of actions if it is the same in every state; otherwise empty. */
   private final Optional<List<LabelledAction>> fixed;
@@ -75,8 +75,8 @@ public final class ActionTable {
     this.parts = actions.stream().map(splitter::of).toList();
     List<Leaf> leaves = parts.stream().flatMap(part -> part.leaves().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
-    // If the next-state relation is a single action, the relation's name is a valid action name. TLC may list that
-    // action several times, once per element of a constant set.
+    // If the next-state relation is a single action, that action takes the relation's name. Compare formulas to detect
+    // this, because TLC may list the action once per element of a constant set.
     boolean isOneAction = leaves.stream().allMatch(leaf -> leaf.formula() == leaves.get(0).formula());
     for (Leaf leaf : leaves) {
       String name = nameOf(leaf.name());
@@ -162,7 +162,10 @@ public final class ActionTable {
     return found;
   }
 
-  /** Like {@link #successors}, but skips actions that fail to evaluate, which the search may not have reached. */
+  /**
+   * Like {@link #successors}, but skips actions with evaluation errors. The search may have ended before it reached
+   * those errors.
+   */
   List<Successor> evaluableSuccessors(TLCState state) {
     return in(state).stream().flatMap(action -> evaluableSuccessors(action, state).stream()).toList();
   }
@@ -203,7 +206,7 @@ public final class ActionTable {
 
   private static Map<String, Value> paramsOf(Action action) {
     Set<SymbolNode> bound = new LinkedHashSet<>();
-    // Context has no iterator, but a search that never matches visits every name, innermost first.
+    // TLC's Context has no iterator, so visit its names (innermost first) with a lookup that never matches.
     action.con.lookupName(
         name -> {
           if (name instanceof FormalParamNode) {

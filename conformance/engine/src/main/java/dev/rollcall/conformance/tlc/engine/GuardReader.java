@@ -36,11 +36,9 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 import util.UniqueString;
 
-/** Finds the conjuncts of an action that are false in a state, through all definitions it uses. Not thread-safe. */
+/** Finds an action's false conjuncts in a state, expanding definitions as needed. Not thread-safe. */
 final class GuardReader {
-  /**
-   * The maximum depth to which definitions and connectives are expanded, so that expanding a recursive definition ends.
-   */
+  /** The depth limit for expanding definitions and connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
 
   private final FastTool tool;
@@ -58,7 +56,7 @@ final class GuardReader {
     return of(new Scoped(action.pred, action.con), state);
   }
 
-  /** Returns a formula's false conjuncts, or none if evaluation fails, which means that an earlier guard is false. */
+  /** Returns a formula's false conjuncts. Ignores evaluation errors, which imply that an earlier guard is false. */
   private List<FalseConjunct> of(Scoped at, TLCState state) {
     try {
       return evaluated(at, state);
@@ -69,7 +67,7 @@ final class GuardReader {
 
   private List<FalseConjunct> evaluated(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
-    // The parser has not computed the level of conjunctions built by ActionSplitter, so always descend into them.
+    // Always descend into conjunctions. Those built by ActionSplitter bypass the parser, so they have no TLA+ level.
     boolean isGuard = !(inner.formula instanceof OpApplNode made && isConjunction(made))
         && ActionSplitter.isStateLevel(inner.formula);
     if (isGuard && isTrue(inner.formula, inner.names, state) || !(inner.formula instanceof OpApplNode use)) {
@@ -88,7 +86,7 @@ final class GuardReader {
     };
   }
 
-  /** Returns the false conjuncts of the disjunct in which the fewest conjuncts are false. */
+  /** Picks the disjunct with the fewest false conjuncts, and returns those conjuncts. */
   private List<FalseConjunct> fewestFalse(List<Scoped> alternatives, TLCState state) {
     return alternatives.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
@@ -112,8 +110,8 @@ final class GuardReader {
   }
 
   /**
-   * Returns the variables that a false guard reads, found by evaluating it with each variable unset in turn. Returns
-   * none if the guard's context has a lazy value, whose cached result would hide the reads.
+   * Finds the variables that a false guard reads, by unsetting each variable in turn and evaluating the guard again.
+   * Returns an empty set if the guard's context has a lazy value, because its cached result would hide the reads.
    */
   private Set<String> variablesRead(Scoped guard, TLCState state) {
     if (guard.names.lookupName(name -> guard.names.lookup(name) instanceof LazyValue) != null) {
@@ -166,7 +164,7 @@ final class GuardReader {
     }
   }
 
-  /** Finds the first element that falsifies a universal quantifier, records it, and returns the body bound to it. */
+  /** Records the first counterexample to a universal quantifier, and returns the quantifier's body for that value. */
   private Scoped counterexample(OpApplNode forAll, Context names, TLCState state, Map<String, Value> values) {
     Scoped choice = choices(forAll, names, state).stream().filter(body -> isFalse(body, state)).findFirst()
         .orElseThrow();
@@ -180,7 +178,7 @@ final class GuardReader {
     return choice;
   }
 
-  /** Collects the variables that an expression reads, narrowed to one entry or field if the index is known. */
+  /** Collects the variables that an expression reads. If an index or field is known, collects only that entry. */
   private void addVariables(Scoped at, TLCState state, Map<String, Value> values, int depth) {
     Scoped inner = resolved(at, state);
     if (depth > 0 && inner.formula instanceof OpApplNode use) {
@@ -203,8 +201,7 @@ final class GuardReader {
           .map(name -> name.getName().toString());
     }
     Scoped index = new Scoped(use.getArgs()[1], inner.names);
-    // Print the index as a parameter name, as in f[p], only if every enclosing call uses that name for it. Otherwise
-    // print its value.
+    // Print the index by name, as in f[p], if all enclosing calls name it p. Otherwise print its value.
     boolean isNamed = resolved(index, state).formula instanceof OpApplNode name
         && name.getOperator() instanceof FormalParamNode && source.of(name).equals(source.of(index.formula));
     return path(new Scoped(use.getArgs()[0], inner.names), state).flatMap(whole -> value(index, state)
@@ -229,9 +226,7 @@ final class GuardReader {
     }
   }
 
-  /**
-   * Expands the top of a formula like {@link #unwrapped}, and also replaces an operator parameter with its argument.
-   */
+  /** Like {@link #unwrapped}, but also replaces an operator's parameter with the actual argument. */
   private Scoped resolved(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
     return inner.formula instanceof OpApplNode use && inner.names.lookup(use.getOperator()) instanceof LazyValue given

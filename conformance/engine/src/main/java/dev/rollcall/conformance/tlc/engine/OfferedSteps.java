@@ -38,12 +38,12 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
 /**
- * Enumerates the candidate ("offered") steps of a state, enabled or not, and evaluates their guards. There is one for
- * each named action and each combination of parameter values from its enclosing quantifiers. All other conditions count
- * as guards. Thread-safe.
+ * Enumerates the candidate ("offered") steps of a state, enabled or not, and evaluates their guards. A candidate is a
+ * named action with parameter values drawn from its enclosing quantifiers. All other conditions count as guards.
+ * Thread-safe.
  */
 final class OfferedSteps {
-  /** The maximum depth to which nested connectives are expanded, so that expanding a recursive definition ends. */
+  /** The depth limit for expanding nested connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
 
@@ -62,8 +62,8 @@ final class OfferedSteps {
   record InState(List<ActionLabel> labels, Map<ActionLabel, List<Offer>> offers) {}
 
   /**
-   * @param hasRow tests whether an action is in the coverage table, which omits actions that the values of the
-   *     constants always disable
+   * @param hasRow tests whether an action is in the coverage table. The table omits an action if the constants disable
+   *     it in every state
    */
   OfferedSteps(FastTool tool, Function<Action, ActionLabel> labels, Predicate<String> hasRow) {
     this.tool = tool;
@@ -119,8 +119,8 @@ final class OfferedSteps {
       BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
           (formula, before) -> choices(new Scoped(formula, inner.names()), before, from, to, depth + 1);
       OpApplNode use = (OpApplNode) inner.formula();
-      // Do not descend into a guard: its quantifiers choose nothing about the next state. When guards are ignored, a
-      // recursive definition has no base case, so the depth must be limited.
+      // Do not descend into a guard, because its quantifiers do not affect the next state. Also limit the depth when
+      // guards are ignored, because a recursive definition then has no base case.
       boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
           || (!GuardReader.isConjunction(use) && ActionSplitter.isStateLevel(use));
       SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
@@ -143,15 +143,15 @@ final class OfferedSteps {
         default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
       }).toList();
     } catch (RuntimeException e) {
-      // An evaluation error yields no bindings: the formula comes after a false guard, needs the next state, or
-      // describes a different successor state.
+      // Treat an evaluation error as "no bindings". Such errors are expected if the formula follows a false guard,
+      // needs the next state, or describes a different successor.
     }
     return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
   }
 
   /**
-   * Returns whether the name is bound by an existential quantifier that refers to the next state, either in the formula
-   * or in a definition that it uses.
+   * Returns whether an existential quantifier in the formula binds the name. Definitions are expanded, and only
+   * quantifiers that refer to the next state count.
    */
   boolean binds(SemanticNode node, Context names, String name, Set<SemanticNode> seen) {
     if (node == null || !seen.add(node)) {
@@ -172,7 +172,7 @@ final class OfferedSteps {
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
   synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state, Predicate<String> isWanted) {
-    // Fast path: if all guards that the caller asked about hold, as is usual, the other guards need no evaluation.
+    // Fast path: usually all requested guards hold, and the other guards then need no evaluation.
     GuardEvaluation wanted = new GuardEvaluation(state, isWanted);
     if (!wanted.findsFalse(offers)) {
       return wanted.guards;
@@ -185,8 +185,8 @@ final class OfferedSteps {
   /**
    * The result of evaluating a formula's guards in a state.
    *
-   * @param holds whether all guards of at least one disjunct are true
-   * @param sole each guard that is the only false guard of its disjunct
+   * @param holds whether some disjunct has no false guard
+   * @param sole the false guards of the disjuncts that have exactly one false guard
    */
   private record GuardResult(boolean holds, List<String> sole) {
     static final GuardResult HOLDS = new GuardResult(true, List.of());
@@ -267,7 +267,9 @@ final class OfferedSteps {
       return result;
     }
 
-    /** Treats a guard that fails to evaluate as true: it depends on an earlier guard, or on the next state. */
+    /**
+     * Assumes that a guard holds if its evaluation fails. Such a guard relies on an earlier guard or the next state.
+     */
     private GuardResult evaluated(Supplier<GuardResult> evaluation) {
       try {
         return evaluation.get();

@@ -45,7 +45,7 @@ public final class OutcomeReader {
       EC.TLC_MODULE_VALUE_JAVA_METHOD_OVERRIDE_LOADED, EC.TLC_DISTRIBUTED_WORKER_REGISTERED,
       EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
 
-  /** A configured property, and the number of formulas of each kind into which TLC decomposes it. */
+  /** Describes how TLC decomposes one configured property, by counting the resulting formulas of each kind. */
   public record PropertyFormulas(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
       return inits > 0 && actions + temporals > 0 ? Kind.REFINEMENT : single;
@@ -78,7 +78,7 @@ public final class OutcomeReader {
     if (violation.isPresent()) {
       return Optional.of(violated(violation.get()));
     }
-    // If TLC reports success, ignore its error messages: it recovers from some while processing temporal properties.
+    // If TLC reports success, ignore its error messages. TLC recovers from some errors in temporal properties.
     if (messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS)) {
       return Optional.of(new Outcome.Passed());
     }
@@ -112,8 +112,8 @@ public final class OutcomeReader {
   }
 
   /**
-   * Returns how TLC decomposes each PROPERTY into initial, action and temporal formulas. TLC does not record a
-   * formula's property, but it preserves their order, so loading each property alone reveals the mapping. This
+   * Returns how TLC decomposes each PROPERTY into initial, action and temporal formulas. TLC keeps the formulas in
+   * order, but does not record which property each came from. This method therefore loads each property alone. Loading
    * overwrites TLC's static state, so {@code spec} cannot be evaluated afterwards.
    */
   public static List<PropertyFormulas> formulasByProperty(TlcRun run, LoadedSpec spec) {
@@ -129,10 +129,7 @@ public final class OutcomeReader {
         alone.getImpliedTemporals().length, Arrays.asList(alone.getInvNames()));
   }
 
-  /**
-   * Returns the index of the first violated formula with this name. Falls back to the first formula with this name, and
-   * then to -1.
-   */
+  /** Returns the index of the first formula with this name, preferring a violated one; -1 if the name is absent. */
   private static int firstOf(String[] names, String name, IntPredicate violated) {
     int byName = -1;
     for (int i = 0; i < names.length; i++) {
@@ -200,9 +197,9 @@ public final class OutcomeReader {
   }
 
   /**
-   * Returns the call stack of the invariant whose evaluation fails with this error in the last state. TLC's own stack
-   * is missing or belongs to another error: TLC obtains it by repeating the step, but then skips the invariants because
-   * it has already seen the state.
+   * Re-evaluates the invariants in the last state to get the call stack of this error. TLC's own stack is missing or
+   * belongs to another error. To build it, TLC repeats the step, but skips the invariants because the state is no
+   * longer new.
    */
   private Optional<String> stackOfInvariant(List<TLCState> states, String error) {
     if (states.size() < 2) {
@@ -257,11 +254,10 @@ public final class OutcomeReader {
   }
 
   /**
-   * Converts TLC's error trace into a behaviour with action labels. Under symmetry, TLC's last state may follow only
-   * from a permutation of its predecessor; it is then replaced by a real successor with the same fingerprint.
+   * Converts TLC's error trace into a behaviour with action labels. Under symmetry, TLC's last state may be only a
+   * permutation of a real successor. This class then substitutes the real successor, which has the same fingerprint.
    */
   private static final class ErrorTraceBuilder {
-    /** A state and the action that led to it; no action for an initial state. */
     private record Step(TLCState state, Optional<ActionLabel> label) {}
 
     private final ActionTable actions;
@@ -270,9 +266,7 @@ public final class OutcomeReader {
       this.actions = actions;
     }
 
-    /**
-     * Rebuilds TLC's error trace from real steps of the spec. If several last steps fit, {@code violates} selects one.
-     */
+    /** Rebuilds TLC's error trace from real spec steps. If the final step is ambiguous, {@code violates} selects it. */
     List<TLCState> follow(List<TLCState> shown, BiPredicate<TLCState, TLCState> violates) {
       List<TLCState> states = new ArrayList<>();
       for (int i = 0; i < shown.size(); i++) {
@@ -297,7 +291,7 @@ public final class OutcomeReader {
       return steps;
     }
 
-    /** Returns the enabled steps, or empty if evaluating them fails, as it may in the trace of an evaluation error. */
+    /** Returns the enabled steps, or empty if their evaluation fails. That can happen in the trace of a spec error. */
     private Optional<List<String>> enabled(TLCState state) {
       try {
         return Optional.of(actions.enabled(state));

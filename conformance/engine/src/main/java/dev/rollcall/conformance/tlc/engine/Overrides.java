@@ -28,18 +28,18 @@ import tlc2.value.impl.IntValue;
 import tlc2.value.impl.StringValue;
 
 /**
- * Resolves the configuration's overrides by TLC's rules. {@code Op <- Other} and {@code Op = value} apply to the
- * definition that the root module sees under that name, not to others of the same name. With {@code [M]} they apply to
- * the body of M's definition, and so to all instances of M. Immutable.
+ * Resolves the configuration's overrides by TLC's rules. {@code Op <- Other} and {@code Op = value} replace only the Op
+ * that is visible in the root module. An override scoped with {@code [M]} replaces the body of Op in module M, and so
+ * affects all instances of M. Immutable.
  */
 final class Overrides {
   private final FastTool tool;
   private final ModuleNode root;
-  /** Overrides, keyed by the root module's symbol or, for a module-scoped override, by the definition's body. */
+  /** The overrides, by root module symbol. A module-scoped override uses the definition's body as its key. */
   private final IdentityHashMap<SemanticNode, Replacement> replacements = new IdentityHashMap<>();
   /**
-   * The operator constants that are applied to a primed argument. They are identified by name, because INSTANCE by
-   * default substitutes the symbol of the same name.
+   * The CONSTANT operators that are called with a primed argument. The set holds names, because an INSTANCE substitutes
+   * symbols by name by default.
    */
   private final Set<String> actions = new HashSet<>();
 
@@ -103,16 +103,16 @@ final class Overrides {
     return Optional.empty();
   }
 
-  /** Returns the definition or constant that the root module knows by this name. */
+  /** Looks up a definition or constant by name in the root module. */
   static Optional<SymbolNode> named(ModuleNode root, String name) {
     return Optional.<SymbolNode>ofNullable(root.getOpDef(name)).or(() -> Arrays.stream(root.getConstantDecls())
         .filter(constant -> constant.getName().toString().equals(name)).findFirst());
   }
 
   /**
-   * Returns the configuration's override of a symbol. The override of a CONSTANT is ignored, because a proof holds for
-   * all values of the constant. The exceptions are overrides that depend on the state, or that may determine the next
-   * state through their arguments.
+   * Returns the configuration's override of a symbol. Overrides of a CONSTANT are normally ignored, because a proof
+   * holds for all values of the constant. They do apply if they depend on the state, or if their arguments let them
+   * determine the next state.
    */
   Optional<Replacement> of(SymbolNode node) {
     Replacement replacement = configured(node);
@@ -150,7 +150,7 @@ final class Overrides {
     });
   }
 
-  /** Returns the body of a definition, followed by the body inside each INSTANCE substitution that wraps it. */
+  /** Returns a definition's body, and then each inner body found by unwrapping INSTANCE substitutions. */
   private static Stream<ExprNode> bodies(SymbolNode node) {
     return Stream.iterate(node instanceof OpDefNode definition ? definition.getBody() : null, body -> body != null,
         body -> body instanceof SubstInNode instance ? instance.getBody() : null);

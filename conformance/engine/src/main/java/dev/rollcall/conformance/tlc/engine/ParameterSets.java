@@ -16,8 +16,8 @@ import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 
 /**
- * Finds the source text of the constant sets that action parameters range over in the next-state relation. Skips
- * instances and LET, whose names are not visible outside. Single-use.
+ * Finds the range of each action parameter in the next-state relation, as the source text of a constant set. Skips
+ * instances and LET, because their names are local. Single-use.
  */
 final class ParameterSets {
   private final SourceText source;
@@ -34,9 +34,7 @@ final class ParameterSets {
     }
   }
 
-  /**
-   * Maps each action parameter to the set that it ranges over, unless that is unknown or differs between call sites.
-   */
+  /** Returns the range of each action parameter. Omits a range that is unknown or differs between call sites. */
   Map<String, String> of(OpDefNode action) {
     Map<String, String> found = new LinkedHashMap<>();
     if (action != null && action.getParams() != null) {

@@ -7,8 +7,8 @@ import tlc2.tool.TLCState;
 import tlc2.tool.WorkerException;
 
 /**
- * Checks safety properties at the same points as TLC's single-process checker. TLC's distributed worker skips steps to
- * known states, and so can miss violations of action properties. Thread-safe.
+ * Checks safety properties at the same points as TLC's single-process checker. Replaces the checks of TLC's distributed
+ * worker, which ignores steps into known states and so can miss action property violations. Thread-safe.
  */
 public record PropertyChecker(ITool tool) {
   /** Checks the action properties. Call it for every step, even if the target is known or outside a CONSTRAINT. */

@@ -8,9 +8,9 @@ public final class QueueThreads {
   private QueueThreads() {}
 
   /**
-   * Shuts down TLC's state queue and waits for its I/O threads, which are in the caller's thread group. The shutdown
-   * signal is repeated, because TLC sends it only once: a thread that has just started or is writing would miss it and
-   * wait forever.
+   * Shuts down TLC's state queue and waits for its I/O threads, which are in the caller's thread group. TLC signals
+   * shutdown only once, so a thread could miss the signal while starting or writing, and wait forever. This method
+   * therefore repeats the signal.
    */
   public static void end(IStateQueue queue) {
     queue.finishAll();

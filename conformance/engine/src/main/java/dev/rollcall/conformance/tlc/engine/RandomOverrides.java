@@ -15,8 +15,8 @@ import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.ModelConfig;
 
 /**
- * Rejects {@code C <- Def} if {@code Def} is a random constant. TLC evaluates it at each use of {@code C}, so that
- * {@code C # C} may hold, and a violation is missed.
+ * Rejects {@code C <- Def} if {@code Def} is a constant expression with a random value. TLC draws a new value at each
+ * use of {@code C}. Even {@code C # C} could then hold, and TLC could miss a violation.
  */
 final class RandomOverrides {
   private RandomOverrides() {}
@@ -43,8 +43,8 @@ final class RandomOverrides {
     }
     SemanticNode operator = node instanceof OpApplNode use ? use.getOperator()
         : node instanceof OpArgNode argument ? argument.getOp() : null;
-    // If TLC implements TLCEval in a separate class, as release 1.8.0 does, a constant argument of TLCEval is evaluated
-    // only once, and so does not count as random.
+    // Some TLC versions, such as 1.8.0, have a separate TLCEval class. They evaluate a constant argument of TLCEval
+    // only once, so that argument does not count as random.
     boolean isCached = operator instanceof OpDefNode definition && isStandard(definition, "TLCEval")
         && FastTool.class.getResource("/tlc2/module/TLCEval.class") != null;
     return !isCached && (isRandom(operator, seen)

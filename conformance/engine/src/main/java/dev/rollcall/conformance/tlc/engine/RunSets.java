@@ -19,7 +19,7 @@ import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 
-/** Evaluates a spec's constants and {@link TlcRun#sets}, which become definitions in a wrapper module. */
+/** Evaluates a spec's constants and {@link TlcRun#sets}. Each set becomes a definition in a wrapper module. */
 final class RunSets {
   static final String MODULE = "RollcallSets";
   private static final String SET = "RollcallSet";

@@ -20,8 +20,8 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
 /**
- * Counts the transitions that TLC's workers find, and reports them to an optional listener, including those that a
- * CONSTRAINT excludes. {@link TlcHooks} redirects the workers' successor computation to this class.
+ * Counts the transitions that TLC's workers find, and reports them to an optional listener. The listener also receives
+ * transitions that a CONSTRAINT excludes. {@link TlcHooks} redirects the workers' successor computation to this class.
  */
 final class SearchObserver {
   private static final long PAUSE_NANOS = 20_000;
@@ -37,12 +37,12 @@ final class SearchObserver {
   private volatile boolean isStopped;
 
   /**
-   * The fingerprints of states that were discovered but not yet reported. A worker that dequeues such a state waits
-   * before reporting its transitions, so the listener always sees the incoming transition first. A state waits only for
-   * one discovered earlier, so this cannot deadlock.
+   * The fingerprints of states that were discovered but not yet reported. A worker that dequeues such a state waits, so
+   * that the listener sees the incoming transition before the outgoing ones. This cannot deadlock, because each wait
+   * depends only on a state discovered earlier.
    */
   private final Set<Long> unreported = ConcurrentHashMap.newKeySet();
-  /** Set when a worker aborts, so that others stop waiting for states that it will never report. */
+  /** Set when a worker aborts, so that the other workers stop waiting for its unreported states. */
   private volatile boolean isAborted;
 
   SearchObserver(FastTool tool, ActionTable actions, Optional<TransitionListener> listener, Optional<Route> route) {
@@ -73,7 +73,7 @@ final class SearchObserver {
     currentWorker.get().expand(worker, state);
   }
 
-  /** Counts the step that this thread's worker is checking. */
+  /** Counts a transition for the current worker thread. */
   void found(TLCState to, boolean isNew) {
     currentWorker.get().found(to, isNew);
   }
@@ -149,7 +149,7 @@ final class SearchObserver {
 
     @Override
     public Object addElement(TLCState state, Action tlcAction, TLCState successor) {
-      // Assume that a CONSTRAINT excludes the successor state. If none does, TLC calls found(), which clears the flag.
+      // Assume at first that a CONSTRAINT excludes the successor. If TLC accepts the state, found() clears the flag.
       isExcluded = true;
       isNew = false;
       Object result = tlcWorker.addElement(state, tlcAction, successor);

@@ -12,8 +12,8 @@ import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.Value;
 
 /**
- * Handles function sets and products with an empty operand, which TLC gets wrong. {@code [{} -> S]} has one element and
- * {@code {} \X S} has none, for any S.
+ * Corrects TLC's handling of function sets and Cartesian products with an empty operand. For any S, {@code [{} -> S]}
+ * has one element and {@code {} \X S} is empty.
  */
 final class SetSizes {
   private SetSizes() {}
@@ -42,7 +42,10 @@ final class SetSizes {
     return set.isFinite() && isEmpty(set);
   }
 
-  /** Tests for emptiness and, unlike TLC's method, accepts infinite sets. Unsupported cases are evaluation errors. */
+  /**
+   * Returns whether a set is empty. Unlike TLC's method, this one accepts infinite sets. An unsupported set causes an
+   * evaluation error.
+   */
   private static boolean isEmpty(Value set) {
     if (set instanceof SetOfFcnsValue functions) {
       return !isEmpty(functions.domain) && isEmpty(functions.range);

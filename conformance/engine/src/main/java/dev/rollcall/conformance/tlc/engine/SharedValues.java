@@ -19,9 +19,9 @@ import tlc2.value.impl.SetPredValue;
 import tlc2.value.impl.Value;
 
 /**
- * Normalizes the values that all workers share, before any worker runs. TLC sorts a set or a function in place, without
- * a lock, when it first needs the order; two workers that do so at once lose elements. TLC guards against that for
- * constants and states, but not for the parameters that it binds when it splits a formula. Not thread-safe.
+ * Normalizes (sorts) shared values before any worker runs. TLC sorts sets and functions lazily, in place and without a
+ * lock, so concurrent workers can lose elements. TLC protects constants and states from this race, but not the
+ * parameter values of split formulas. Not thread-safe.
  */
 final class SharedValues {
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -35,7 +35,7 @@ final class SharedValues {
 
   void normalize(Context context) {
     List<SymbolNode> names = new ArrayList<>();
-    // Context has no iterator, but a search that never matches visits every name.
+    // TLC's Context has no iterator, so visit its names with a lookup that never matches.
     context.lookupName(name -> !names.add(name));
     for (SymbolNode name : names) {
       if (name != null && context.lookup(name) instanceof Value value && seen.add(value)) {
@@ -60,8 +60,8 @@ final class SharedValues {
         value.fingerPrint(0);
       }
     } catch (RuntimeException e) {
-      // Ignore an infinite or undefined value: TLC never sorts it, and reports the error if the spec needs its
-      // elements.
+      // Ignore an infinite or undefined value, because TLC never sorts one. TLC itself reports an error if the spec
+      // needs the value's elements.
       return;
     }
   }

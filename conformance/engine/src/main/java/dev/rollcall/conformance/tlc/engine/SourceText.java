@@ -20,7 +20,7 @@ final class SourceText {
     this.files = files;
   }
 
-  /** Returns the formula on one line, without comments; its operator's name if its module cannot be read. */
+  /** Returns the formula on one line, without comments. Falls back to the operator name if the module is unreadable. */
   String of(SemanticNode formula) {
     Location at = formula.getLocation();
     List<String> lines = modules.computeIfAbsent(at.source(), this::read);

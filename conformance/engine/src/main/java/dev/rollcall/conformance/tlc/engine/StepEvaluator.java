@@ -33,8 +33,8 @@ import tlc2.value.impl.BoolValue;
 import util.UniqueString;
 
 /**
- * Evaluates the formulas of a spec on a {@link GivenStep}. TLC evaluates constant definitions while it loads a spec, so
- * the values are written into a module that extends the spec. For one use.
+ * Evaluates the formulas of a spec on a {@link GivenStep}. The step's values are written into a module that extends the
+ * spec, because TLC evaluates constant definitions at load time. Single-use.
  */
 final class StepEvaluator {
   private static final String MODULE = "RollcallStep";

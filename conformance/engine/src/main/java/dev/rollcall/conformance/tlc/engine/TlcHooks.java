@@ -60,7 +60,7 @@ public final class TlcHooks {
     throw new IllegalStateException("TLC aborted with exit code " + code);
   }
 
-  /** Replaces TLC's calls of this {@code Executors} method. Idle threads exit, because TLC leaks some pools. */
+  /** Replaces the {@code Executors} method for TLC. TLC leaks some pools, so this pool lets idle threads exit. */
   public static ExecutorService newFixedThreadPool(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
@@ -113,12 +113,12 @@ public final class TlcHooks {
     recorder.record(code, parameters);
   }
 
-  /** Called by TLC's checker, instead of its state graph writer, for each initial state within the constraints. */
+  /** Receives each initial state within the constraints. Replaces TLC's call to its state graph writer. */
   public static void writeState(IStateWriter writer, TLCState state) {
     observer.initial(state);
   }
 
-  /** Called by a worker for each step within the constraints, before other workers can see a new state. */
+  /** A worker calls this for each step within the constraints, before it shares a new state with other workers. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, boolean isNew, Action action) {
     observer.found(to, isNew);
   }
@@ -152,7 +152,7 @@ public final class TlcHooks {
     }
   }
 
-  /** Applies copies of EXCEPT clauses. Before release 1.8.0, TLC mutates clauses that other functions may share. */
+  /** Copies EXCEPT clauses before applying them. Functions may share clauses, and TLC before 1.8.0 mutates them. */
   public static Value takeExcept(Value function, ValueExcept[] excepts) {
     return function.takeExcept(
         Arrays.stream(excepts).map(except -> new ValueExcept(except, except.idx)).toArray(ValueExcept[]::new));
@@ -168,8 +168,8 @@ public final class TlcHooks {
   }
 
   /**
-   * Evaluates the body of a LAMBDA. Before release 1.8.0, TLC loses the flag that it is inside an ENABLED, and then
-   * confuses the variables of an action from an INSTANCE.
+   * Evaluates the body of a LAMBDA, preserving TLC's "inside ENABLED" flag. Before release 1.8.0, TLC drops the flag,
+   * and then confuses the variables of an action imported by INSTANCE.
    */
   public static IValue eval(ITool tool, SemanticNode body, Context context, TLCState from, TLCState to, int control) {
     return tool.eval(body, context, from, to, to instanceof TLCStateFun ? EvalControl.setEnabled(control) : control);
@@ -180,7 +180,7 @@ public final class TlcHooks {
     return other instanceof SetOfFcnsValue those && SetSizes.areTriviallyEqual((SetOfFcnsValue) functions, those);
   }
 
-  /** Detects finite sets that TLC would consider infinite because one of their operands is. */
+  /** Detects finite sets with an infinite operand. TLC would wrongly treat them as infinite. */
   public static boolean isFinite(Object set) {
     return SetSizes.isTriviallyFinite(set);
   }
@@ -218,7 +218,7 @@ public final class TlcHooks {
     return shared(context.cons(name, value));
   }
 
-  /** Returns the next binding of a quantifier around a temporal formula, normalized, or null after the last. */
+  /** Advances a quantifier that encloses a temporal formula. Returns the normalized binding, or null at the end. */
   public static Context nextElement(IContextEnumerator bindings) {
     Context next = bindings.nextElement();
     return next == null ? null : shared(next);

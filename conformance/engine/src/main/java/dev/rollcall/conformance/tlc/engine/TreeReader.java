@@ -146,7 +146,7 @@ final class TreeReader {
         : ValueConverter.convert(value);
   }
 
-  /** Converts a string, adding quotes if it could be confused with a model value, as "None" could with None. */
+  /** Converts a string. Quotes it if it could be mistaken for a model value, such as "None" for None. */
   private Value string(String text) {
     return Value.of(modelValues.contains(text) || text.startsWith("\"") ? '"' + text + '"' : text);
   }
@@ -212,8 +212,8 @@ final class TreeReader {
   }
 
   /**
-   * Converts an override's value to an expression. A value that contains model values becomes a CONSTANT, so that the
-   * sets of model values can be derived from it.
+   * Converts an override's value to an expression. If it contains model values, it becomes a CONSTANT, because the sets
+   * of model values are derived from the constants.
    */
   private Expression expression(String name, Value value, Place at) {
     if (!hasModelValues(value)) {

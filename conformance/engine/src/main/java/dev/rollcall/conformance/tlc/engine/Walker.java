@@ -69,7 +69,7 @@ final class Walker {
       SplittableRandom random = new SplittableRandom(options.seed());
       StateVec initial = tool.getInitStates();
       for (int i = 0; i < options.count(); i++) {
-        // Each trace has its own generator, so it does not depend on the lengths of earlier traces.
+        // Give each trace its own random generator, so that the lengths of earlier traces do not affect it.
         traces.add(trace(initial, random.split()));
       }
     } catch (Stop stop) {

@@ -130,13 +130,13 @@ class CoversTest {
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)
-  void a_definition_or_constant_type_that_differs_between_a_model_and_its_proof_is_reported(String old, String forged, String reason)
+  void a_proof_does_not_apply_to_a_model_with_a_different_definition_or_constant_type(String old, String forged, String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);
   }
 
   @Test
-  void assumptions_that_only_the_proof_declares_are_evaluated_by_tlc_with_the_constants_of_the_model() throws IOException {
+  void tlc_checks_the_constants_of_a_model_against_the_extra_assumptions_of_its_proof() throws IOException {
     assertThat(mismatch("Narrow", CONFIG)).isEmpty();
     String small = CONFIG.replace("Most = 2", "Most = 1");
     assertThat(mismatch("Narrow", small).orElseThrow()).contains("module Narrow", "is false for the constants");

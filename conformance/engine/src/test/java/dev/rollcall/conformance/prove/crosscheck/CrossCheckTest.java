@@ -84,7 +84,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void a_cross_check_that_times_out_after_some_states_reports_the_timeout() throws IOException {
+  void a_cross_check_reports_a_timeout_that_occurs_after_it_has_checked_some_states() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x >= 0", SAFE);
     Duration limit = Duration.ofSeconds(1);
     CrossCheck check = CrossChecker.run(run.withTimeLimit(limit), Long.MAX_VALUE);
@@ -112,7 +112,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void a_false_property_that_is_left_to_tlc_fails_with_its_trace() throws IOException {
+  void the_proof_fails_with_a_trace_if_tlc_refutes_a_property_that_the_prover_left_to_it() throws IOException {
     run(COUNTER + "RECURSIVE Sum(_)\nSum(i) == IF i = 0 THEN 0 ELSE i + Sum(i - 1)\nSafe == Sum(x) <= 2", SAFE);
     assertThatThrownBy(() -> Proofs.prove(temp.resolve("Count.tla"), temp.resolve("Count.cfg")))
         .isInstanceOf(AssertionError.class)

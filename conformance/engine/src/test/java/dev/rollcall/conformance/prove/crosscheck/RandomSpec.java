@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Writes a specification with nested binders, higher-order operators, LET, INSTANCE and overrides. It uses only what
- * the prover translates exactly, and TLC can evaluate it in every state.
+ * Generates a specification with nested binders, higher-order operators, LET, INSTANCE and overrides. The prover can
+ * translate it exactly, and TLC can evaluate it in every state.
  *
- * <p>{@code Root} extends {@code Body}, which has the actions and instantiates {@code Lib}. The definitions of these
- * two have the same names, so an override can hit the wrong one.
+ * <p>{@code Root} extends {@code Body}, which has the actions and instantiates {@code Lib}. Body and Lib use the same
+ * definition names, to detect an override that is applied to the wrong module.
  */
 final class RandomSpec {
   private static final int ACTIONS = 16;
@@ -184,13 +184,11 @@ final class RandomSpec {
     return written;
   }
 
-  /** Formats a TLA+ binding construct from a new variable name and a generated body that may use the variable. */
   private String binding(String format, Kind kind, Function<String, String> text) {
     String name = "e" + ++bound;
     return format.formatted(name, with(new Name(name, kind), () -> text.apply(name)));
   }
 
-  /** Generates an expression that is escaped for use in a format string. */
   private String escaped(Kind kind, int depth) {
     return of(kind, depth).replace("%", "%%");
   }

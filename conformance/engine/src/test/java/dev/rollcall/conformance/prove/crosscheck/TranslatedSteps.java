@@ -44,13 +44,13 @@ public final class TranslatedSteps {
   private final List<String> actions = new ArrayList<>();
 
   /**
-   * The differences between TLC's steps and the encoding.
+   * The differences between TLC's steps and the Z3 encoding.
    *
    * @param actions all actions that TLC took
-   * @param lacking steps of TLC that the encoding does not allow, or that Z3 cannot decide
-   * @param additional actions with steps that only the encoding allows
-   * @param open actions whose additional steps are explained by an over-approximation
-   * @param untaken actions of the encoding with a branch that TLC never took
+   * @param lacking the TLC steps that the encoding excludes or Z3 cannot decide
+   * @param additional the actions for which the encoding allows more steps than TLC
+   * @param open the actions whose extra steps come from an over-approximation
+   * @param untaken the actions with a branch that TLC never took
    */
   public record Result(Set<String> actions, Set<String> lacking, Set<String> additional, Set<String> open,
       Set<String> untaken) {}
@@ -84,7 +84,7 @@ public final class TranslatedSteps {
         steps::compare);
   }
 
-  /** Returns the states of random walks that prefer actions which were rarely taken. */
+  /** Runs random walks and returns the visited states. The walks prefer rarely taken actions. */
   private List<State> walk(Evaluator tlc) {
     Map<String, Integer> taken = new HashMap<>();
     Map<Long, State> seen = new LinkedHashMap<>();

@@ -74,18 +74,18 @@ class TranslationCheckTest {
       x = Max  ; x > Max  ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       x' = 0   ; x' = x   ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       """)
-  void a_state_or_step_that_the_encoding_excludes_is_reported(String right, String wrong, String dropped) {
+  void the_translation_check_reports_a_state_or_step_that_the_z3_encoding_excludes(String right, String wrong, String dropped) {
     assertThat(check(MODULE.replace(right, wrong), Value.of(40), Value.of(0)).dropped())
         .isEqualToNormalizingWhitespace(dropped);
   }
 
   @Test
-  void the_translation_check_reports_a_tlc_state_that_the_encoding_excludes_because_of_its_type() {
+  void the_translation_check_reports_a_tlc_state_that_does_not_fit_the_types_of_the_z3_encoding() {
     assertThat(check(MODULE, Value.of("None"), Value.of(0)).dropped()).startsWith("a reachable state");
   }
 
   @Test
-  void a_sampled_tlc_step_that_the_translation_check_cannot_decide_is_not_counted_as_checked() {
+  void the_translation_check_does_not_count_an_undecided_sample_as_checked() {
     assertThat(check(MODULE, Value.of(40), Value.of(0))).isEqualTo(new Translation(2, 0, ""));
     assertThat(check(MODULE, Value.of(40), new Value.Unserializable("Nat"))).isEqualTo(new Translation(1, 1, ""));
     Value large = Value.setOf(LongStream.range(0, 1000).mapToObj(Value::of).toList());

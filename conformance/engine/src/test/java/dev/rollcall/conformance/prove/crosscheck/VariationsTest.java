@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tests use a fake proof of the invariant Safe for all constant values, to simulate an unsound translation. */
+/**
+ * These tests simulate an unsound translation. A fake proof claims that the invariant Safe holds for all constant
+ * values.
+ */
 class VariationsTest {
   private static final Manifest.Proof ENTRY = new Manifest.Proof("Join", "Join", "Join.cfg", ModelSet.QUICK);
   private static final Proof FORGED =

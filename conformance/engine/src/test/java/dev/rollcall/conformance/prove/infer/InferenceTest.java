@@ -60,14 +60,14 @@ class InferenceTest {
   }
 
   @Test
-  void inference_finds_the_same_simplest_mutually_inductive_lemmas_for_different_constant_values() throws IOException {
+  void inference_finds_the_simplest_mutually_inductive_lemmas_regardless_of_the_configured_constants() throws IOException {
     List<String> lemmas = verifiedLemmas(BATON, RUNNERS);
     assertThat(lemmas).containsExactly(
         "Lemma1 == atDesk => sent = {}",
         "Lemma2 == \\A r \\in Runners : atDesk => ~holds[r]",
         "Lemma3 == \\A r \\in Runners : holds[r] => sent = {}",
         "Lemma4 == \\A r, s \\in Runners : r \\in sent /\\ s \\in sent => r = s");
-    // The result is the same with one runner, although far more candidate lemmas are then invariant than with two.
+    // With one runner, far more candidate lemmas are invariants, but inference must still return the same lemmas.
     assertThat(infer(BATON, "CONSTANT Runners = {r1}").definitions()).isEqualTo(lemmas);
   }
 
@@ -159,7 +159,7 @@ class InferenceTest {
   }
 
   @Test
-  void no_lemmas_are_found_for_a_property_that_holds_for_the_configured_constants_but_not_in_general() throws IOException {
+  void inference_finds_no_lemmas_if_the_property_holds_only_for_the_configured_constants() throws IOException {
     Inference inference = infer(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), "CONSTANT Runners = {r1}");
     assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
     assertThat(inference.holds()).isFalse();

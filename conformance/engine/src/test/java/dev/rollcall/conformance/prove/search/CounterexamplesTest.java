@@ -70,7 +70,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void tlc_checks_a_counterexample_with_the_values_that_z3_chose_for_operator_and_overridden_constants() throws IOException {
+  void tlc_checks_a_counterexample_using_the_z3_values_of_operator_constants_and_overridden_constants() throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, NodeOf(_), Cost(_, _), Step
         ASSUME \\A n \\in Nodes : NodeOf(n) \\in Nodes
@@ -102,7 +102,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_violating_step_without_an_action_name_is_confirmed_and_named_after_the_next_state_relation() throws IOException {
+  void a_confirmed_counterexample_is_named_after_the_next_state_relation_if_its_action_has_no_name() throws IOException {
     assertThat(gap(Verdict.CONFIRMED, """
         VARIABLE x
         Type == x \\in Int
@@ -127,7 +127,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_is_spurious_if_tlc_finds_that_a_guard_which_z3_could_not_translate_is_false() throws IOException {
+  void a_counterexample_is_spurious_if_tlc_evaluates_an_untranslatable_guard_to_false() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         VARIABLE x
         Type == x \\in Int

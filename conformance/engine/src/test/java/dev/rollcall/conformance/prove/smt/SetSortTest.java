@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the cardinality axioms directly. Tests of proofs would rarely expose an unsound axiom, because the prover gives
- * up on a formula with a small counterexample before it uses most of the axioms.
+ * Tests the cardinality axioms directly. End-to-end tests would rarely expose an unsound axiom: the prover stops as
+ * soon as it finds a small counterexample, before it uses most axioms.
  */
 class SetSortTest {
   @Test

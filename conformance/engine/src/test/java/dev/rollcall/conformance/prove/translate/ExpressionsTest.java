@@ -48,7 +48,7 @@ class ExpressionsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int RANDOM = Integer.getInteger("expressions", 200);
   private static final String EXACT = "\\* None of the following may be rejected.";
-  /** Z3's resource limit, as in a proof's translation check. The hardest expression needs about a tenth of it. */
+  /** Z3's resource limit, copied from the translation check. The hardest test expression needs about a tenth of it. */
   private static final int MAX_WORK = 3_000_000;
   private static final List<String> ELEMENTS =
       List.of("p1", "p2", "p3", "None", "a", "b", "c", "at", "by", "ok", "to", "none");
@@ -177,7 +177,9 @@ class ExpressionsTest {
     return steps;
   }
 
-  /** A Z3 solver that is given the constants and states of a TLC step, but not TLC's value of the tested expression. */
+  /**
+   * A Z3 solver loaded with the constants and states of a TLC step. TLC's result for the tested expression is left out.
+   */
   private static final class Translation {
     private final Evaluated step;
     private final Translator translator;
@@ -248,7 +250,7 @@ class ExpressionsTest {
             .anyMatch(part -> part.getFuncDecl().getName().toString().matches("set\\d+!.*"))) {
           return withLaws(isSame, text, value);
         }
-        // An over-approximated expression only has to allow TLC's value. An exact one must have no other value.
+        // An over-approximated translation must allow TLC's value. An exact translation must allow only that value.
         Solvers.add(solver, open.isPresent() ? isSame : logic.not(isSame));
         Status status = solver.check();
         if (open.isPresent()) {

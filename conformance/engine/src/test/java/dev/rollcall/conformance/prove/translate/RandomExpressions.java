@@ -185,7 +185,7 @@ final class RandomExpressions {
         () -> "Twice(LAMBDA " + with(NUMBER, name -> name + " : " + of(NUMBER, depth)) + ", " + of(NUMBER, depth) + ")",
         () -> {
           String arg = of(NUMBER, depth);
-          // Use the parameterized INSTANCE only for an unprimed argument, because the argument replaces a variable.
+          // The INSTANCE substitutes its argument for a variable, so use it only if the argument is unprimed.
           return arg.contains("'") ? "Double(" + arg + ")" : "Of(" + arg + ")!" + one(List.of("Sum", "Local", "Next1"));
         });
   }
