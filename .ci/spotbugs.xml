@@ -60,6 +60,11 @@
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
     <Class name="dev.rollcall.tools.bench.LoadMember"/>
   </Match>
+  <!-- A transaction is used by one thread at a time. -->
+  <Match>
+    <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="dev.rollcall.tools.bench.StoreTraffic$CountedTransaction"/>
+  </Match>
   <!-- The method is called with the class lock held. -->
   <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
   <!-- The MBean server is exposed so that TLC can register its beans. -->

@@ -74,7 +74,8 @@ class LifecycleTableTest {
 
   @ParameterizedTest(name = "{0} in {1}: {2}")
   @MethodSource("cells")
-  void each_api_call_succeeds_or_fails_or_waits_as_specified_for_each_lifecycle_state_of_the_member(String call, State state, String expected) {
+  void each_api_call_succeeds_or_fails_or_waits_as_specified_for_each_lifecycle_state_of_the_member(String call,
+      State state, String expected) {
     ManualMember.join(peer);
     Runnable endOfState = enter(state);
 

@@ -74,7 +74,8 @@ class TortureControlTest {
   @ParameterizedTest
   @CsvSource({"t1, 2, two unclosed holders", "t2, 2, 1 of the lock a: claimed by t1", "t2, 1, but claimed by t2",
       "t2, 2, held after it was closed"})
-  void the_torture_test_detects_a_faulty_lock_that_is_granted_to_every_caller(String second, long term, String finding) {
+  void the_torture_test_detects_a_faulty_lock_that_is_granted_to_every_caller(String second, long term,
+      String finding) {
     TortureLog log = new TortureLog();
     try (TortureLocks locks = new TortureLocks(List.of(), log)) {
       locks.hold("t1", "a", alwaysHeld(1), () -> locks.hold(second, "a", alwaysHeld(term), () -> {}));

@@ -19,7 +19,9 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
       new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
 
   /** Whether the member owns the actor or election in the store. */
-  public enum Claim { FREE, ACQUIRING, HELD, RELEASING }
+  public enum Claim {
+    FREE, ACQUIRING, HELD, RELEASING
+  }
 
   /** The kinds of transactions that acquire or release an actor or election. */
   public enum Txn {

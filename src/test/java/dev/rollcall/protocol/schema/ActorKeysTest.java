@@ -67,7 +67,8 @@ class ActorKeysTest {
   }
 
   @Property
-  void the_index_keys_of_the_actors_on_one_host_sort_by_actor_id(@ForAll("actors") ActorId one, @ForAll("actors") ActorId other) {
+  void the_index_keys_of_the_actors_on_one_host_sort_by_actor_id(@ForAll("actors") ActorId one,
+      @ForAll("actors") ActorId other) {
     ActorHost host = new ActorHost(NodeId.of("n"), 1);
     assertThat(Integer.signum(keys.placed(host, one).compareTo(keys.placed(host, other))))
         .isEqualTo(Integer.signum(one.compareTo(other)));

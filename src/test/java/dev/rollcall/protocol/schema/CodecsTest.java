@@ -113,7 +113,8 @@ class CodecsTest {
   }
 
   @Property
-  void a_record_is_reported_as_damaged_if_the_presence_flag_of_its_optional_field_is_flipped(@ForAll("samples") EncodedValue sample) {
+  void a_record_is_reported_as_damaged_if_the_presence_flag_of_its_optional_field_is_flipped(
+      @ForAll("samples") EncodedValue sample) {
     if (sample.value() instanceof PlacementRecord placement) {
       int flipped = placement.host().isPresent() ? 0 : 1;
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) flipped));

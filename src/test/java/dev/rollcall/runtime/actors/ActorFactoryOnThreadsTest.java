@@ -89,7 +89,8 @@ class ActorFactoryOnThreadsTest {
   }
 
   @Test
-  void actor_workers_close_on_lease_expiry_even_while_the_store_and_the_listener_and_the_factory_all_block() throws Exception {
+  void actor_workers_close_on_lease_expiry_even_while_the_store_and_the_listener_and_the_factory_all_block()
+      throws Exception {
     CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
     HookedLink link = new HookedLink(cluster.store());
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(MEDIUM_LEASE).actorFactory((id, fence) -> {

@@ -131,7 +131,8 @@ class HostHealthTest {
 
   @ParameterizedTest
   @CsvSource({"99, EJECTED", "100, UNPROVEN"})
-  void an_actor_start_does_not_reset_the_failure_count_of_the_host_if_the_worker_dies_within_one_lease(long lifetime, State expected) {
+  void an_actor_start_does_not_reset_the_failure_count_of_the_host_if_the_worker_dies_within_one_lease(long lifetime,
+      State expected) {
     failHereAndRunElsewhere(A);
     health.succeeded(B, now);
     after(lifetime);

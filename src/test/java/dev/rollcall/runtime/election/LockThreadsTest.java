@@ -134,7 +134,8 @@ class LockThreadsTest {
   }
 
   @Test
-  void a_lock_holder_that_closes_its_own_member_is_notified_of_the_loss_and_can_still_release_the_lock() throws Exception {
+  void a_lock_holder_that_closes_its_own_member_is_notified_of_the_loss_and_can_still_release_the_lock()
+      throws Exception {
     // Use a shorter lease, because close() waits a third of the lease duration for the lock to be released.
     ClusterMember member = cluster.start("n3", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     try (Held held = member.lock("stock").acquire()) {

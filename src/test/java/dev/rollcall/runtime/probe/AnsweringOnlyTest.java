@@ -43,7 +43,8 @@ class AnsweringOnlyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
-  void failover_works_with_any_mix_of_members_that_send_probes_and_members_that_only_answer_them(int asking) throws Exception {
+  void failover_works_with_any_mix_of_members_that_send_probes_and_members_that_only_answer_them(int asking)
+      throws Exception {
     List<String> names = List.of("a", "b", "c");
     for (int i = 0; i < names.size(); i++) {
       joins(names.get(i), i < asking ? ASKING : ASKING.answeringOnly());

@@ -37,7 +37,8 @@ class OneWayTest {
   }
 
   @Test
-  void a_member_that_advertises_a_closed_port_sees_its_peers_as_unreachable_until_its_address_is_fixed() throws IOException {
+  void a_member_that_advertises_a_closed_port_sees_its_peers_as_unreachable_until_its_address_is_fixed()
+      throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));

@@ -36,7 +36,8 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void without_the_java_binding_the_embedded_store_works_and_the_fdb_store_reports_the_missing_dependency() throws Exception {
+  void without_the_java_binding_the_embedded_store_works_and_the_fdb_store_reports_the_missing_dependency()
+      throws Exception {
     List<String> output;
     try (ChildJvm child = ChildJvm.start(Main.class, ChildJvm.classPathWithout(FDB_JAVA), Map.of())) {
       output = child.finish();

@@ -95,7 +95,8 @@ class FdbShutdownTest {
   @ParameterizedTest(name = "a store {0}")
   @ValueSource(
       strings = {"is idle", "is closed early", "is closed in the hook", "has its own connection", "starts the client"})
-  void the_foundationdb_client_keeps_running_while_the_application_uses_it_in_a_shutdown_hook(String use) throws Exception {
+  void the_foundationdb_client_keeps_running_while_the_application_uses_it_in_a_shutdown_hook(String use)
+      throws Exception {
     try (ChildJvm child = ChildJvm.start(Working.class, FdbCluster.freshPrefix().toUtf8(), use)) {
       assertThat(child.finish()).containsExactly("answered");
     }

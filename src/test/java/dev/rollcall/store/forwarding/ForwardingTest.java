@@ -67,7 +67,8 @@ class ForwardingTest {
 
   @ParameterizedTest
   @MethodSource("storeMethods")
-  void a_forwarding_store_forwards_every_method_and_calls_its_subclass_hooks_for_each_new_transaction(Method method) throws Exception {
+  void a_forwarding_store_forwards_every_method_and_calls_its_subclass_hooks_for_each_new_transaction(Method method)
+      throws Exception {
     Object[] arguments = arguments(method);
     Object result = method.invoke(store, arguments);
     switch (method.getName()) {
@@ -84,13 +85,15 @@ class ForwardingTest {
 
   @ParameterizedTest
   @MethodSource("transactionMethods")
-  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_operation(Method method) throws Exception {
+  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_operation(Method method)
+      throws Exception {
     assertForwarded(Transaction.class, transaction, method);
   }
 
   @ParameterizedTest
   @MethodSource("readMethods")
-  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_snapshot_read(Method method) throws Exception {
+  void a_forwarding_transaction_calls_its_subclass_hook_and_then_the_delegate_for_every_snapshot_read(Method method)
+      throws Exception {
     ReadView snapshot = transaction.snapshot();
     events.clear();
     assertForwarded(ReadView.class, snapshot, method);

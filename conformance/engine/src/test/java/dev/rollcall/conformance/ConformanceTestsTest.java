@@ -160,7 +160,8 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void the_generated_test_for_the_whole_model_fails_on_a_wrong_initial_state_or_a_violated_property() throws IOException {
+  void the_generated_test_for_the_whole_model_fails_on_a_wrong_initial_state_or_a_violated_property()
+      throws IOException {
     List<String> expected = List.of("Down aborted", "Drop aborted", "Up aborted", "the whole model failed");
     assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(1, 3, 0))))).isEqualTo(expected);
     assertThat(results(ConformanceTests.perAction(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)))))

@@ -53,7 +53,8 @@ class LockTrialTest {
   }
 
   @Test
-  void the_lock_benchmark_uses_all_clients_for_the_contended_lock_and_one_client_for_uncontended_locks() throws Exception {
+  void the_lock_benchmark_uses_all_clients_for_the_contended_lock_and_one_client_for_uncontended_locks()
+      throws Exception {
     Queue<String> first = new ConcurrentLinkedQueue<>();
     Queue<String> second = new ConcurrentLinkedQueue<>();
     new LockTrial(List.of(name -> () -> first.add(name), name -> () -> second.add(name))).measure(Duration.ZERO);

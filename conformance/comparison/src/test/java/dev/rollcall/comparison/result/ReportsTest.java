@@ -62,7 +62,8 @@ class ReportsTest {
   }
 
   @Test
-  void the_markdown_and_json_reports_list_the_measurements_in_which_another_product_beats_rollcall() throws IOException {
+  void the_markdown_and_json_reports_list_the_measurements_in_which_another_product_beats_rollcall()
+      throws IOException {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     PeerResult curator = new PeerResult(Peer.CURATOR, "ZooKeeper 3");
     Results delayed =

@@ -60,7 +60,8 @@ class DelayProxyTest {
   }
 
   @Test
-  void the_proxy_delivers_all_bytes_in_order_even_if_its_delay_is_reduced_and_the_client_disconnects() throws Exception {
+  void the_proxy_delivers_all_bytes_in_order_even_if_its_delay_is_reduced_and_the_client_disconnects()
+      throws Exception {
     proxy.setRoundTrip(Duration.ofMillis(200));
     byte[] sent = new byte[100];
     try (Socket client = connect(proxy.route(listener.getLocalPort()))) {

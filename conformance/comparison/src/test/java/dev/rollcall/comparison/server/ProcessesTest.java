@@ -12,7 +12,8 @@ class ProcessesTest {
   private final Processes processes = new Processes();
 
   @Test
-  void closing_the_process_manager_kills_a_paused_child_and_prevents_new_processes_from_starting(@TempDir Path directory) throws Exception {
+  void closing_the_process_manager_kills_a_paused_child_and_prevents_new_processes_from_starting(
+      @TempDir Path directory) throws Exception {
     Process child;
     try (processes) {
       child = processes.startLogged(List.of("sleep", "600"), directory.resolve("log"));

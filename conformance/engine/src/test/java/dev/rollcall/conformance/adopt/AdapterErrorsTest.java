@@ -304,7 +304,8 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void an_adapter_is_rejected_if_a_parameter_name_is_missing_from_its_class_file() throws ReflectiveOperationException, IOException {
+  void an_adapter_is_rejected_if_a_parameter_name_is_missing_from_its_class_file()
+      throws ReflectiveOperationException, IOException {
     Object nameless = withoutNames(Nameless.class).getConstructor().newInstance();
     assertHasErrors(nameless, "Nameless.take(String): parameter 1 has no name, as the class is compiled without"
         + " -parameters; put @SpecParam(\"name\") before it, or compile with -parameters");

@@ -150,7 +150,8 @@ class JdkClassesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("known")
-  void snapshots_of_jdk_objects_are_equal_exactly_if_their_contents_are_equal(String name, Supplier<?> made, Supplier<?> other) {
+  void snapshots_of_jdk_objects_are_equal_exactly_if_their_contents_are_equal(String name, Supplier<?> made,
+      Supplier<?> other) {
     assertThat(snapshot(made.get())).isEqualTo(snapshot(made.get())).hasSameHashCodeAs(snapshot(made.get()));
     assertThat(snapshot(made.get())).isNotEqualTo(snapshot(other.get()));
   }

@@ -84,7 +84,8 @@ class DiceTest {
   }
 
   @Test
-  void a_walk_through_the_state_graph_continues_if_the_class_chooses_an_unplanned_but_valid_next_state() throws IOException {
+  void a_walk_through_the_state_graph_continues_if_the_class_chooses_an_unplanned_but_valid_next_state()
+      throws IOException {
     assertThatThrownBy(() -> dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 3, Throw: the implementation reaches a different state",
@@ -99,7 +100,8 @@ class DiceTest {
   }
 
   @Test
-  void if_symmetry_reduction_removed_the_initial_state_of_the_class_then_the_error_explains_the_cause() throws IOException {
+  void if_symmetry_reduction_removed_the_initial_state_of_the_class_then_the_error_explains_the_cause()
+      throws IOException {
     assertThatThrownBy(() -> dice("INIT Init", "CONSTANT Sides = {a, b}", "SYMMETRY Alike").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("SYMMETRY", "@SpecInit");

@@ -103,7 +103,8 @@ class OfferedStepsTest {
   }
 
   @Test
-  void trace_replay_does_not_mistake_a_disabled_step_with_argument_1_for_an_enabled_one_with_argument_10() throws IOException {
+  void trace_replay_does_not_mistake_a_disabled_step_with_argument_1_for_an_enabled_one_with_argument_10()
+      throws IOException {
     Conformance check = Conformance.of(Files.writeString(directory.resolve("Ten.tla"), """
         ---- MODULE Ten ----
         VARIABLE wiped

@@ -177,7 +177,8 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void the_shortest_counterexample_is_found_even_if_the_class_and_tlc_reach_states_in_different_orders() throws IOException {
+  void the_shortest_counterexample_is_found_even_if_the_class_and_tlc_reach_states_in_different_orders()
+      throws IOException {
     // TLC first reaches rung 7 by the action Climb, but the class gets there only by Leap. Rung 7 is therefore explored
     // last, although it is on the shortest path to the bug.
     Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",

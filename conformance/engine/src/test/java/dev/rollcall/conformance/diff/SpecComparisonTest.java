@@ -40,7 +40,8 @@ class SpecComparisonTest {
   }
 
   @Test
-  void if_a_guard_is_removed_from_the_spec_then_the_report_shows_the_new_step_and_the_resulting_divergence() throws IOException {
+  void if_a_guard_is_removed_from_the_spec_then_the_report_shows_the_new_step_and_the_resulting_divergence()
+      throws IOException {
     after.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     SpecDiff diff = compare();
     Path trace = temp.resolve("out/Acquire-after.itf.json");

@@ -76,7 +76,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_process_reaches_every_state_if_it_obeys_requested_choices_and_pluscal_termination_is_skipped(boolean hides)
+  void a_child_process_reaches_every_state_if_it_obeys_requested_choices_and_pluscal_termination_is_skipped(
+      boolean hides)
       throws IOException {
     Exploration found = explore(AT_THE_END, hides, GUARDS, "k");
 
@@ -89,7 +90,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_process_conforms_if_it_ignores_the_requested_choice_and_makes_another_valid_one(boolean hides) throws IOException {
+  void a_child_process_conforms_if_it_ignores_the_requested_choice_and_makes_another_valid_one(boolean hides)
+      throws IOException {
     Exploration found = explore(AT_THE_END, hides, "[ $n -lt 4 ]", "3");
 
     assertThat(found.divergence()).isEmpty();
@@ -98,7 +100,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_process_diverges_if_it_accepts_a_nondeterministic_choice_that_a_guard_forbids(boolean hides) throws IOException {
+  void a_child_process_diverges_if_it_accepts_a_nondeterministic_choice_that_a_guard_forbids(boolean hides)
+      throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -ne 0 ]", "k").divergence().orElseThrow();
 
     assertThat(found.text("")).contains("Add(k = 2)");
@@ -106,7 +109,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_missing_guard_is_detected_even_if_the_child_requires_a_nondeterministic_choice_in_each_request(boolean hides) throws IOException {
+  void a_missing_guard_is_detected_even_if_the_child_requires_a_nondeterministic_choice_in_each_request(boolean hides)
+      throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $k -ne 0 -a $k -ne 2 ]", "k").divergence().orElseThrow();
 
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
@@ -114,7 +118,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_process_diverges_if_it_refuses_a_nondeterministic_choice_that_the_spec_allows(boolean hides) throws IOException {
+  void a_child_process_diverges_if_it_refuses_a_nondeterministic_choice_that_the_spec_allows(boolean hides)
+      throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -eq 1 ]", "k").divergence().orElseThrow();
 
     assertThat(found.trace().states()).map(TraceState::step).containsExactly("Init", "Add(k = 3)");
@@ -122,7 +127,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void requests_omit_a_nondeterministic_choice_if_the_child_process_crashes_on_each_of_its_values(boolean hides) throws IOException {
+  void requests_omit_a_nondeterministic_choice_if_the_child_process_crashes_on_each_of_its_values(boolean hides)
+      throws IOException {
     TlcRun run = run(AT_THE_END);
     try (ChildProcess child = child(run, hides, "[ $k -eq 0 ] || exit 1; [ $n -lt 4 ]", "3")) {
       Exploration found = Explorer.run(run, child, ExploreOptions.ALL);
@@ -155,7 +161,8 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_argument_is_not_sent_to_the_child_process_if_its_type_occurs_only_in_disabled_steps(boolean hides) throws IOException {
+  void an_argument_is_not_sent_to_the_child_process_if_its_type_occurs_only_in_disabled_steps(boolean hides)
+      throws IOException {
     TlcRun run = offering("1", "\"none\"");
     try (ChildProcess child = child(run, hides, "[ $k -eq 1 ] || exit 1", "0")) {
       assertThat(Explorer.run(run, child, ExploreOptions.ALL).passed()).isTrue();
@@ -163,7 +170,8 @@ class ChildChoicesTest {
   }
 
   @Test
-  void a_child_process_may_crash_on_a_record_argument_with_unexpected_fields_but_must_not_accept_it() throws IOException {
+  void a_child_process_may_crash_on_a_record_argument_with_unexpected_fields_but_must_not_accept_it()
+      throws IOException {
     TlcRun run = offering("[vote |-> 1]", "[ask |-> 2]");
     try (ChildProcess failing = child(run, false, "[ $k -eq 1 ] || exit 1", "0");
         ChildProcess taking = child(run, false, "true", "0")) {

@@ -101,7 +101,8 @@ class ChildProcessTest {
   }
 
   @Test
-  void a_missing_guard_is_detected_unless_the_child_process_declares_the_action_as_an_environment_action() throws IOException {
+  void a_missing_guard_is_detected_unless_the_child_process_declares_the_action_as_an_environment_action()
+      throws IOException {
     assertThat(explore(UP, "", "true").divergence().orElseThrow().trace().steps()).isEqualTo(2);
     assertThat(explore(UP, "\"environment\":[\"Up\"]", "true").passed()).isTrue();
   }

@@ -103,7 +103,8 @@ class ExplorerTest {
       "RESTLESS_IN_DOUBT, LATE_SETTLEMENT, NOT_ONE_EXECUTION, 0",
       "THROWS_IN_DOUBT, LATE_SETTLEMENT, CRASHED, 0",
   })
-  void each_deliberate_bug_is_detected_by_the_expected_check_with_a_shortest_trace(Flaw flaw, Check check, Kind kind, int steps) {
+  void each_deliberate_bug_is_detected_by_the_expected_check_with_a_shortest_trace(Flaw flaw, Check check, Kind kind,
+      int steps) {
     Divergence divergence = divergence(flaw);
     assertThat(divergence.check()).isEqualTo(check);
     assertThat(divergence.diverged().kind()).isEqualTo(kind);

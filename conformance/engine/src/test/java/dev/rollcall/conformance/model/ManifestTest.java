@@ -191,7 +191,8 @@ class ManifestTest {
   }
 
   @Test
-  void recording_the_results_of_a_model_preserves_punctuation_in_the_strings_of_its_manifest_entry() throws IOException {
+  void recording_the_results_of_a_model_preserves_punctuation_in_the_strings_of_its_manifest_entry()
+      throws IOException {
     door.replacing("models.json", "\"mutants\": true, \"about\": \"2 clients\"",
         "\"mutants\": true, \"about\": \"so: \\\"2\\\",\"");
     Manifest.Model model = door.small();

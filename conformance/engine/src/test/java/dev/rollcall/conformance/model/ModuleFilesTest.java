@@ -78,7 +78,8 @@ class ModuleFilesTest {
   }
 
   @Test
-  void a_local_override_of_a_standard_module_is_a_dependency_even_if_it_is_extended_only_indirectly() throws IOException {
+  void a_local_override_of_a_standard_module_is_a_dependency_even_if_it_is_extended_only_indirectly()
+      throws IOException {
     module("Root", "EXTENDS Integers");
     module("Naturals", "");
     assertThat(reached("Root")).containsExactly("Root", "Naturals");

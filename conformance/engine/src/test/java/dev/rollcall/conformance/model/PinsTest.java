@@ -48,7 +48,8 @@ class PinsTest {
   }
 
   @Test
-  void expected_results_go_to_a_separate_file_and_become_outdated_when_the_base_configuration_changes() throws IOException {
+  void expected_results_go_to_a_separate_file_and_become_outdated_when_the_base_configuration_changes()
+      throws IOException {
     String manifest = Files.readString(door.file("models.json"));
     assertThat(Pins.write(door.directory(), check())).isEqualTo(door.file(Pins.FILE));
     assertThat(door.file("models.json")).hasContent(manifest);
@@ -61,7 +62,8 @@ class PinsTest {
   }
 
   @Test
-  void recording_expected_results_deletes_the_results_of_models_that_are_no_longer_in_the_manifest() throws IOException {
+  void recording_expected_results_deletes_the_results_of_models_that_are_no_longer_in_the_manifest()
+      throws IOException {
     door.with(Pins.FILE, "{\"Gone\": {\"distinct\": 1}}");
     Pins.write(door.directory(), check());
     assertThat(door.file(Pins.FILE)).content().contains("Larger").doesNotContain("Gone");

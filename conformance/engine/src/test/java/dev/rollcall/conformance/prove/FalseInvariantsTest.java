@@ -128,7 +128,8 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_checks_a_step_that_is_enabled_only_if_a_constant_set_exceeds_its_configured_size() throws IOException {
+  void the_prover_checks_a_step_that_is_enabled_only_if_a_constant_set_exceeds_its_configured_size()
+      throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLE x
@@ -205,7 +206,8 @@ class FalseInvariantsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Cardinality(Processes)", "Sum(2)"})
-  void a_type_invariant_that_uses_cardinality_or_recursion_must_be_proved_and_is_not_just_assumed(String max) throws IOException {
+  void a_type_invariant_that_uses_cardinality_or_recursion_must_be_proved_and_is_not_just_assumed(String max)
+      throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES f, bad
@@ -336,7 +338,8 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_allows_two_sets_of_records_to_be_equal_even_if_their_types_differ_in_an_optional_field() throws IOException {
+  void the_prover_allows_two_sets_of_records_to_be_equal_even_if_their_types_differ_in_an_optional_field()
+      throws IOException {
     assertThat(gaps("""
         VARIABLES few, many, bad
         vars == <<few, many, bad>>
@@ -371,7 +374,8 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void the_prover_keeps_all_elements_of_a_union_after_a_filter_removes_model_values_from_its_operand() throws IOException {
+  void the_prover_keeps_all_elements_of_a_union_after_a_filter_removes_model_values_from_its_operand()
+      throws IOException {
     assertThat(gaps("""
         CONSTANT None
         VARIABLE x

@@ -109,7 +109,8 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void the_prover_still_assumes_a_proved_conjunct_if_another_conjunct_on_its_line_falls_back_to_tlc() throws IOException {
+  void the_prover_still_assumes_a_proved_conjunct_if_another_conjunct_on_its_line_falls_back_to_tlc()
+      throws IOException {
     assertThat(prove("Both PROPERTY Held").properties()).extracting(Property::status)
         .containsExactly(Status.PROVED, Status.LEFT, Status.PROVED);
   }

@@ -78,7 +78,8 @@ class SpecFormsTest {
   }
 
   @Test
-  void the_prover_accepts_a_witness_for_an_existential_property_only_if_it_is_in_the_quantified_set() throws IOException {
+  void the_prover_accepts_a_witness_for_an_existential_property_only_if_it_is_in_the_quantified_set()
+      throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][\\E i \\in 1 .. 3 : x' = x + i]_x

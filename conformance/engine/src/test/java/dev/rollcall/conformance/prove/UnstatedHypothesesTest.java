@@ -88,7 +88,8 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_prover_checks_action_properties_for_a_step_that_resets_the_variables_to_their_initial_values() throws IOException {
+  void the_prover_checks_action_properties_for_a_step_that_resets_the_variables_to_their_initial_values()
+      throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][x' = 0 \\/ x' = x + 1]_x
@@ -112,7 +113,8 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void an_assume_statement_takes_precedence_over_the_configured_value_in_determining_a_constant_type() throws IOException {
+  void an_assume_statement_takes_precedence_over_the_configured_value_in_determining_a_constant_type()
+      throws IOException {
     assertThat(proved("""
         CONSTANTS Drift, Limit, Unset, None
         ASSUME Drift \\in Int /\\ Limit \\in Nat \\cup {None} /\\ Unset \\in Nat \\cup {None}
@@ -127,7 +129,8 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void the_proof_summary_lists_the_assumed_constant_types_and_disjointness_and_the_configured_overrides() throws IOException {
+  void the_proof_summary_lists_the_assumed_constant_types_and_disjointness_and_the_configured_overrides()
+      throws IOException {
     assertThat(prove("""
         CONSTANTS Nodes, Standby, None, Nil, Max, Floor, Drift, Unused
         ASSUME Drift \\in Int /\\ Drift >= Floor

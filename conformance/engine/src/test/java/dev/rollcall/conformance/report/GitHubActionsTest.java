@@ -49,7 +49,8 @@ class GitHubActionsTest {
       "Lock is not proved: after Acquire(c = c1), Safe may not hold (Lock.tla, line 5); Lock.tla,line=5",
       "model Small: distinct states: found 5, the manifest says 4; models.json,line=2",
       "spec mutant Acquire.free (It is taken.) was not refuted by Safe; Lock.tla,line=3"})
-  void the_github_annotation_for_a_spec_problem_points_to_its_source_line(String problem, String place) throws IOException {
+  void the_github_annotation_for_a_spec_problem_points_to_its_source_line(String problem, String place)
+      throws IOException {
     assertThat(report(problem, Map.of("GITHUB_ACTIONS", "true")))
         .isEqualTo("::error file=spec%2C old/" + place + "::" + problem);
   }

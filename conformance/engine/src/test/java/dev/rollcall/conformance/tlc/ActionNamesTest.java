@@ -47,7 +47,8 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_false_guard_protects_an_undefined_quantifier_range_even_after_a_conjunct_with_primed_variables() throws IOException {
+  void a_false_guard_protects_an_undefined_quantifier_range_even_after_a_conjunct_with_primed_variables()
+      throws IOException {
     configure("INIT Init", "NEXT Next");
     CheckResult result = check("VARIABLES q, clock",
         "Init == q = <<1, 2>> /\\ clock = 0",

@@ -46,7 +46,8 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INVARIANT SetsAreJudgedRightly", "PROPERTY NeverNegative", "PROPERTY FalseLeadsAnywhere",
       "PROPERTY ProductReachesSix"})
-  void patched_tlc_accepts_the_true_properties_that_unpatched_tlc_wrongly_reports_as_violated(String property) throws IOException {
+  void patched_tlc_accepts_the_true_properties_that_unpatched_tlc_wrongly_reports_as_violated(String property)
+      throws IOException {
     assertThat(faults("SPECIFICATION FairSpec " + property, 1).outcome()).isEqualTo(new Outcome.Passed());
   }
 
@@ -117,7 +118,8 @@ class CorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"C <- Element", "C <- Subset", "C = 1 One <- Element", "C = 1 One <- [Draw] Element"})
-  void overriding_a_constant_with_a_definition_that_draws_a_random_value_is_rejected(String constants) throws IOException {
+  void overriding_a_constant_with_a_definition_that_draws_a_random_value_is_rejected(String constants)
+      throws IOException {
     assertThat(Specs.error(drawing(constants)).message()).contains("is random", "in the module instead");
   }
 

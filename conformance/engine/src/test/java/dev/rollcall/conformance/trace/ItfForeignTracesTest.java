@@ -208,7 +208,8 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void the_trace_reader_can_take_action_parameters_from_a_different_variable_than_the_action_name(@TempDir Path folder) throws IOException {
+  void the_trace_reader_can_take_action_parameters_from_a_different_variable_than_the_action_name(@TempDir Path folder)
+      throws IOException {
     String states = "{\"x\": 0, \"last\": \"\"}, {\"x\": 4, \"last\": \"Add\", \"with\": {\"n\": 4}}";
     assertThat(read(folder, ItfOptions.DEFAULT.actionFrom("last", "with"), states).get(1).step())
         .isEqualTo("Add(n = 4)");
@@ -226,7 +227,8 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void a_variable_that_the_trace_reader_is_told_to_ignore_may_be_null_or_missing(@TempDir Path folder) throws IOException {
+  void a_variable_that_the_trace_reader_is_told_to_ignore_may_be_null_or_missing(@TempDir Path folder)
+      throws IOException {
     assertThat(read(folder, ItfOptions.DEFAULT.ignoring("last"), "{\"x\": 0, \"last\": null}, {\"x\": 1}"))
         .extracting(TraceState::vars).containsExactly(Map.of("x", Value.of(0)), Map.of("x", Value.of(1)));
   }

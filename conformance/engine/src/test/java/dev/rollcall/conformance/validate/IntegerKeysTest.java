@@ -97,7 +97,8 @@ class IntegerKeysTest {
   }
 
   @Test
-  void a_rejected_initial_state_in_a_log_is_compared_with_the_most_similar_initial_state_of_the_spec() throws IOException {
+  void a_rejected_initial_state_in_a_log_is_compared_with_the_most_similar_initial_state_of_the_spec()
+      throws IOException {
     with(log -> {
       for (int start : new int[] {0, 7}) {
         assertThat(verdict(log, event("Init", "", "'f': {'0': " + start + "}, 'x': 1"))).contains("x <<>> 1")

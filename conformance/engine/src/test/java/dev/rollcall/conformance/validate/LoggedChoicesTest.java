@@ -66,7 +66,8 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void the_validator_checks_the_logged_value_of_a_quantified_variable_at_any_position_in_the_action() throws IOException {
+  void the_validator_checks_the_logged_value_of_a_quantified_variable_at_any_position_in_the_action()
+      throws IOException {
     with(log -> {
       for (String action : List.of("Guarded", "Nested", "Branch", "Arm", "Primed", "Either")) {
         assertThat(verdict(log, action, Map.of("m", 2), Map.of("y", 2))).as(action).isEmpty();
@@ -80,7 +81,8 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void a_rejection_blames_the_logged_value_of_a_quantified_variable_only_if_that_value_is_the_cause() throws IOException {
+  void a_rejection_blames_the_logged_value_of_a_quantified_variable_only_if_that_value_is_the_cause()
+      throws IOException {
     with(log -> {
       assertThat(verdict(log, "Blocked", Map.of("m", 1), Map.of())).contains("x = 9").doesNotContain("no parameter");
       assertThat(verdict(log, "Guarded", Map.of("m", 1, "p", 5), Map.of())).contains("No step of Guarded has p = 5");

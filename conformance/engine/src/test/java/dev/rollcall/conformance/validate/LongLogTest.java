@@ -33,7 +33,8 @@ class LongLogTest {
   private static final int EVENTS = 12_000;
 
   @Test
-  void the_states_and_action_labels_of_early_events_in_a_long_log_are_garbage_collected(@TempDir Path directory) throws IOException {
+  void the_states_and_action_labels_of_early_events_in_a_long_log_are_garbage_collected(@TempDir Path directory)
+      throws IOException {
     TlcRun run = TlcRun.of(Files.writeString(directory.resolve("Tickets.tla"), SPEC),
         Files.writeString(directory.resolve("Tickets.cfg"), "INIT Init NEXT Next"));
     Tlc.evaluate(run, spec -> {

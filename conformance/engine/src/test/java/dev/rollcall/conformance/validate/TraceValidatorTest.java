@@ -145,7 +145,8 @@ class TraceValidatorTest {
   }
 
   @Test
-  void the_validator_backtracks_if_a_later_event_contradicts_the_nondeterministic_choice_it_assumed() throws IOException {
+  void the_validator_backtracks_if_a_later_event_contradicts_the_nondeterministic_choice_it_assumed()
+      throws IOException {
     logged("Choose").logged("Guard");
     for (int i = 0; i < 4; i++) {
       logged("Guard");
@@ -196,7 +197,8 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_variable_that_differs_from_the_spec_after_a_step_is_reported_with_its_logged_and_expected_value() throws IOException {
+  void a_variable_that_differs_from_the_spec_after_a_step_is_reported_with_its_logged_and_expected_value()
+      throws IOException {
     Rejection found = logged("Choose").entered("ann", 4, coins("ann", 1)).entered("ann", 4, coins("ann", 3)).validate()
         .rejection().orElseThrow();
     assertThat(found.event().index()).isEqualTo(3);

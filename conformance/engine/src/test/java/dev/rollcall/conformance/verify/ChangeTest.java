@@ -169,7 +169,8 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_spec_edit_may_change_the_state_counts_of_a_model_outside_the_quick_set_without_failing_the_run() throws Exception {
+  void a_spec_edit_may_change_the_state_counts_of_a_model_outside_the_quick_set_without_failing_the_run()
+      throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems()).isEmpty();
@@ -195,7 +196,8 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void after_a_spec_edit_a_quick_verification_also_tests_the_spec_mutants_of_a_standard_verification() throws Exception {
+  void after_a_spec_edit_a_quick_verification_also_tests_the_spec_mutants_of_a_standard_verification()
+      throws Exception {
     door.replacing("models.json", "\"mutants\": [", """
         "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
           "violates": "UsesAreLimited"},""")

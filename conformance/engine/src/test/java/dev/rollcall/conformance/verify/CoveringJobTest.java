@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CoveringJobTest {
   @Test
-  void a_sample_of_the_exported_traces_still_covers_every_action_and_every_reason_for_refusing_a_step(@TempDir Path temp) throws IOException {
+  void a_sample_of_the_exported_traces_still_covers_every_action_and_every_reason_for_refusing_a_step(
+      @TempDir Path temp) throws IOException {
     DoorSpec door = DoorSpec.in(temp);
     VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"),
         ModelSet.QUICK, 1, 1, "rollcall", false, false, false);

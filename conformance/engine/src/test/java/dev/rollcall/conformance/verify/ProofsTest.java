@@ -196,7 +196,8 @@ class ProofsTest {
   }
 
   @Test
-  void a_non_inductive_cardinality_invariant_is_an_error_only_if_the_manifest_requires_it_to_be_proved() throws IOException {
+  void a_non_inductive_cardinality_invariant_is_an_error_only_if_the_manifest_requires_it_to_be_proved()
+      throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("Room.tla", ROOM.replace("Few == Size", "Few == Cardinality"));

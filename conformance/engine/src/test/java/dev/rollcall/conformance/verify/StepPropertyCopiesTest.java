@@ -20,7 +20,8 @@ class StepPropertyCopiesTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void an_outdated_java_copy_of_a_spec_property_is_reported_whether_or_not_a_state_graph_digest_is_recorded(boolean isPinned)
+  void an_outdated_java_copy_of_a_spec_property_is_reported_whether_or_not_a_state_graph_digest_is_recorded(
+      boolean isPinned)
       throws IOException {
     if (isPinned) {
       Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));

@@ -97,7 +97,8 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void verification_fails_if_the_length_of_a_witness_trace_differs_from_the_length_in_the_manifest() throws IOException {
+  void verification_fails_if_the_length_of_a_witness_trace_differs_from_the_length_in_the_manifest()
+      throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"depth\": 4", "\"depth\": 7");
     assertOnlyProblem(verify(), "witness EachWasInside: reached in 4 states, the manifest says 7");
@@ -162,7 +163,8 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void an_implementation_that_lacks_a_guard_fails_verification_although_it_can_replay_every_spec_trace() throws IOException {
+  void an_implementation_that_lacks_a_guard_fails_verification_although_it_can_replay_every_spec_trace()
+      throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.NO_HOLDER), List.of(NO_FREE)));
     assertThat(verdict.verified()).isFalse();

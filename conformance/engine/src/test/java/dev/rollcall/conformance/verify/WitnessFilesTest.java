@@ -39,7 +39,8 @@ class WitnessFilesTest {
   }
 
   @Test
-  void a_witness_trace_file_is_named_after_its_scenario_and_contains_the_description_of_the_scenario() throws Exception {
+  void a_witness_trace_file_is_named_after_its_scenario_and_contains_the_description_of_the_scenario()
+      throws Exception {
     Path file = files().write(WITNESS, TRACE);
     assertThat(file).isEqualTo(temp.resolve("traces/Happens.itf.json"));
     assertThat(file).content().contains("\"story\": \"It happens.\"");

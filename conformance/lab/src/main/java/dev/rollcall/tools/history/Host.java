@@ -25,6 +25,7 @@ public record Host(
    */
   public Host {
     Function<String, Election> lookUp = elections;
+    @SuppressWarnings("ModifiedButNotUsed") // It only keeps the elections reachable.
     Map<String, Election> retained = new ConcurrentHashMap<>();
     elections = name -> {
       Election election = lookUp.apply(name);

@@ -121,7 +121,8 @@ class ArchiveIT {
       "bin/rollcall; bin/.*|lib/picocli.*; rollcall cannot start",
       "bin/rollcall; bin/.*|lib/rollcall.*; a library is missing",
       "bin/rollcall; bin/.*|lib/(?!jackson-databind).*jar; a library is missing"})
-  void the_launcher_reports_missing_files_of_the_release_archive_in_a_one_line_error(String script, String copied, String message)
+  void the_launcher_reports_missing_files_of_the_release_archive_in_a_one_line_error(String script, String copied,
+      String message)
       throws IOException, InterruptedException {
     Path part = Files.createTempDirectory(temp, "part");
     try (Stream<Path> files = Files.walk(home, 2)) {

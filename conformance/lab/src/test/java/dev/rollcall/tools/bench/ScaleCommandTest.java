@@ -45,7 +45,8 @@ class ScaleCommandTest {
   @CsvSource(delimiter = '|', value = {
       "--members 5,10 | --members must have two sizes of 6 or more",
       "--members 10,10 | --members must have two sizes of 6 or more"})
-  void the_scale_command_requires_at_least_two_cluster_sizes_that_are_large_enough_to_compare(String options, String message) {
+  void the_scale_command_requires_at_least_two_cluster_sizes_that_are_large_enough_to_compare(String options,
+      String message) {
     CommandRun done = CommandRun.into(temp, "scale " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");

@@ -238,7 +238,8 @@ class HistoryCheckerTest {
   @ParameterizedTest
   @CsvSource({"HANDOVER, LOST", "HANDOVER, FAILED", "LOST, HANDOVER", "LOST, FAILED", "FAILED, HANDOVER",
       "FAILED, LOST"})
-  void closing_an_actor_worker_with_a_reason_other_than_the_actual_cause_is_a_violation(CloseReason cause, CloseReason reported) {
+  void closing_an_actor_worker_with_a_reason_other_than_the_actual_cause_is_a_violation(CloseReason cause,
+      CloseReason reported) {
     start(N1);
     if (cause == CloseReason.LOST) {
       happens(Fact.LEASE_EXPIRED);

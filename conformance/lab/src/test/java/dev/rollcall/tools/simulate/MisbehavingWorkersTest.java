@@ -89,7 +89,7 @@ class MisbehavingWorkersTest {
   @Test
   void the_simulation_detects_an_actor_worker_that_fails_but_is_never_closed() {
     assertThat(violated(MemberActions.STANDARD, FAIL)).isEmpty();
-    assertThat(violated(withWorkers(worker -> worker::close), FAIL)).contains("FailedWorkersClose");
+    assertThat(violated(withWorkers(worker -> reason -> worker.close(reason)), FAIL)).contains("FailedWorkersClose");
   }
 
   @Test

@@ -36,7 +36,8 @@ class PowerCycleTest {
   @CsvSource({
       "3, 2, true, 1", "7, 6, true, 1", "7, 6, false, 1", "7, 5, true, 2", "7, 5, false, 2", "15, 14, true, 1",
       "40, 36, true, 1", "40, 36, false, 1", "40, 38, true, 2"})
-  void the_few_nodes_that_restart_after_a_power_failure_recover_within_the_recovery_time_bound(int nodes, int missing, boolean probing, int votes) {
+  void the_few_nodes_that_restart_after_a_power_failure_recover_within_the_recovery_time_bound(int nodes, int missing,
+      boolean probing, int votes) {
     VirtualCluster cluster = powerCycle(nodes, missing, probing, votes);
     cluster.await("the cluster has recovered", cluster::hasRecovered,
         cluster.settings.recoveryBound(cluster.config, missing));

@@ -169,7 +169,8 @@ class RoundTripsTest {
   }
 
   @Test
-  void two_thousand_elections_fail_over_within_a_span_of_fifty_round_trips_when_their_leader_crashes() throws IOException {
+  void two_thousand_elections_fail_over_within_a_span_of_fifty_round_trips_when_their_leader_crashes()
+      throws IOException {
     start(5);
     List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
     for (Member member : cluster.members) {
@@ -197,7 +198,8 @@ class RoundTripsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {6, 20})
-  void acquiring_a_free_lock_takes_two_round_trips_and_passing_a_lock_to_the_next_waiter_takes_seven(int members) throws IOException {
+  void acquiring_a_free_lock_takes_two_round_trips_and_passing_a_lock_to_the_next_waiter_takes_seven(int members)
+      throws IOException {
     start(members);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     List<CompletableFuture<Long>> campaigns = new ArrayList<>();

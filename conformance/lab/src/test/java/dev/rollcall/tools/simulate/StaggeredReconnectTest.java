@@ -33,7 +33,8 @@ class StaggeredReconnectTest {
   @ParameterizedTest(name = "{0} s ahead, node {1}, probes {2}")
   @CsvSource({
       "40, 5, true", "120, 5, true", "40, 5, false", "120, 5, false", "40, 1, true", "120, 1, true", "40, 1, false"})
-  void the_first_node_to_reconnect_after_a_store_outage_becomes_primary_and_runs_all_actors(int ahead, int first, boolean probing) {
+  void the_first_node_to_reconnect_after_a_store_outage_becomes_primary_and_runs_all_actors(int ahead, int first,
+      boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, 1);
     FleetMember member = cluster.node(first);
     member.heal();
@@ -55,7 +56,8 @@ class StaggeredReconnectTest {
 
   @ParameterizedTest(name = "{0} s ahead, probes {1}")
   @CsvSource({"40, true", "120, true", "40, false", "120, false"})
-  void the_first_node_to_reconnect_cannot_become_primary_alone_if_two_failure_votes_are_required(int ahead, boolean probing) {
+  void the_first_node_to_reconnect_cannot_become_primary_alone_if_two_failure_votes_are_required(int ahead,
+      boolean probing) {
     VirtualCluster cluster = loseTheStore(probing, 2);
     FleetMember first = cluster.node(NODES);
     assertThat(first.isPrimary()).isFalse();

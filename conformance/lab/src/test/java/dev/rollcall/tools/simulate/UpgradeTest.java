@@ -118,7 +118,8 @@ class UpgradeTest {
   @ParameterizedTest
   @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
       "9e963e32, false"})
-  void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit, boolean probing) {
+  void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit,
+      boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
     VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
@@ -162,7 +163,8 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
-  void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit, boolean isLock) {
+  void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit,
+      boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
     VirtualCluster cluster = mixed.cluster;
     mixed.request(cluster.node(1), () -> {});

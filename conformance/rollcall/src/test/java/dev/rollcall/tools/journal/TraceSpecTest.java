@@ -64,7 +64,8 @@ class TraceSpecTest {
   }
 
   @Test
-  void the_trace_spec_no_longer_refines_the_protocol_if_it_allows_a_step_that_the_protocol_forbids() throws IOException {
+  void the_trace_spec_no_longer_refines_the_protocol_if_it_allows_a_step_that_the_protocol_forbids()
+      throws IOException {
     String spec = Files.readString(Path.of("../../tla/TraceActorMigration.tla"));
     String step = "StepDownLocally(p)   == PrimaryStepDown(p) /\\ UNCHANGED store";
     assertThat(spec).contains(step);

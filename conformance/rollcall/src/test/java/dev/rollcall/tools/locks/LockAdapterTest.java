@@ -21,7 +21,8 @@ class LockAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
   @Test
-  void the_lock_state_machine_conforms_to_its_specification_and_all_its_mutants_are_killed() throws IOException, InterruptedException {
+  void the_lock_state_machine_conforms_to_its_specification_and_all_its_mutants_are_killed()
+      throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
         .isNotEmpty().allMatch(Verdict.MutantRow::killed);
   }

@@ -59,7 +59,8 @@ class EqualStepsTest {
 
   @ParameterizedTest
   @MethodSource("rareSituations")
-  void fault_injection_still_finds_a_rare_commit_resolution_bug_when_it_skips_equivalent_steps(Predicate<Attempt> isWrong) {
+  void fault_injection_still_finds_a_rare_commit_resolution_bug_when_it_skips_equivalent_steps(
+      Predicate<Attempt> isWrong) {
     Protocol flawed = Protocol.standard()
         .with(new Settlement((attempt, receipt) -> isWrong.test(attempt) || Settlement.APPLIED.test(attempt, receipt)));
     assertThat(explore(flawed, ALL_STEPS.skippingEqualWork()).divergence().orElseThrow().text(""))

@@ -31,7 +31,8 @@ class ProductionMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void the_committed_traces_detect_the_removal_of_each_membership_guard(SystemUnderTest.Factory mutant) throws Exception {
+  void the_committed_traces_detect_the_removal_of_each_membership_guard(SystemUnderTest.Factory mutant)
+      throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 

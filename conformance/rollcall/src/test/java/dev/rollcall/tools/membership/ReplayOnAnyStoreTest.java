@@ -98,7 +98,8 @@ class ReplayOnAnyStoreTest {
   }
 
   @Test
-  void a_mutant_diverges_from_a_trace_at_the_same_step_on_an_external_store_as_on_the_embedded_one() throws IOException {
+  void a_mutant_diverges_from_a_trace_at_the_same_step_on_an_external_store_as_on_the_embedded_one()
+      throws IOException {
     MembershipFactory mutant = new MembershipFactory(ProductionMutants.protocols().get("MarkNodeFailed.quorum"));
     TraceSource witness = TraceSource.file(Path.of("../traces/MinorityDecidesNothingAlone.itf.json"));
     var embedded = (Diverged) new Replayer(mutant).replay(witness, coverage);

@@ -18,7 +18,8 @@ class PreflightCommandTest {
   private Path temp;
 
   @Test
-  void the_preflight_command_summarizes_the_spec_and_generates_a_java_adapter_unless_the_file_exists() throws IOException {
+  void the_preflight_command_summarizes_the_spec_and_generates_a_java_adapter_unless_the_file_exists()
+      throws IOException {
     Path adapter = temp.resolve("DoorSpec.java");
     CommandRun first = CommandRun.of("preflight", SPEC, CFG, "--time", "1m", "--adapter", adapter.toString());
     assertThat(first.exit()).as(first.err()).isEqualTo(Rollcall.VERIFIED);

@@ -33,7 +33,8 @@ class MutantsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--replay=", "--traces="})
-  void the_mutants_command_kills_a_mutant_with_a_supplied_trace_but_fails_if_a_trace_is_outdated(String option, @TempDir Path temp) throws IOException {
+  void the_mutants_command_kills_a_mutant_with_a_supplied_trace_but_fails_if_a_trace_is_outdated(String option,
+      @TempDir Path temp) throws IOException {
     assertThat(mutant(temp, option + "../traces/SecondNodeJoins.itf.json").out())
         .containsPattern("ok   production: ElectPrimary.vacant .* of SecondNodeJoins.itf.json");
     Path stale = staleTrace(temp);

@@ -80,7 +80,8 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void removing_a_guard_from_the_python_example_fails_the_check_with_a_message_that_names_the_guard() throws IOException, InterruptedException {
+  void removing_a_guard_from_the_python_example_fails_the_check_with_a_message_that_names_the_guard()
+      throws IOException, InterruptedException {
     assertRun(
         python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
         1, "NodeJoinComplete", "Broken guard: HasQuorum(p)");
@@ -92,13 +93,15 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void removing_a_guard_from_the_rust_example_fails_the_check_with_a_message_that_names_the_guard() throws IOException, InterruptedException {
+  void removing_a_guard_from_the_rust_example_fails_the_check_with_a_message_that_names_the_guard()
+      throws IOException, InterruptedException {
     assertRun(rust(without(RUST, "require(token >= self.written, \"the token is stale\")?;")), 1,
         "Broken guard: held[c] >= written");
   }
 
   @Test
-  void the_quick_start_guide_matches_the_source_of_its_example_and_the_actual_output_of_the_check() throws IOException, InterruptedException {
+  void the_quick_start_guide_matches_the_source_of_its_example_and_the_actual_output_of_the_check()
+      throws IOException, InterruptedException {
     assumeInstalled("python3");
     Path spec = ROOT.resolve("conformance/examples/Lock.tla");
     String source = Files.readString(spec.resolveSibling("lock.py"));

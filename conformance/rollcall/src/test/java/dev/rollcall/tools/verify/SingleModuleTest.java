@@ -78,7 +78,8 @@ class SingleModuleTest {
   }
 
   @Test
-  void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation() throws IOException {
+  void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation()
+      throws IOException {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
         "NotTwo is violated after 2 steps", "initial state: {x=0}", "x: 1 -> 2");
     configure("PROPERTY Settles");

@@ -45,7 +45,8 @@ class WatchTest {
   }
 
   @Test
-  void watch_mode_prints_a_one_line_result_and_any_failures_each_time_a_source_file_is_saved() throws IOException, InterruptedException {
+  void watch_mode_prints_a_one_line_result_and_any_failures_each_time_a_source_file_is_saved()
+      throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
     Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
     save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");

@@ -97,7 +97,8 @@ class CoversTest {
   }
 
   @Test
-  void a_proof_applies_to_a_model_that_differs_only_in_constant_values_or_fairness_or_unproved_properties() throws IOException {
+  void a_proof_applies_to_a_model_that_differs_only_in_constant_values_or_fairness_or_unproved_properties()
+      throws IOException {
     assertThat(mismatch("General", """
         SPECIFICATION FairSpec
         CONSTANTS Clients = {a, b, c} None = None First = c Teams = {} Sizes = {3} Most = 0 Open = FALSE Label = "z"
@@ -130,7 +131,8 @@ class CoversTest {
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)
-  void a_proof_does_not_apply_to_a_model_with_a_different_definition_or_constant_type(String old, String forged, String reason)
+  void a_proof_does_not_apply_to_a_model_with_a_different_definition_or_constant_type(String old, String forged,
+      String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);
   }

@@ -74,7 +74,8 @@ class TranslationCheckTest {
       x = Max  ; x > Max  ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       x' = 0   ; x' = x   ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       """)
-  void the_translation_check_reports_a_state_or_step_that_the_z3_encoding_excludes(String right, String wrong, String dropped) {
+  void the_translation_check_reports_a_state_or_step_that_the_z3_encoding_excludes(String right, String wrong,
+      String dropped) {
     assertThat(check(MODULE.replace(right, wrong), Value.of(40), Value.of(0)).dropped())
         .isEqualToNormalizingWhitespace(dropped);
   }

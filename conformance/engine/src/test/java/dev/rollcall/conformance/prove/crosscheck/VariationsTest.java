@@ -69,7 +69,8 @@ class VariationsTest {
       Cardinality(up) < 3 Alike == IF Cardinality(Nodes) = 2 THEN Permutations(Nodes) ELSE Assert(FALSE, "two") \
           ; Nodes = {n1, n2} C = C SYMMETRY Alike ; Nodes = {n1, n2, n3}
       """)
-  void a_proof_fails_if_tlc_finds_a_violation_with_constant_values_close_to_the_configured_ones(String safe, String config, String instance)
+  void a_proof_fails_if_tlc_finds_a_violation_with_constant_values_close_to_the_configured_ones(String safe,
+      String config, String instance)
       throws IOException {
     Proof proof = check("Safe == " + safe, config);
 
@@ -88,7 +89,8 @@ class VariationsTest {
       up = up /\\ C >= 0 Rest == 1 - Cardinality(Nodes) ; Nodes = {n1} C <- Rest ; a natural number
       \\A n \\in up : <<1, 1>>[n] = 1                   ; Nodes = {1, 2} C = C   ; TLC reports an error
       """)
-  void the_cross_check_skips_constant_values_that_the_proof_does_not_cover_and_reports_why(String safe, String config, String reason)
+  void the_cross_check_skips_constant_values_that_the_proof_does_not_cover_and_reports_why(String safe, String config,
+      String reason)
       throws IOException {
     Proof proof = check("Safe == " + safe, config);
 

@@ -60,7 +60,8 @@ class InferenceTest {
   }
 
   @Test
-  void inference_finds_the_simplest_mutually_inductive_lemmas_regardless_of_the_configured_constants() throws IOException {
+  void inference_finds_the_simplest_mutually_inductive_lemmas_regardless_of_the_configured_constants()
+      throws IOException {
     List<String> lemmas = verifiedLemmas(BATON, RUNNERS);
     assertThat(lemmas).containsExactly(
         "Lemma1 == atDesk => sent = {}",

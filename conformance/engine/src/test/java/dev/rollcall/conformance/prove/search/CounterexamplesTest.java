@@ -70,7 +70,8 @@ class CounterexamplesTest {
   }
 
   @Test
-  void tlc_checks_a_counterexample_using_the_z3_values_of_operator_constants_and_overridden_constants() throws IOException {
+  void tlc_checks_a_counterexample_using_the_z3_values_of_operator_constants_and_overridden_constants()
+      throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, NodeOf(_), Cost(_, _), Step
         ASSUME \\A n \\in Nodes : NodeOf(n) \\in Nodes
@@ -102,7 +103,8 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_confirmed_counterexample_is_named_after_the_next_state_relation_if_its_action_has_no_name() throws IOException {
+  void a_confirmed_counterexample_is_named_after_the_next_state_relation_if_its_action_has_no_name()
+      throws IOException {
     assertThat(gap(Verdict.CONFIRMED, """
         VARIABLE x
         Type == x \\in Int
@@ -151,7 +153,8 @@ class CounterexamplesTest {
   }
 
   @Test
-  void a_counterexample_is_spurious_if_it_gives_two_different_values_to_the_same_choose_expression() throws IOException {
+  void a_counterexample_is_spurious_if_it_gives_two_different_values_to_the_same_choose_expression()
+      throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         CONSTANT Nodes
         VARIABLE x
@@ -236,7 +239,8 @@ class CounterexamplesTest {
   }
 
   @Test
-  void tlc_confirms_a_counterexample_with_mixed_types_and_nested_sets_and_a_variable_of_undeclared_type() throws IOException {
+  void tlc_confirms_a_counterexample_with_mixed_types_and_nested_sets_and_a_variable_of_undeclared_type()
+      throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, Quorums, None
         ASSUME Quorums \\subseteq SUBSET Nodes

@@ -29,7 +29,8 @@ class SolversTest {
   }
 
   @Test
-  void java_garbage_collection_does_not_affect_the_ids_that_z3_assigns_to_new_expressions() throws InterruptedException {
+  void java_garbage_collection_does_not_affect_the_ids_that_z3_assigns_to_new_expressions()
+      throws InterruptedException {
     assertThat(identifiers(true)).isEqualTo(identifiers(false));
   }
 
