@@ -167,6 +167,7 @@ class GuaranteesTest {
     on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
     link.heal();
     n1.advance(LEASE);
+    assertThat(actors.count()).isZero();
     runCallbacks();
 
     assertThat(resumed).as("they would be started twice").isEmpty();
