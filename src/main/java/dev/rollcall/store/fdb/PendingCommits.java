@@ -64,6 +64,10 @@ final class PendingCommits {
 
   /** Commits a barrier transaction, even if no commit is pending. This also gives the store a recent version. */
   Duration commitBarrier(Duration timeout) {
+    return commitBarrier(timeout, true);
+  }
+
+  private Duration commitBarrier(Duration timeout, boolean mayRetry) {
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
     // Use a constant read version, because a request for a real one may be throttled. This is safe: a transaction
@@ -77,10 +81,18 @@ final class PendingCommits {
       connection.await(barrier.commit()).join();
       latest.saw(barrier.getCommittedVersion(), began);
     } catch (CompletionException e) {
+      // A healthy cluster can give this result if the barrier is the first request of a new connection.
+      if (mayRetry && FdbErrors.cause(e).getCode() == FdbErrors.COMMIT_UNKNOWN_RESULT.code()) {
+        return commitBarrier(remaining(timeout, began), false);
+      }
       throw FdbErrors.exception(FdbErrors.Meaning.UNAPPLIED, FdbErrors.cause(e), marksToSettle.isEmpty()
           ? "getting a recent version" : "settling " + marksToSettle.size() + " commits of unknown outcome");
     }
     pending.removeAll(marksToSettle);
+    return remaining(timeout, began);
+  }
+
+  private static Duration remaining(Duration timeout, long began) {
     Duration left = timeout.minusNanos(System.nanoTime() - began);
     return left.toMillis() < 1 ? Duration.ofMillis(1) : left;
   }

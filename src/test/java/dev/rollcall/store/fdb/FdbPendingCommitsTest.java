@@ -137,6 +137,16 @@ class FdbPendingCommitsTest {
   }
 
   @Test
+  void a_barrier_transaction_with_an_unknown_result_is_retried_once() {
+    int unknown = FdbErrors.COMMIT_UNKNOWN_RESULT.code();
+    database.failsCommitsWith(TIMED_OUT, unknown, unknown, unknown);
+    write();
+    assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(this::write);
+    assertThat(write()).isInstanceOf(CommitOutcome.Committed.class);
+    assertThat(sent(4).writeConflicts).containsExactly(mark(0));
+  }
+
+  @Test
   void a_single_barrier_transaction_aborts_all_timed_out_commits_that_are_still_in_flight() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
     try (Transaction one = store.begin(); Transaction other = store.begin()) {
