@@ -43,7 +43,7 @@ import java.util.function.Supplier;
  * @param placementExecutor invokes {@code placement} for the member's own tasks
  * @param supervisor runs all application code
  * @param requiredActors the actors that the member keeps placed
- * @param startTimeout how long the start of an actor may take; empty for the default
+ * @param startTimeout how long the start of an actor may take; empty for no limit
  */
 public record MemberEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,

@@ -10,6 +10,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ActorWorker;
 import dev.rollcall.Actors;
+import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.schema.Keys;
@@ -183,18 +184,45 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void an_actor_whose_start_hangs_moves_to_another_host_and_the_default_start_timeout_grows() {
+  void an_actor_whose_start_outlasts_the_start_timeout_moves_to_another_host() {
+    startTimeout = Optional.of(LEASE.multipliedBy(6));
     ManualMember n1 = host("n1");
-    ManualMember n2 = host("n2");
-    Runnable slow = () -> cluster.pass(LEASE.multipliedBy(StartWatch.DEFAULT_LEASES + 2));
+    host("n2");
 
-    openSlowly(n1, slow);
+    openSlowly(n1, () -> cluster.pass(LEASE.multipliedBy(8)));
+
     assertThat(calls).containsExactly("n1 open", "n2 open", "n1 LOST");
+  }
 
-    n2.driver().actors().deactivate(SHARD).join();
-    calls.clear();
-    openSlowly(n1, slow);
+  @Test
+  void by_default_a_long_start_is_a_health_issue_and_is_never_given_up() {
+    ManualMember n1 = host("n1");
+    host("n2");
+    List<Complaint> meanwhile = new ArrayList<>();
+
+    openSlowly(n1, () -> {
+      cluster.pass(LEASE.multipliedBy(100));
+      meanwhile.addAll(n1.driver().health().complaints());
+    });
+
     assertThat(calls).containsExactly("n1 open");
+    assertThat(meanwhile).singleElement().asString().contains("LISTENER_BLOCKED", "of shard", "startTimeout");
+    assertThat(n1.driver().health().complaints()).isEmpty();
+  }
+
+  @Test
+  void rebalancing_moves_an_actor_only_after_its_start_has_returned() {
+    ManualMember n1 = host("n1");
+    IntStream.range(0, 3).forEach(i -> n1.driver().actors().activate(ActorId.of("pinned" + i)));
+    calls.clear();
+
+    openSlowly(n1, () -> {
+      host("n2");
+      cluster.pass(Hosts.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(20)));
+    });
+    cluster.until(() -> calls.contains("n2 open"));
+
+    assertThat(calls).containsExactly("n1 open", "n1 HANDOVER", "n2 open");
   }
 
   @Test

@@ -36,12 +36,8 @@ import java.util.concurrent.Executor;
 final class SimulatedProcess {
   /** The maximum number of attempts for an application's request. */
   private static final int MAX_ATTEMPTS = 4;
-  /**
-   * Half of the simulated applications use this timeout for starting actors. The others use the documented default of
-   * six lease durations.
-   */
+  /** Half of the simulated applications use this timeout for starting actors. The others have none. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
-  private static final int DEFAULT_START_LEASES = 6;
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -82,7 +78,7 @@ final class SimulatedProcess {
     if (application != null) {
       Optional<Duration> timeout = variant < 5 ? Optional.of(START_TIMEOUT) : Optional.empty();
       environment = environment.withActors(List.of(), timeout);
-      application.limitStarts(timeout.orElse(config.leaseDuration().multipliedBy(DEFAULT_START_LEASES)));
+      timeout.ifPresent(application::limitStarts);
     }
     this.driver = fleet.build(member.node()).start(context, settings, environment);
     if (application != null) {

@@ -32,8 +32,9 @@ import java.util.stream.Stream;
 final class UnhealthyHosts implements AutoCloseable {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration LEASE = CONFIG.leaseDuration();
+  private static final Duration START_TIMEOUT = LEASE.multipliedBy(6);
   private static final int SAMPLES_PER_LEASE = 10;
-  private static final int OPENING_THREADS = 4;
+  static final int OPENING_THREADS = 4;
   /** The maximum difference in the number of running actors between any two healthy or flaky hosts. */
   private static final int MAX_SPREAD = 2;
 
@@ -79,7 +80,7 @@ final class UnhealthyHosts implements AutoCloseable {
     List<ActorId> required = Stream.concat(startable.stream(), poison.stream()).toList();
     fleet.useBuilds((id, time) -> (context, settings, environment) -> MemberActions.STANDARD.start(context, settings,
         mutation.apply(environment.withFactory((actor, fence) -> node.open(actor), node::submitStart, this::soon)
-            .withActors(required, Optional.empty()))));
+            .withActors(required, Optional.of(START_TIMEOUT)))));
     fleet.add().start();
   }
 
@@ -130,7 +131,7 @@ final class UnhealthyHosts implements AutoCloseable {
     return nodes.stream().filter(node -> node.open.contains(actor)).count();
   }
 
-  private List<ActorId> notRunning() {
+  List<ActorId> notRunning() {
     return startable.stream().filter(actor -> workers(actor) != 1).toList();
   }
 

@@ -65,6 +65,20 @@ class UnhealthyHostsTest {
   }
 
   @Test
+  void without_a_start_timeout_a_hung_host_keeps_only_the_starts_that_have_begun() {
+    try (UnhealthyHosts cluster =
+        new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.empty()))) {
+      List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
+
+      cluster.pass(20);
+      assertThat(cluster.notRunning()).hasSize(UnhealthyHosts.OPENING_THREADS);
+
+      cluster.repair();
+      cluster.awaitBalance(LEASES_TO_READMIT);
+    }
+  }
+
+  @Test
   void the_test_harness_detects_actors_that_hang_during_startup_and_never_time_out() {
     try (UnhealthyHosts cluster =
         new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
