@@ -85,6 +85,13 @@ final class Connection {
     return transaction;
   }
 
+  /** Creates a transaction whose request for a read version is not throttled. It still fails on a locked database. */
+  Transaction beginUnthrottled(Duration timeout) {
+    Transaction transaction = begin(timeout);
+    transaction.options().setPrioritySystemImmediate();
+    return transaction;
+  }
+
   /** Increments the reference count, which is guarded by the lock of {@link FdbClient}. */
   void acquire() {
     users++;

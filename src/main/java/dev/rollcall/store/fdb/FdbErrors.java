@@ -25,7 +25,7 @@ enum FdbErrors {
   NOT_COMMITTED(1020, UNAPPLIED, CONFLICT),
   /** The commit is no longer in flight: the client has fenced it off with a conflicting transaction. */
   COMMIT_UNKNOWN_RESULT(1021, UNAPPLIED, UNKNOWN),
-  /** Equivalent to commit_unknown_result (1021). Occurs only with idempotency ids, which this store does not use. */
+  /** Equivalent to commit_unknown_result (1021). Occurs only if the database has automatic idempotency. */
   COMMIT_UNKNOWN_RESULT_FATAL(1022, UNAPPLIED, UNKNOWN),
 
   // The client stopped waiting for a reply, but the commit may still reach the servers.

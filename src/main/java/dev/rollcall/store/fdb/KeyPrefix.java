@@ -9,6 +9,7 @@ import com.apple.foundationdb.directory.NoSuchDirectoryException;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.StoreLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ final class KeyPrefix {
     try {
       return connection.call(options.timeout(), transaction -> {
         transaction.options().setRetryLimit(DIRECTORY_RETRIES);
+        transaction.options().setSizeLimit(StoreLimits.TRANSACTION_BYTES);
         return connection.await(open(transaction, directory)).join().pack();
       });
     } catch (NoSuchDirectoryException e) {

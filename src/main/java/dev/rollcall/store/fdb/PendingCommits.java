@@ -2,11 +2,13 @@ package dev.rollcall.store.fdb;
 
 import com.apple.foundationdb.Transaction;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.fdb.FdbErrors.Meaning;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,34 +61,29 @@ final class PendingCommits {
    *     committed in time
    */
   Duration settle(Duration timeout) {
-    return pending.isEmpty() ? timeout : commitBarrier(timeout);
-  }
-
-  /** Commits a barrier transaction, even if no commit is pending. This also gives the store a recent version. */
-  Duration commitBarrier(Duration timeout) {
-    return commitBarrier(timeout, true);
-  }
-
-  private Duration commitBarrier(Duration timeout, boolean mayRetry) {
-    long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // Use a constant read version, because a request for a real one may be throttled. This is safe: a transaction
-    // without reads is never too old.
-    try (Transaction barrier = connection.begin(timeout, 1)) {
-      // By default the client makes each transaction self-conflicting. Turn that off, because this commit is
-      // idempotent.
-      barrier.options().setCausalWriteRisky();
-      // The barrier transaction needs at least one write conflict key, or the client would not send its commit.
-      (marksToSettle.isEmpty() ? List.of(newMark()) : marksToSettle).forEach(barrier::addWriteConflictKey);
+    return marksToSettle.isEmpty() ? timeout : commitBarrier(marksToSettle, timeout, true);
+  }
+
+  private Duration commitBarrier(List<byte[]> marksToSettle, Duration timeout, boolean mayRetry) {
+    long began = System.nanoTime();
+    try (Transaction barrier = connection.beginUnthrottled(timeout)) {
+      // Locking the database conflicts with this read. A server that has to report conflicting keys fails an assertion
+      // if it rejects a commit without any.
+      barrier.addReadConflictKey(newMark());
+      marksToSettle.forEach(barrier::addWriteConflictKey);
+      // With automatic idempotency, a commit that the client has resolved has a versionstamp but no committed version.
+      CompletableFuture<byte[]> versionstamp = barrier.getVersionstamp();
       connection.await(barrier.commit()).join();
-      latest.saw(barrier.getCommittedVersion(), began);
+      latest.saw(ByteBuffer.wrap(connection.await(versionstamp).join()).getLong(), began);
     } catch (CompletionException e) {
-      // A healthy cluster can give this result if the barrier is the first request of a new connection.
-      if (mayRetry && FdbErrors.cause(e).getCode() == FdbErrors.COMMIT_UNKNOWN_RESULT.code()) {
-        return commitBarrier(remaining(timeout, began), false);
+      // A healthy cluster can give these results on a new connection, or after a recovery.
+      Meaning meaning = FdbErrors.duringCommit(FdbErrors.cause(e).getCode());
+      if (mayRetry && (meaning == Meaning.UNKNOWN || meaning == Meaning.CONFLICT)) {
+        return commitBarrier(marksToSettle, remaining(timeout, began), false);
       }
-      throw FdbErrors.exception(FdbErrors.Meaning.UNAPPLIED, FdbErrors.cause(e), marksToSettle.isEmpty()
-          ? "getting a recent version" : "settling " + marksToSettle.size() + " commits of unknown outcome");
+      throw FdbErrors.exception(
+          Meaning.UNAPPLIED, FdbErrors.cause(e), "settling " + marksToSettle.size() + " commits of unknown outcome");
     }
     pending.removeAll(marksToSettle);
     return remaining(timeout, began);

@@ -9,6 +9,7 @@ import com.apple.foundationdb.TransactionOptions;
 import dev.rollcall.store.Bytes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,8 +109,6 @@ final class FakeDatabase {
         case "setReadVersion" :
           recorded.readVersion = (Long) args[0];
           return null;
-        case "getCommittedVersion" :
-          return COMMIT_VERSION;
         case "clear" :
           recorded.calls.add("clear");
           recorded.cleared.add(args[0] instanceof Range range ? range : Range.startsWith((byte[]) args[0]));
@@ -128,7 +127,7 @@ final class FakeDatabase {
           recorded.writeConflicts.add(Bytes.of((byte[]) args[0]));
           return null;
         case "getVersionstamp" :
-          return CompletableFuture.completedFuture(new byte[10]);
+          return CompletableFuture.completedFuture(ByteBuffer.allocate(10).putLong(COMMIT_VERSION).array());
         case "commit" :
           recorded.calls.add("commit");
           return commit();

@@ -137,9 +137,23 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void a_barrier_transaction_with_an_unknown_result_is_retried_once() {
-    int unknown = FdbErrors.COMMIT_UNKNOWN_RESULT.code();
-    database.failsCommitsWith(TIMED_OUT, unknown, unknown, unknown);
+  void a_barrier_transaction_requests_an_unthrottled_read_version_and_conflicts_with_a_database_lock() {
+    int timeout = 500;
+    int immediatePriority = 200;
+    database.failsCommitsWith(TIMED_OUT);
+
+    write();
+    write();
+
+    assertThat(sent(1).readVersion).as("a read version that the store chose").isZero();
+    assertThat(sent(1).options).containsExactly(timeout, immediatePriority);
+    assertThat(mark(1)).isNotEqualTo(mark(0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1021, 1020, 1007})
+  void a_barrier_transaction_with_an_unknown_result_or_a_conflict_is_retried_once(int code) {
+    database.failsCommitsWith(TIMED_OUT, code, code, code);
     write();
     assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(this::write);
     assertThat(write()).isInstanceOf(CommitOutcome.Committed.class);

@@ -98,6 +98,11 @@ public final class FdbServer implements AutoCloseable {
     run("kill", "-CONT", Long.toString(process.pid()));
   }
 
+  /** Returns what the server has printed since it started, including any failed assertions. */
+  String output() throws IOException {
+    return Files.readString(directory.resolve("logs/output"));
+  }
+
   /** Kills the server. Committed data stays on disk. */
   public void kill() {
     process.destroyForcibly().onExit().join();
