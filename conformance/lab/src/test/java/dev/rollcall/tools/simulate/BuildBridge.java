@@ -180,7 +180,9 @@ final class BuildBridge {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
       Optional<Method> found = methods.computeIfAbsent(new Call(object.getClass(), method), call -> Optional.ofNullable(
-          method(call.of, RENAMED.getOrDefault(method.getName(), method.getName()), method.getParameterCount())));
+          method(call.of, method.getName(), method.getParameterCount()))
+          .or(() -> Optional.ofNullable(RENAMED.get(method.getName()))
+              .map(earlier -> method(call.of, earlier, method.getParameterCount()))));
       if (found.isEmpty()) {
         return InvocationHandler.invokeDefault(proxy, method, arguments);
       }

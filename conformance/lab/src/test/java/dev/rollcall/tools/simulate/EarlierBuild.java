@@ -5,17 +5,22 @@ import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.loop.Supervisor;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
  * the store packages are shared. The script {@code resources/earlier/build} creates the jar. Thread-safe.
  */
 final class EarlierBuild implements MemberBuild {
+  static final List<String> RELEASES = List.of("e7b0a50f", "5cb8cbb0", "9e963e32", "0df07b70");
+
   private final Loader loader;
   private final BuildBridge toEarlier;
   private final BuildBridge toToday;
@@ -27,7 +32,9 @@ final class EarlierBuild implements MemberBuild {
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
-        "PlacementStrategy", strategy -> create("LeastLoaded")));
+        "PlacementStrategy", strategy -> create("LeastLoaded"),
+        "runtime.loop.Supervisor", today -> create("runtime.loop.Supervisor",
+            (Consumer<Throwable>) ((Supervisor) today)::report)));
     this.toToday = toEarlier.back(EarlierBuild.class.getClassLoader(), Map.of(
         // Substitute an empty heartbeat history: it cannot be copied between builds, and no check needs it.
         "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE));
@@ -43,6 +50,11 @@ final class EarlierBuild implements MemberBuild {
   /** Instantiates a class of the earlier release, and adapts it to an interface that uses the current types. */
   <T> T open(Class<T> as, String type, Object... arguments) {
     return toToday.as(as, create(type, arguments));
+  }
+
+  /** Loads a test class again, so that its references to Rollcall are linked against the earlier release. */
+  Class<?> link(Class<?> program) throws ClassNotFoundException {
+    return loader.loadClass(program.getName());
   }
 
   private Object create(String type, Object... arguments) {
@@ -69,7 +81,8 @@ final class EarlierBuild implements MemberBuild {
   /** Loads Rollcall's classes from the earlier jar, except for the store packages, which come from the parent. */
   private static final class Loader extends URLClassLoader {
     Loader(URL jar) {
-      super(new URL[] {jar}, EarlierBuild.class.getClassLoader());
+      super(new URL[] {jar, EarlierBuild.class.getProtectionDomain().getCodeSource().getLocation()},
+          EarlierBuild.class.getClassLoader());
     }
 
     Class<?> type(String name) throws ClassNotFoundException {
