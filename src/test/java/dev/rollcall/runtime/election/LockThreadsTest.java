@@ -28,9 +28,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
@@ -134,6 +136,7 @@ class LockThreadsTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_lock_holder_that_closes_its_own_member_is_notified_of_the_loss_and_can_still_release_the_lock()
       throws Exception {
     // Use a shorter lease, because close() waits a third of the lease duration for the lock to be released.
@@ -161,11 +164,15 @@ class LockThreadsTest {
   void a_thread_interrupted_while_it_is_being_granted_a_lock_can_request_the_lock_again() throws Exception {
     CountDownLatch askedAgain = new CountDownLatch(1);
     Thread caller = Thread.currentThread();
+    AtomicBoolean isFirstGrant = new AtomicBoolean(true);
     MemberMetrics delaysGrant = new MemberMetrics() {
       @Override
       public void lockRequested(String lock, String result, Duration waited) {
         if (result.equals("acquired") && askedAgain.getCount() > 0) {
-          caller.interrupt();
+          // The second request is granted too if the caller is slow to withdraw it.
+          if (isFirstGrant.getAndSet(false)) {
+            caller.interrupt();
+          }
           Await.latch(askedAgain);
         }
       }
