@@ -35,7 +35,11 @@ jobs:
       - id: verify
         run: scripts/verify ${{ matrix.jdk != '17' && '--quick' || '' }}
       - if: ${{ !cancelled() }}
-        run: mvn -B verify -Pcomparison
+        run: mvn -B verify -Pcomparison${{ matrix.jdk == '17' && ',lint' || '' }}
+      - if: ${{ !cancelled() }}
+        run: mvn -B verify -Pslow
+      - if: ${{ !cancelled() }}
+        run: mvn -B verify -T1 -Prealtime
       - name: One test class from the root, and none that does not exist
         run: |
           mvn -B test -Dtest=VocabularyTest
@@ -106,11 +110,11 @@ jobs:
             target/rollcall/report.html
           if-no-files-found: error
 
-  generated-faults:
-    name: The engine on generated faults
+  nightly:
+    name: New seeds, torture, soak and large benchmarks
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -119,7 +123,7 @@ jobs:
           java-version: "17"
           cache: maven
       # Each run has seeds of its own, and a rerun has the same ones.
-      - run: mvn -B test -pl conformance/engine -Dtest=GeneratedFaultsTest -Dseed=${{ github.run_number }}000 -Dspecs=200
+      - run: .ci/nightly ${{ github.run_number }}000
 
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}

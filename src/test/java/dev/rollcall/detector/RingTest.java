@@ -132,6 +132,7 @@ class RingTest {
   }
 
   @Property(tries = 150)
+  @net.jqwik.api.Tag("slow")
   void every_dead_node_is_removed_if_enough_voters_survive(
       @ForAll("rings") String ring, @ForAll @IntRange(min = 1, max = 6) int votes,
       @ForAll @IntRange(max = 4) int more) {

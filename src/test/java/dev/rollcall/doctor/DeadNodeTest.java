@@ -13,6 +13,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeadNodeTest {
@@ -43,6 +44,7 @@ class DeadNodeTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_live_node_is_not_removed() throws Exception {
     try (ClusterMember member = joined()) {
       assertThat(DeadNode.remove(store, "orders", N1, CONFIG.withFailureTimeout(Duration.ofMinutes(1)))).isFalse();
@@ -51,6 +53,7 @@ class DeadNodeTest {
   }
 
   @Test
+  @Tag("realtime")
   void removing_a_node_from_an_unknown_cluster_is_rejected() {
     joined().close();
     assertThatIllegalArgumentException().isThrownBy(() -> DeadNode.remove(store, "order", N1, CONFIG))
@@ -58,6 +61,7 @@ class DeadNodeTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_dead_node_is_removed_and_the_journal_records_the_removal() throws Exception {
     joined().close();
     Versionstamp before = steps(Versionstamp.NONE).get(0).versionstamp();

@@ -11,9 +11,11 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples of docs/guides/elections.md. */
+@Tag("realtime")
 class ElectionExamplesTest {
   private final Store store = new MemoryStore();
 

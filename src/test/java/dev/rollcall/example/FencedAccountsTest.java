@@ -10,9 +10,11 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that after an actor moves away from a crashed member, only its new host can write. */
+@Tag("realtime")
 class FencedAccountsTest {
   private static final ActorId ACCOUNT = ActorId.of("account-4711");
 

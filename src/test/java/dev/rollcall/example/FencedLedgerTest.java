@@ -17,10 +17,12 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a process cannot append to the ledger after its role has failed over. */
 @FdbCluster.Needed
+@Tag("realtime")
 class FencedLedgerTest {
   private static final ActorId WRITER = ActorId.of("writer");
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link LoopWorker} on a member. */
@@ -20,6 +21,7 @@ class LoopWorkerTest {
   private final AtomicBoolean failsOnce = new AtomicBoolean();
 
   @Test
+  @Tag("slow")
   void the_loop_worker_writes_a_checkpoint_when_its_member_leaves_gracefully() {
     // Use the default lease, which is long enough not to expire while the member leaves.
     try (TestCluster cluster = new TestCluster(MembershipConfig.DEFAULT)) {
@@ -29,6 +31,7 @@ class LoopWorkerTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_loop_worker_stops_without_writing_a_checkpoint_when_the_lease_expires() {
     try (TestCluster cluster = new TestCluster()) {
       start(cluster).cutOff();
@@ -38,6 +41,7 @@ class LoopWorkerTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_loop_worker_that_throws_is_restarted_and_writes_no_checkpoint() {
     failsOnce.set(true);
     try (TestCluster cluster = new TestCluster()) {

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link PatternExamples}. */
@@ -31,6 +32,7 @@ class PatternExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
+  @Tag("realtime")
   void a_periodic_job_runs_on_one_member_at_a_time() throws Exception {
     BlockingQueue<String> done = new LinkedBlockingQueue<>();
     ClusterMember n1 = Members.join(store, "n1");
@@ -65,6 +67,7 @@ class PatternExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_member_waits_for_a_lock_that_another_member_holds() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
@@ -84,6 +87,7 @@ class PatternExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
+  @Tag("realtime")
   void the_lock_of_a_closed_member_passes_to_another_member() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       List<Long> tokens = new CopyOnWriteArrayList<>();
@@ -96,6 +100,7 @@ class PatternExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
+  @Tag("realtime")
   void a_job_running_under_a_lock_skips_its_remaining_steps_once_the_lock_is_lost() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1")) {
@@ -106,6 +111,7 @@ class PatternExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_gateway_places_actors_on_other_members_and_hosts_none() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1");
         ClusterMember gateway = PatternExamples.gateway(store, NodeId.of("gateway"))) {
@@ -132,6 +138,7 @@ class PatternExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_scheduled_job_runs_once_per_period_even_if_a_second_node_attempts_it_later() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       List<Long> runs = new CopyOnWriteArrayList<>();
@@ -146,6 +153,7 @@ class PatternExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void asynchronous_tasks_hold_the_lock_in_turn_and_a_failure_releases_it() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1")) {
       ClusterLock lock = n1.lock("a@example.org");

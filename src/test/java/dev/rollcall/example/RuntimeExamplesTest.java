@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link RuntimeExamples}. */
@@ -21,6 +22,7 @@ class RuntimeExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
+  @Tag("realtime")
   void a_member_joins_and_leaves() {
     List<String> events = new CopyOnWriteArrayList<>();
     RuntimeExamples.joinAndLeave(store, new MembershipListener() {
@@ -38,6 +40,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void after_a_member_leaves_its_readiness_probe_fails_but_its_liveness_probe_still_passes() throws Exception {
     try (ClusterMember member = Members.join(store, "n1")) {
       assertThat(RuntimeExamples.probes(member)).containsExactly(200, 200);
@@ -47,6 +50,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void an_actor_runs_where_it_was_first_activated() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       RuntimeExamples.activate(n1);
@@ -57,6 +61,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void an_actor_is_placed_on_the_least_loaded_member() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       RuntimeExamples.activate(n1);
@@ -66,6 +71,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_observer_example_runs_without_an_exception() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1")) {
       RuntimeExamples.activate(n1);
@@ -85,6 +91,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_failure_timeout_and_the_maximum_gap_between_polls_are_derived_from_the_lease_duration() {
     try (ClusterMember member = RuntimeExamples.configure(store)) {
       assertThat(member.config().failureTimeout()).hasSeconds(9);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class StoppingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"hook", "beans"})
+  @Tag("realtime")
   void on_sigterm_the_member_leaves_before_the_store_is_closed(String example) throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, example)) {
       while (child.isAlive() && !child.lastLine().equals("joined")) {

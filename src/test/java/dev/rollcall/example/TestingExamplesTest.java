@@ -12,9 +12,11 @@ import dev.rollcall.testkit.TestCluster;
 import dev.rollcall.testkit.TestNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tests that the manual shows. */
+@Tag("realtime")
 class TestingExamplesTest {
   private static final Bytes REPORTS = Bytes.utf8("reports/");
 

@@ -9,25 +9,25 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the meters for actors, elections and locks, with members on real threads. */
 class ActorMetersTest {
   /** A lease that is long enough to survive a stall of the test machine. */
-  private static final MembershipConfig LONG_LEASE =
-      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
+  private static final MembershipConfig LONG_LEASE = TestMembers.leaseOfMinutes(1);
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MembershipMeters meters = new MembershipMeters();
@@ -119,6 +119,7 @@ class ActorMetersTest {
   }
 
   @Test
+  @Tag("slow")
   void per_election_gauges_are_limited_in_number_but_the_total_still_counts_every_election_led() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
     // Locks are excluded from the election gauges, because applications often use many lock names.

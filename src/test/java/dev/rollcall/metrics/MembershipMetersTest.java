@@ -8,6 +8,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,8 +24,7 @@ import org.junit.jupiter.api.Test;
 class MembershipMetersTest {
   private static final NodeId N1 = NodeId.of("n1");
   /** A lease that is long enough to survive a stall of the test machine. */
-  private static final MembershipConfig LONG_LEASE =
-      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
+  private static final MembershipConfig LONG_LEASE = TestMembers.leaseOfMinutes(1);
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MembershipMeters meters = new MembershipMeters();

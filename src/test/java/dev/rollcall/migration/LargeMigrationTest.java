@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.store.StoreFixture;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the cost of one migration transaction does not depend on the size of the backlog. */
@@ -74,6 +75,7 @@ class LargeMigrationTest {
   }
 
   @Test
+  @Tag("slow")
   void the_cost_of_a_batch_is_independent_of_the_migration_backlog() {
     Cost few = new LargeMigrationTest().costWith(MigrationQueue.BATCH);
     Cost many = costWith(ACTORS);

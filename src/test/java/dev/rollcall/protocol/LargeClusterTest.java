@@ -22,9 +22,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that steps stay far below FoundationDB's limits with 10,000 nodes. Only registry scans grow with size. */
+@Tag("slow")
 class LargeClusterTest {
   private static final int NODES = 10_000;
   private static final NodeId SELF = id(0);

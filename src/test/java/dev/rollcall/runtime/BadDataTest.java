@@ -24,6 +24,7 @@ import dev.rollcall.testkit.TestCluster;
 import dev.rollcall.testkit.TestNode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests members on a store with damaged values, a newer format or mismatched settings. */
@@ -83,6 +84,7 @@ class BadDataTest {
   }
 
   @Test
+  @Tag("realtime")
   void activating_an_actor_with_a_damaged_placement_fails_and_is_not_retried() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     ActorId actor = ActorId.of("a");
@@ -96,6 +98,7 @@ class BadDataTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_damaged_heartbeat_does_not_stop_the_heartbeats_or_the_failover_of_other_members() throws Exception {
     List<TestNode> nodes = cluster.start(3, checks.with(builder -> builder.config(MEDIUM_LEASE)));
     cluster.awaitSettled();

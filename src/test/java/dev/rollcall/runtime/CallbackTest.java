@@ -31,9 +31,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests members on real threads whose executors, store, clock or callbacks throw or block. */
+@Tag("realtime")
 class CallbackTest {
   private static final ActorId A = ActorId.of("a");
 

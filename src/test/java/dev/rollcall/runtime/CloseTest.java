@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -88,6 +89,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
+  @Tag("realtime")
   void closing_during_a_store_call_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, in a store call", seed);
     SplittableRandom random = new SplittableRandom(seed);
@@ -121,6 +123,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
+  @Tag("realtime")
   void closing_from_a_callback_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, in a callback", seed);
     SplittableRandom random = new SplittableRandom(seed);
@@ -158,6 +161,7 @@ class CloseTest {
   }
 
   @Test
+  @Tag("realtime")
   void close_completes_all_futures_while_the_listener_is_blocked() throws Exception {
     ClusterMember member = join(cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE))).member());
     CountDownLatch closed = new CountDownLatch(1);
@@ -171,6 +175,7 @@ class CloseTest {
   }
 
   @Test
+  @Tag("realtime")
   void close_completes_all_futures_while_the_store_hangs_and_the_executors_drop_tasks() throws Exception {
     ClusterMember member =
         checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE).executor(task -> {}).workers(task -> {}));
@@ -254,6 +259,7 @@ class CloseTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
+  @Tag("realtime")
   void closing_at_a_random_time_leaves_no_thread_or_pending_future(long seed) throws Exception {
     String repeat = Seeds.announce("CloseTest, at a random time", seed);
     SplittableRandom random = new SplittableRandom(seed);

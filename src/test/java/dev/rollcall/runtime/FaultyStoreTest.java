@@ -30,11 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests members whose transactions conflict, have unknown outcomes or find the store unavailable. */
+@Tag("realtime")
 class FaultyStoreTest {
   private static final double FAULT_PROBABILITY = 0.2;
   private static final int MEMBERS = 4;

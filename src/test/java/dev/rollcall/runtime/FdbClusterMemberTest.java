@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members on real threads against a FoundationDB server that stops responding. */
 @FdbCluster.Needed
+@Tag("realtime")
 class FdbClusterMemberTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(1_500), Duration.ofMillis(3_000), 0.01, Duration.ofMillis(2_500), 1, 4);

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a member drops its reference to a request's future when the caller cancels the request. */
+@Tag("realtime")
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 

@@ -12,12 +12,12 @@ import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.testkit.TestCluster;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the threading guarantees of docs/concepts/guarantees.md by blocking threads, without measuring time. */
 class GuaranteesOnThreadsTest {
   /** A lease that outlasts each test, so that leadership changes only if a leader resigns. */
-  private static final MembershipConfig VERY_LONG_LEASE =
-      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
+  private static final MembershipConfig VERY_LONG_LEASE = TestMembers.leaseOfMinutes(5);
 
   private final TestCluster cluster = new TestCluster(VERY_LONG_LEASE);
   private final MemberChecks checks = new MemberChecks();
@@ -61,6 +60,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
+  @Tag("realtime")
   void lease_expiry_interrupts_a_job_even_while_a_store_call_hangs() throws Exception {
     HookedLink link = new HookedLink(cluster.store());
     ClusterMember n1 = join(checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE)));
@@ -74,6 +74,7 @@ class GuaranteesOnThreadsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_job_that_is_slow_to_stop_delays_neither_other_jobs_nor_listeners() throws Exception {
     Election reports = reports(cluster.start("n1", checks).member());
     lead(reports, () -> Await.latch(testEnds));
@@ -153,6 +154,7 @@ class GuaranteesOnThreadsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"after resign", "in a job", "in a callback"})
+  @Tag("slow")
   void a_closed_leader_is_replaced_without_waiting_for_its_lease(String when) throws Exception {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks).member();

@@ -15,9 +15,11 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.testkit.TestCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each health issue is reported with its code, and is cleared when its cause ends. */
+@Tag("realtime")
 class HealthTest {
   private final TestCluster cluster = new TestCluster(SHORT_LEASE);
   private final MemberChecks checks = new MemberChecks();

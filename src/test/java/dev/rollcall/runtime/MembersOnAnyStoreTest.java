@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests members on real threads, on both the embedded store and FoundationDB. */
@@ -84,6 +85,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_closed_primary_is_replaced_and_rejoins_after_a_restart() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = awaitPrimaryAmong(members);
@@ -100,6 +102,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_primary_paused_beyond_the_failure_timeout_is_marked_as_failed_and_then_rejoins() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember paused = awaitPrimaryAmong(members);
@@ -119,6 +122,7 @@ class MembersOnAnyStoreTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_paused_primary_that_resumes_before_the_failure_timeout_loses_its_role_but_stays_a_member() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE.withFailureTimeout(Duration.ofMinutes(5)));
     ClusterMember paused = awaitPrimaryAmong(members);

@@ -15,7 +15,6 @@ import dev.rollcall.Placement;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.testkit.TestCluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,8 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that callbacks on real threads are isolated, and that a failed assertion in a callback fails the test. */
 class SupervisionTest {
-  private static final MembershipConfig LONG_LEASE =
-      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();
+  private static final MembershipConfig LONG_LEASE = TestMembers.leaseOfMinutes(5);
   private static final InheritableThreadLocal<String> TENANT = new InheritableThreadLocal<>();
 
   private static List<ActorId> shards(int count) {

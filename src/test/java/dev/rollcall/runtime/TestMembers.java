@@ -33,6 +33,11 @@ public final class TestMembers {
 
   private TestMembers() {}
 
+  /** Returns a configuration for a test that none of the member's timers may help to pass. */
+  public static MembershipConfig leaseOfMinutes(int minutes) {
+    return MembershipConfig.builder().leaseDuration(Duration.ofMinutes(minutes)).build();
+  }
+
   /** Returns a member builder with a long lease and the cluster's store. The cluster does not manage that member. */
   public static ClusterMember.Builder plainMember(TestCluster cluster, String id) {
     return plainMember(cluster, id, cluster.store());

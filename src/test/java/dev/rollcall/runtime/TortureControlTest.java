@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class TortureControlTest {
   private static final PrimaryInfo SECOND = new PrimaryInfo(OTHER, 2, 2, Instant.EPOCH);
 
   @Test
+  @Tag("realtime")
   void the_torture_test_detects_duplicate_primaries_and_actors_under_excessive_clock_drift() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(4);
@@ -48,6 +50,7 @@ class TortureControlTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_torture_test_allows_unknown_outcomes_only_for_requests_that_change_an_actor() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(1);
@@ -60,6 +63,7 @@ class TortureControlTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_torture_test_detects_a_lock_or_wait_queue_entry_that_was_never_released() {
     try (Torture torture = new Torture(1)) {
       torture.startWithoutFaults(3);

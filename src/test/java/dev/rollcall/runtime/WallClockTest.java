@@ -13,9 +13,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests members on real threads whose wall clocks jump. */
+@Tag("realtime")
 class WallClockTest {
   private final TestCluster cluster = new TestCluster(MEDIUM_LEASE);
   private final MemberChecks checks = new MemberChecks();

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ public interface ConcurrencyContract extends StoreFixture {
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
   @SuppressWarnings("ThreadPriorityCheck") // Yielding only adds interleavings; correctness does not need it.
+  @Tag("slow")
   default void transactions_of_many_threads_are_strictly_serializable(long seed) throws Exception {
     String repeat = Seeds.announce("transactionsOfManyThreads", seed);
     try (Store store = newStore()) {

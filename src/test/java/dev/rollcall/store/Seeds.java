@@ -1,12 +1,8 @@
 package dev.rollcall.store;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 
-/**
- * Supplies one fixed and one random seed to randomized tests. To reproduce a failure, override both with
- * {@code -Drollcall.seed=N}.
- */
+/** Supplies fixed seeds to randomized tests. {@code -Drollcall.seed=N} replaces them. */
 public final class Seeds {
 
   private Seeds() {}
@@ -14,7 +10,7 @@ public final class Seeds {
   /** Returns the seeds for a test annotated with {@code @MethodSource("dev.rollcall.store.Seeds#seeds")}. */
   public static LongStream seeds() {
     Long given = Long.getLong("rollcall.seed");
-    return given != null ? LongStream.of(given) : LongStream.of(1, ThreadLocalRandom.current().nextInt(1 << 30));
+    return given != null ? LongStream.of(given) : LongStream.of(1, 2);
   }
 
   /** Prints how to repeat a run with {@code seed}, and returns the same text for use in failure messages. */

@@ -13,6 +13,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests store connections with simulated latency. A latency of one day makes it obvious which calls are delayed. */
@@ -49,6 +50,7 @@ class LatencyTest {
   }
 
   @Test
+  @Tag("realtime")
   void store_latency_also_applies_to_nodes_started_later_and_persists_when_a_node_is_healed_or_restarted() {
     try (TestCluster cluster = new TestCluster()) {
       cluster.start(1);

@@ -23,9 +23,11 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how {@link TestCluster} waits, reports timeouts, rejects misuse and closes. */
+@Tag("realtime")
 class TestClusterTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration SHORT = Duration.ofMillis(50);

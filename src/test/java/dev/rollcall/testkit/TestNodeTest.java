@@ -13,6 +13,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
@@ -27,14 +28,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how each fault of a {@link TestNode} affects its member. */
+@Tag("realtime")
 class TestNodeTest {
   private static final ActorId CART = ActorId.of("cart");
   /** A lease that is long enough to survive any stall of the test machine. */
-  static final MembershipConfig LONG_LEASE =
-      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(10)).build();
+  static final MembershipConfig LONG_LEASE = TestMembers.leaseOfMinutes(10);
 
   private final TestCluster cluster = new TestCluster();
 

@@ -18,10 +18,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests nodes that race to become primary: as processes on FoundationDB, and as threads on the embedded store. */
 @FdbCluster.OrEmbedded
+@Tag("realtime")
 class ElectionOnAnyStoreTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final int TERMS = 300;

@@ -11,6 +11,7 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * FoundationDB, the client's fault injection produces these errors in a separate process.
  */
 @FdbCluster.OrEmbedded
+@Tag("slow")
 class ExactlyOnceOnAnyStoreTest {
   private static final Map<String, String> ERRORS_AT_RANDOM = Map.of(
       "FDB_NETWORK_OPTION_CLIENT_BUGGIFY_ENABLE", "",

@@ -20,11 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills and restarts member processes at random times, including between a commit and its reply. */
 @FdbCluster.Needed
+@Tag("realtime")
 class FdbKilledMembersTest {
   private static final int KILLS = 20;
   private static final int MIN_LIFE_MILLIS = 200;
@@ -42,7 +43,7 @@ class FdbKilledMembersTest {
 
   @Test
   void killing_members_leaves_consistent_data_and_never_two_primaries() throws Exception {
-    long seed = Long.getLong("rollcall.seed", ThreadLocalRandom.current().nextInt(1 << 30));
+    long seed = Long.getLong("rollcall.seed", 1);
     String repeat = Seeds.announce("killedMembers", seed);
     Random random = new Random(seed);
     Bytes prefix = FdbCluster.freshPrefix();

@@ -7,11 +7,13 @@ import dev.rollcall.store.fdb.FdbServer;
 import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@link OutageScenario} against a FoundationDB server. */
 @FdbCluster.Needed
+@Tag("realtime")
 class FdbOutageTest {
   @TempDir
   Path directory;

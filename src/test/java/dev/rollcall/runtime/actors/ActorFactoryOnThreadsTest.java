@@ -33,9 +33,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests members with an actor factory on real threads. */
+@Tag("realtime")
 class ActorFactoryOnThreadsTest {
   private static final int OPENING_THREADS = 16;
   private static final int CLOSING_THREADS = 64;

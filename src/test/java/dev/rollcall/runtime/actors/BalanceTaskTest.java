@@ -11,8 +11,8 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Tags;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,6 +169,7 @@ class BalanceTaskTest {
 
   /** Each rebalancing round compares only a sample of the nodes, in which a zone may be underrepresented. */
   @Test
+  @Tag("slow")
   void a_large_cluster_with_zones_is_rebalanced_only_when_a_node_is_underloaded() {
     Random random = new Random(1);
     PlacementStrategy zones = new PlacementStrategy() {

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -271,6 +272,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void store_calls_grow_at_most_linearly_with_the_number_of_actors_when_a_host_is_broken() {
     assertThat(callsUntilAllRun(10_000)).isLessThanOrEqualTo(10 * callsUntilAllRun(1_000));
   }

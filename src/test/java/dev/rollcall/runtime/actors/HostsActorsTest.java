@@ -23,9 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which members are eligible to host actors. */
+@Tag("realtime")
 class HostsActorsTest {
   private static final List<ActorId> ACTORS = List.of(ActorId.of("a"), ActorId.of("b"), ActorId.of("c"));
 

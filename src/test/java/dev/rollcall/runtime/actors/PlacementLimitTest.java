@@ -15,6 +15,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -169,7 +170,7 @@ class PlacementLimitTest {
   @Test
   void concurrent_placement_requests_from_three_members_fill_each_host_exactly_to_its_actor_limit() throws Exception {
     // The long lease keeps a stall of the machine from timing out a request.
-    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofMinutes(1)).build();
+    MembershipConfig config = TestMembers.leaseOfMinutes(1);
     List<ClusterMember> members = new ArrayList<>();
     try {
       for (int i = 0; i < 6; i++) {

@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests listeners, metrics and executors that block, throw or call back into their member. */
@@ -68,6 +69,7 @@ class ListenerTest {
   }
 
   @Test
+  @Tag("realtime")
   void member_methods_can_be_called_from_a_callback_and_concurrently_from_another_thread() throws Exception {
     for (String last : List.of("leave", "close")) {
       ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
@@ -104,6 +106,7 @@ class ListenerTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_slow_listener_delays_no_heartbeat_and_misses_no_event() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     CountDownLatch slow = new CountDownLatch(1);
@@ -121,6 +124,7 @@ class ListenerTest {
   }
 
   @Test
+  @Tag("realtime")
   void an_exception_in_a_callback_does_not_affect_later_callbacks() throws Exception {
     List<Runnable> throwers = List.of(
         () -> {
@@ -143,6 +147,7 @@ class ListenerTest {
   }
 
   @Test
+  @Tag("realtime")
   void exceptions_from_metrics_do_not_affect_the_member() throws Exception {
     AtomicInteger calls = new AtomicInteger();
     MemberMetrics metrics = new MemberMetrics() {

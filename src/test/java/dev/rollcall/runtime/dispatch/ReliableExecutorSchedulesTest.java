@@ -11,9 +11,11 @@ import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses Lincheck to interleave threads that submit tasks with threads that run them. */
+@Tag("slow")
 public class ReliableExecutorSchedulesTest {
   private static final MemberContext MEMBER = new ManualMember("n1", new MemoryStore()).core();
 

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests elections whose jobs, listeners and callers run on real threads. */
@@ -52,6 +53,7 @@ class ElectionThreadsTest {
   }
 
   @Test
+  @Tag("slow")
   void closing_a_leader_stops_its_job_and_hands_over_before_the_lease_expires() throws Exception {
     cluster.start(2, checks);
     CountDownLatch begun = new CountDownLatch(1);
@@ -74,6 +76,7 @@ class ElectionThreadsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_leader_job_cannot_wait_for_its_own_resignation_and_the_handover_waits_for_the_job_to_end() throws Exception {
     cluster.start(2, checks);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
@@ -217,6 +220,7 @@ class ElectionThreadsTest {
   }
 
   @Test
+  @Tag("slow")
   void leader_services_run_on_one_member_at_a_time_under_concurrent_campaigns_and_resignations() throws Exception {
     int members = cluster.start(3, checks).size();
     Services[] jobs = {new Services(), new Services(), new Services()};

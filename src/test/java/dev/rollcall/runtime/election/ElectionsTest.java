@@ -9,8 +9,8 @@ import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElectionsTest {
@@ -133,6 +134,7 @@ class ElectionsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_thousand_elections_fail_over_at_most_one_second_after_the_failover_bound_when_their_leader_dies() {
     ManualMember[] members = joined(4);
     List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();

@@ -3,10 +3,12 @@ package dev.rollcall.runtime.loop;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jetbrains.lincheck.Lincheck;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
 /** Uses Lincheck to interleave a member's thread with threads that submit requests to it or stop it. */
+@Tag("slow")
 class MemberThreadSchedulesTest {
   private static final int SCHEDULES = 500;
 

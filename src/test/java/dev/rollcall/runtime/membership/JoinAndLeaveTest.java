@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests joining, leaving and closing on real threads. */
@@ -110,6 +111,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_blocked_drain_hook_does_not_stop_lease_renewal() throws Exception {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE).drain(() -> {
@@ -137,6 +139,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_leave_immediately_followed_by_a_join_completes_both_requests() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     for (int i = 0; i < 100; i++) {
@@ -149,6 +152,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_member_closed_without_leaving_is_marked_as_failed_by_its_peers() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = cluster.awaitPrimary().member();
@@ -164,6 +168,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  @Tag("slow")
   void an_idle_member_has_two_or_three_threads_and_none_after_close() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     for (int i = 0; i < 3; i++) {

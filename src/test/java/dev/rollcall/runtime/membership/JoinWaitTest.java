@@ -20,6 +20,7 @@ import dev.rollcall.testkit.TestCluster;
 import dev.rollcall.testkit.TestNode;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a member's health reports why its join is waiting. */
@@ -52,6 +53,7 @@ class JoinWaitTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_join_waits_while_the_store_is_unavailable() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
     assertThat(waitingFor(n1)).isEqualTo("nothing");
@@ -64,6 +66,7 @@ class JoinWaitTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_blocked_join_reports_the_process_that_holds_its_node_id_and_the_earliest_takeover_time() throws Exception {
     cluster.start(1, checks);
     TestNode first = cluster.start("n2", checks.with(builder -> builder.config(MEDIUM_LEASE).address("n2:7000")));
@@ -82,6 +85,7 @@ class JoinWaitTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_join_blocked_by_another_process_also_reports_a_store_outage() throws Exception {
     cluster.start(1, checks);
     ClusterMember second = checks.start(plainMember(cluster, "n1", link).config(SHORT_LEASE));
@@ -97,6 +101,7 @@ class JoinWaitTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_join_without_a_quorum_reports_the_unreachable_nodes() throws Exception {
     cluster.start(2, checks);
     SwitchedProbes links = new SwitchedProbes();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which obsolete records the primary removes from the store, and when. */
@@ -121,6 +122,7 @@ class CleanupTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void all_deactivated_actors_are_removed_together_after_the_retention_period() {
     n1.advance(Duration.ofMinutes(1));
     for (int i = 0; i <= 2 * MigrateActors.MAX_ACTORS; i++) {

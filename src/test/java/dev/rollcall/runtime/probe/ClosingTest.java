@@ -19,11 +19,13 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests how {@link TcpProbes} starts, shuts down and recovers from a failure of its thread. */
+@Tag("realtime")
 class ClosingTest {
 
   private static int port(TcpProbes probes) {

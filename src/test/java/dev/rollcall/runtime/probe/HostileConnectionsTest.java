@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that invalid connections are dropped without a reply while valid probes are still answered. */
+@Tag("realtime")
 class HostileConnectionsTest {
   private static final byte[] PROBE = probe();
 

@@ -15,9 +15,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an answer is accepted only from the probed node, and only with the shared secret. */
+@Tag("realtime")
 class ImpostorTest {
   private static final ProbeSecret OTHER_SECRET = Members.secret("a secret of somebody else.......");
 

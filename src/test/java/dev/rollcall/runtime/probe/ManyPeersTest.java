@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that one thread handles the probes of hundreds of peers. */
+@Tag("realtime")
 class ManyPeersTest {
   private static final int PEERS = 500;
 

@@ -19,9 +19,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that host names are resolved without delaying the probes of other peers. */
+@Tag("realtime")
 class NamesTest {
   private final Members members = new Members();
   private final CountDownLatch ended = new CountDownLatch(1);

@@ -15,9 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests one-way connectivity. A peer counts as unreachable if its answer says that it cannot reach the prober. */
+@Tag("realtime")
 class OneWayTest {
   /** Settings with a longer timeout, for tests in which no probe may time out. */
   private static final ProbeSettings SLOW =

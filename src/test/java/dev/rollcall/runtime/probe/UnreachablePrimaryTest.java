@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a primary that can connect to its peers but receives no connections. Each member monitors only one peer. */
+@Tag("realtime")
 class UnreachablePrimaryTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofSeconds(2), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(4), 1, 1);

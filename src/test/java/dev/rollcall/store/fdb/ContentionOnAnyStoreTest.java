@@ -10,22 +10,25 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that many threads contending for one key all make progress and lose no update. */
 @FdbCluster.OrEmbedded
+@Tag("slow")
 class ContentionOnAnyStoreTest {
   private static final int THREADS = 64;
   private static final int INCREMENTS = 5;
   private static final int TRIES = 300;
   private static final int LONGEST_PAUSE_MILLIS = 100;
 
+  private final Random pauses = new Random(1);
   private final AtomicInteger conflicts = new AtomicInteger();
   private final FdbCluster.Place place;
 
@@ -71,7 +74,7 @@ class ContentionOnAnyStoreTest {
         }
       }
       conflicts.incrementAndGet();
-      Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
+      Thread.sleep(pauses.nextInt(LONGEST_PAUSE_MILLIS));
     }
     throw new AssertionError("no increment in " + TRIES + " tries");
   }

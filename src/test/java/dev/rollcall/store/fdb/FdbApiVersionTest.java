@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the store with older FoundationDB API versions. Each needs its own process. */
 @FdbCluster.Needed
+@Tag("slow")
 class FdbApiVersionTest {
   private static final Bytes KEY = Bytes.utf8("key");
 

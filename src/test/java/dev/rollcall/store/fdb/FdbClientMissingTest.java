@@ -9,6 +9,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the errors for a missing Java binding or native client, and that the embedded store needs neither. */
@@ -36,6 +37,7 @@ class FdbClientMissingTest {
   }
 
   @Test
+  @Tag("slow")
   void without_the_java_binding_the_embedded_store_works_and_the_fdb_store_reports_the_missing_dependency()
       throws Exception {
     List<String> output;
@@ -51,6 +53,7 @@ class FdbClientMissingTest {
 
   /** The test also passes if the store opens, because the native client may be in a system library directory. */
   @Test
+  @Tag("slow")
   void a_missing_native_client_is_reported_with_installation_advice() throws Exception {
     List<String> output;
     try (ChildJvm child = ChildJvm.start(Main.class, Map.of("LD_LIBRARY_PATH", "no-such-directory"))) {
@@ -67,6 +70,7 @@ class FdbClientMissingTest {
 
   /** Simulates Windows through {@code os.name}, from which the binding chooses its native library. */
   @Test
+  @Tag("slow")
   void on_windows_the_error_says_that_no_native_library_exists() throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Windows"))) {
       assertThat(child.finish()).filteredOn(line -> line.startsWith("missing: ")).hasSize(2)

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class FdbDatabaseOptionsTest {
   }
 
   @Test
+  @Tag("realtime")
   void with_each_option_a_member_recovers_from_a_pause_a_database_lock_and_a_restart(@TempDir Path directory)
       throws Exception {
     try (FdbServer server = FdbServer.orNotRun("FdbDatabaseOptionsTest", directory); Database operator = open(server)) {

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests applications that also use FoundationDB directly. Each runs in a child process. */
 @FdbCluster.Needed
+@Tag("slow")
 class FdbOwnDatabaseTest {
 
   /** An application that starts the FoundationDB client before Rollcall does. */

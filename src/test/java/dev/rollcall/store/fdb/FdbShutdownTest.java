@@ -14,12 +14,14 @@ import dev.rollcall.store.StoreFixture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that shutdown hooks can use the store before FoundationDB's client stops, and that the process exits. */
 @FdbCluster.Needed
+@Tag("slow")
 class FdbShutdownTest {
   private static final String CLUSTER = "shutdown";
   private static final String READY = "ready";

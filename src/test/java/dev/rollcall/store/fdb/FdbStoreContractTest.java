@@ -11,10 +11,12 @@ import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the store contract tests on a live FoundationDB cluster. */
 @FdbCluster.Needed
+@Tag("slow")
 class FdbStoreContractTest extends StoreContract {
 
   @Override

@@ -7,9 +7,11 @@ import dev.rollcall.store.Bytes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that TLS peer verification rules reach the client as UTF-8, whatever the platform's charset. */
+@Tag("slow")
 class FdbTlsRulesTest {
   private static final String RULES = "S.O=B\u00fccher";
   private static final int VERIFY_PEERS_OPTION = 47;

@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a timed-out commit cannot take effect after the next transaction begins. Uses a live cluster. */
 @FdbCluster.Needed
+@Tag("slow")
 class FdbUnknownOutcomeTest {
   private static final int ATTEMPTS = 1_000;
   private static final int LONGEST_MILLIS = 6;

@@ -13,10 +13,12 @@ import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Model-checks with Lincheck that transactions of two threads are serializable under different interleavings. */
 @Param(name = "key", gen = IntGen.class, conf = "0:1")
+@Tag("slow")
 public class MemoryStoreSchedulesTest {
   /** Immutable or transaction-local classes, inside which Lincheck need not switch threads. */
   private static final String[] NOT_SHARED = {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MemoryStoreTest extends StoreContract {
@@ -164,6 +165,7 @@ class MemoryStoreTest extends StoreContract {
 
   /** A commit holds the store's lock, so a slow one would block all other transactions. */
   @Test
+  @Tag("slow")
   void large_transactions_do_not_take_quadratic_time() {
     List<Bytes> keys = IntStream.range(0, MANY).mapToObj(i -> Bytes.bigEndian(i * 31L % MANY)).toList();
     try (Store store = MemoryStore.withoutLimits();

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class ShortestCounterexampleTest {
   }
 
   @Test
+  @Tag("slow")
   void the_report_warns_if_the_search_for_a_shorter_path_was_cut_off() throws IOException {
     Exploration found =
         Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(22, -1)), ExploreOptions.ALL);
@@ -134,6 +136,7 @@ class ShortestCounterexampleTest {
   }
 
   @Test
+  @Tag("slow")
   void the_report_warns_that_a_parallel_search_may_miss_the_shortest_path() throws IOException {
     Exploration found = Explorer.run(model().withWorkers(2), "Dial",
         AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)), ExploreOptions.ALL, List.of());

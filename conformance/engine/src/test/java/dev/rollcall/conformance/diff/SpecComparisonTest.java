@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ class SpecComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void an_infinite_model_is_compared_up_to_the_state_limit() throws IOException {
     after.replacing("Door.tla", "  /\\ uses[c] < MaxUses\n", "");
     SpecDiff diff = compare();

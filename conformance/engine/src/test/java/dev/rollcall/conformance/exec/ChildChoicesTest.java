@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * parameter (a choice parameter).
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
+@Tag("slow")
 class ChildChoicesTest {
   private static final String SPEC = """
       ---- MODULE Sum ----

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the child process protocol and its failure modes, with shell scripts as children. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
+@Tag("slow")
 class ChildProcessTest {
   private static final String RESET = "read r; echo '{\"state\":{\"n\":0}}'; ";
   /** A shell script that counts to 2, and omits all optional response fields. */

@@ -39,6 +39,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * implementation, and reject one with a single fault. {@code -Dspecs=200} tries more specifications, and
  * {@code -Dseed=N -Dspecs=1} repeats one.
  */
+@Tag("slow")
 class GeneratedFaultsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int MANY_SPECS = 100;

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -210,6 +211,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_spec_whose_proof_would_be_vacuous_is_rejected() {
     String module =
         "EXTENDS Integers\nCONSTANTS Values, A, B, C\n%s\nVARIABLE x\nNext == \\E v \\in Values : x' = 1\n" + ZERO;

@@ -14,6 +14,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests how unproved properties are left for TLC to check. The properties of the test module Room are inductive only
  * together with its invariant HolderIsInside.
  */
+@Tag("slow")
 class OptionalPropertiesTest {
   private static final String ROOM = """
       ---- MODULE Room ----

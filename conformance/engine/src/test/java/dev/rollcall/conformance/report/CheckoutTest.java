@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class CheckoutTest {
   }
 
   @Test
+  @Tag("slow")
   void a_changed_file_outside_the_spec_directory_makes_the_checkout_dirty() throws IOException, InterruptedException {
     String head = commit(".");
     assertThat(Checkout.of(spec)).isEqualTo(new Checkout(head, false));
@@ -50,6 +52,7 @@ class CheckoutTest {
   }
 
   @Test
+  @Tag("slow")
   void an_untracked_file_makes_the_checkout_dirty() throws IOException, InterruptedException {
     String head = commit("tla");
     assertThat(Checkout.of(spec)).isEqualTo(new Checkout(head, true));
@@ -62,6 +65,7 @@ class CheckoutTest {
   }
 
   @Test
+  @Tag("slow")
   void the_commit_is_unknown_for_an_archive_unpacked_in_an_unrelated_repository()
       throws IOException, InterruptedException {
     commit("Door.java");

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TransitionListenerTest {
@@ -79,6 +80,7 @@ class TransitionListenerTest {
 
   @Test
   @SuppressWarnings("ThreadPriorityCheck") // Yielding only makes an ordering bug easier to detect.
+  @Tag("slow")
   void the_transition_into_a_new_state_is_reported_before_its_outgoing_transitions() {
     Set<Long> reached = ConcurrentHashMap.newKeySet();
     AtomicInteger steps = new AtomicInteger();

@@ -22,9 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the startup, loss and shutdown of worker processes, and the resulting error messages. */
+@Tag("slow")
 class WorkerProcessesTest {
   /** The number of server polls, about 50 ms apart, before a fault is injected. */
   private static final int POLLS = 4;
@@ -83,6 +85,7 @@ class WorkerProcessesTest {
   }
 
   @Test
+  @Tag("realtime")
   void an_unresponsive_worker_is_dropped_and_counts_stay_exact() {
     assertGridCounts(checkGrid(workers -> signal("STOP", workers.get(0)), Duration.ofSeconds(4)));
     assertThat(cluster.lost).singleElement().asString().endsWith("silent for 4 s");

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the three outcomes of a spec edit: the spec is wrong, the code diverges from the spec, or the code implements
  * the new behaviour. Only the last can be accepted as the new baseline.
  */
+@Tag("slow")
 class ChangeTest extends DoorVerification {
   private static final Implementation STRICT = new Implementation(Door.factory(Door.Flaw.TOO_STRICT),
       List.of(mutant("Acquire.free", Door.Flaw.TOO_STRICT, Door.Flaw.NO_FREE)));

@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the proof stage on the spec of a room that admits one client at a time. */
+@Tag("slow")
 class ProofsTest {
   private static final String ROOM = """
       ---- MODULE Room ----

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a full verification compares patched with unpatched TLC on the models of a quick verification. */
+@Tag("slow")
 class UnpatchedComparisonTest extends DoorVerification {
   /** A true formula that the unpatched TLC wrongly evaluates to false. */
   private static final String CORRECTED = "IsFiniteSet([{} -> Nat])";

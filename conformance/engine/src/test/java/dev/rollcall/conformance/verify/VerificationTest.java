@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs complete verifications of a small spec, including every kind of failure. */
@@ -66,6 +67,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_the_state_count_differs_from_the_count_recorded_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"distinct\": 21", "\"distinct\": 22");

@@ -8,9 +8,11 @@ import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("realtime")
 class ActorsCommandTest {
   @TempDir
   private Path temp;

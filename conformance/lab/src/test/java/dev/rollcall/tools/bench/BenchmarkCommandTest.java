@@ -8,9 +8,11 @@ import dev.rollcall.tools.verify.TinyModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class BenchmarkCommandTest {
   @Test
   void the_benchmark_compares_plain_tlc_with_conformance_checking(@TempDir Path temp) throws IOException {

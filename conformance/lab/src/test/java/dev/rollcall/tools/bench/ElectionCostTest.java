@@ -3,8 +3,10 @@ package dev.rollcall.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ElectionCostTest {
   @Test
   void idle_traffic_and_failover_time_stay_within_limits_with_ten_thousand_elections() {

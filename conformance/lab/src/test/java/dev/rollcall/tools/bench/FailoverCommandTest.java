@@ -8,6 +8,7 @@ import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class FailoverCommandTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_time_limit_for_a_real_time_failover_is_the_theoretical_bound_plus_one_heartbeat_interval() {
     CommandRun done = CommandRun.into(temp, "failover --rounds 1 --nodes 3");
     assertThat(done.exit()).as(done.err()).isIn(Rollcall.VERIFIED, Rollcall.VIOLATION);

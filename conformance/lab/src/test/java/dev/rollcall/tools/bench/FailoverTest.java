@@ -14,6 +14,7 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class FailoverTest {
 
   @ParameterizedTest
   @CsvSource({"3, 1, 100", "5, 1, 100", "5, 3, 100", "40, 2, 20"})
+  @Tag("slow")
   void no_failover_exceeds_the_bound_in_virtual_time(int nodes, int votes, int count) {
     Failover.Options options = options(nodes, votes, count, 1);
     List<Integer> rounds = new ArrayList<>();
@@ -45,6 +47,7 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("nightly")
   void failover_time_nearly_reaches_its_upper_bound_if_the_failure_timeout_expires_just_after_a_poll() {
     Failover.Options options = options(Duration.ofMillis(1_510), 5, 3, 500, 1);
     Duration most = Failover.virtual(options).run(round -> {}).max();
@@ -60,6 +63,7 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("realtime")
   void a_primary_killed_in_real_time_is_replaced_after_its_lease_expires() {
     try (MemoryStore store = new MemoryStore()) {
       Failover.Options options = options(3, 1, 2, 1);
@@ -70,6 +74,7 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("realtime")
   void the_benchmark_times_out_if_members_never_become_healthy() {
     Duration lease = Duration.ofMillis(10);
     MembershipConfig config = new MembershipConfig(lease, Duration.ofMillis(15), 0.01, lease, 1, 4);

@@ -20,9 +20,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the load benchmark's operation counts, not its timings. */
+@Tag("realtime")
 class LoadTest {
   private static final int NODES = 5;
   private static final int SUCCESSORS = 2;

@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the recovery time of simulated clusters after random fault histories. */
+@Tag("slow")
 class RecoveryTest {
   private static final int HISTORIES = 200;
   private static final MembershipConfig DEFAULTS = MembershipConfig.DEFAULT;

@@ -8,11 +8,13 @@ import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ScaleCommandTest {
   @TempDir
   private Path temp;

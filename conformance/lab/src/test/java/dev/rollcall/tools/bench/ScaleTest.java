@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the cost per member at several cluster sizes, using operation counts, which are machine-independent. */
+@Tag("slow")
 class ScaleTest {
   private static final Duration IDLE = Duration.ofMinutes(1);
 

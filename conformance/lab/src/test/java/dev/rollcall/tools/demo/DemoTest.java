@@ -23,6 +23,7 @@ import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 class DemoTest {
   private static final Path GOLDEN = Path.of("src", "test", "resources", "demo", "story.txt");
@@ -68,6 +69,7 @@ class DemoTest {
   }
 
   @Property(tries = 5)
+  @Tag("slow")
   void the_random_fault_demo_passes_and_is_deterministic_for_any_seed(@ForAll long seed) {
     assertThat(demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).playRandom(Duration.ofMinutes(20))).isTrue();
     String first = shown();
@@ -76,6 +78,7 @@ class DemoTest {
   }
 
   @Example
+  @Tag("slow")
   void the_random_fault_demo_shows_members_being_marked_as_failed() {
     demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST).playRandom(Duration.ofMinutes(20));
     assertThat(shown()).contains("is marked as failed and removed from the view");

@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Drollcall.soak.seconds=600} runs it for longer, {@code -Drollcall.soak.seed=N} with another seed.
  */
 @FdbCluster.OrEmbedded
+@Tag("nightly")
 class SoakTest {
   private static final long SEED = Long.getLong("rollcall.soak.seed", 1);
   private static final Duration LASTS = Duration.ofSeconds(Long.getLong("rollcall.soak.seconds", 4));

@@ -12,12 +12,14 @@ import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Property;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Explores interleavings within bounds small enough for a unit test. {@code rollcall interleave} uses larger ones. */
+@Tag("slow")
 class InterleavingsTest {
   private final Interleavings interleavings = new Interleavings(MemberFactory.STANDARD);
 

@@ -18,10 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code scripts/rollcall} in a stub project whose only class prints a word. */
+@Tag("slow")
 class LauncherTest {
   private static final Path ROOT = Path.of("..", "..");
 

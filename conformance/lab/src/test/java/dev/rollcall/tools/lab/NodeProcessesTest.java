@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs nodes as separate processes on a shared embedded store or on FoundationDB, and kills some of them. */
 @FdbCluster.OrEmbedded
+@Tag("realtime")
 class NodeProcessesTest {
   private final StoreServer shared = new StoreServer();
   private final List<NodeProcess> processes = new ArrayList<>();

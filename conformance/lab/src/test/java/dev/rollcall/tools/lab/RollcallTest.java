@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,7 @@ class RollcallTest {
   }
 
   @Test
+  @Tag("slow")
   void a_verification_waits_for_another_that_uses_the_same_output_directory() throws IOException, InterruptedException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "");
     Process process;
@@ -158,6 +160,7 @@ class RollcallTest {
   }
 
   @Test
+  @Tag("slow")
   void exploring_a_mutant_saves_the_diverging_trace() {
     Path spec = Path.of("..", "..", "tla");
     assertThat(run("explore", "Quick", "--mutant", "ElectPrimary.vacant", "--spec", spec)).isEqualTo(1);
@@ -230,6 +233,7 @@ class RollcallTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_tlc_jar_is_an_input_error() throws IOException, InterruptedException {
     // Use a child process, because a JVM cannot switch to another TLC jar.
     Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -369,6 +373,7 @@ class RollcallTest {
   }
 
   @Test
+  @Tag("slow")
   void the_mutants_command_exits_with_code_1_if_a_mutant_survives() {
     DoorSpec spec =
         door().replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesNeverFall\"");
@@ -377,6 +382,7 @@ class RollcallTest {
   }
 
   @Test
+  @Tag("slow")
   void replaying_traces_kills_an_implementation_mutant() {
     assertThat(
         run("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", "--replay", "../traces"))

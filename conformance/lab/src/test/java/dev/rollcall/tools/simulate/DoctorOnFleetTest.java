@@ -17,6 +17,7 @@ import dev.rollcall.tools.operate.CommandFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ class DoctorOnFleetTest {
   private final CommandFixture world = new CommandFixture();
 
   @Test
+  @Tag("slow")
   void the_doctor_finds_no_defect_after_an_hour_of_random_faults() {
     Simulation simulation = new Simulation(
         new ScheduleGenerator(7, Duration.ofHours(1), ScheduleGenerator.RATES).generate(1), MemberActions.STANDARD,

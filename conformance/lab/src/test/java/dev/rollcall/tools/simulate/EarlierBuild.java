@@ -18,14 +18,14 @@ import java.util.function.Consumer;
  * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
  * the store packages are shared. The script {@code resources/earlier/build} creates the jar. Thread-safe.
  */
-final class EarlierBuild implements MemberBuild {
-  static final List<String> RELEASES = List.of("e7b0a50f", "5cb8cbb0", "9e963e32", "0df07b70");
+public final class EarlierBuild implements MemberBuild {
+  public static final List<String> RELEASES = List.of("e7b0a50f", "5cb8cbb0", "9e963e32", "0df07b70");
 
   private final Loader loader;
   private final BuildBridge toEarlier;
   private final BuildBridge toToday;
 
-  EarlierBuild(String commit) {
+  public EarlierBuild(String commit) {
     this.loader = new Loader(Objects.requireNonNull(
         EarlierBuild.class.getResource("/earlier/" + commit + ".jar"), "no jar of " + commit));
     this.toEarlier = new BuildBridge(loader, Map.of(
@@ -53,7 +53,7 @@ final class EarlierBuild implements MemberBuild {
   }
 
   /** Loads a test class again, so that its references to Rollcall are linked against the earlier release. */
-  Class<?> link(Class<?> program) throws ClassNotFoundException {
+  public Class<?> link(Class<?> program) throws ClassNotFoundException {
     return loader.loadClass(program.getName());
   }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that 100 members take turns trying to replace the primary. Each member must use its own time slot, even if
  * store watches fire one slot late.
  */
+@Tag("slow")
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ElectionsUnderFaultsTest {
   private static SimulationResult run(long seed, Map<ScheduledAction, Double> more) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);

@@ -29,9 +29,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the validator on journals from simulations with random faults, and on copies with one altered event. */
+@Tag("slow")
 class JournalValidatorTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final int VOTES = 2;

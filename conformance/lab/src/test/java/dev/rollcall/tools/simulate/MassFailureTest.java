@@ -6,6 +6,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests a zone outage, in which many adjacent nodes on the monitoring ring crash at once. They outnumber the nodes that
  * one member monitors.
  */
+@Tag("slow")
 class MassFailureTest {
   @ParameterizedTest(name = "{1} of {0} die, probes {2}, votes {3}")
   @CsvSource({

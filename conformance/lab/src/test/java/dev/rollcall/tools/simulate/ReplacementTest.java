@@ -10,12 +10,14 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests replacing killed nodes with nodes that have new ids, as a Kubernetes Deployment does. */
+@Tag("slow")
 class ReplacementTest {
   private static final int REPLACED = 20;
   private static final Duration BETWEEN = Duration.ofMinutes(2);

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +170,7 @@ class RoundTripsTest {
   }
 
   @Test
+  @Tag("slow")
   void two_thousand_elections_fail_over_within_a_span_of_fifty_round_trips_when_their_leader_crashes()
       throws IOException {
     start(5);

@@ -7,6 +7,7 @@ import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void simulate_saves_a_shrunk_schedule_that_reproduces_the_failure() throws IOException {
     CommandRun run = simulate("--seeds 4 --without SendHeartbeat.alive");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VIOLATION);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * because the runtime checks the same condition just before the step. The guards of {@code NodeForget} and
  * {@code ForgetActors} matter only after a simulated day, and no run lasts that long.
  */
+@Tag("slow")
 class SimulationMutantsTest {
   private static final int SEEDS = 40;
 

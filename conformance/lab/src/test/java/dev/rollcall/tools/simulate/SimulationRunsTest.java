@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,20 +12,32 @@ import org.junit.jupiter.api.Test;
  * a run.
  */
 class SimulationRunsTest {
-  private static final int SEEDS = 250;
+  private static final long FIRST_SEED = Long.getLong("rollcall.seed", 1);
 
   @Test
+  void the_random_schedules_of_ten_seeds_violate_no_property() {
+    assertNoViolations(10);
+  }
+
+  @Test
+  @Tag("slow")
   void the_random_schedules_of_250_seeds_violate_no_property() {
+    SimulationRuns runs = assertNoViolations(250);
+
+    assertThat(runs.missing()).as("asked for, but never happened").isEmpty();
+    assertThat(runs.refused()).as("stale writes").isPositive();
+  }
+
+  private static SimulationRuns assertNoViolations(int seeds) {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
     ScheduleGenerator withApplications =
         new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     runs.run(Runtime.getRuntime().availableProcessors(),
-        LongStream.rangeClosed(1, SEEDS)
+        LongStream.range(FIRST_SEED, FIRST_SEED + seeds)
             .mapToObj(seed -> (seed % 10 == 0 ? withApplications : generator).generate(seed)).iterator(),
         result -> assertThat(result.violations()).as("seed %d", result.schedule().seed()).isEmpty());
-    assertThat(runs.done()).isEqualTo(SEEDS);
-    assertThat(runs.missing()).as("asked for, but never happened").isEmpty();
-    assertThat(runs.refused()).as("stale writes").isPositive();
+    assertThat(runs.done()).isEqualTo(seeds);
+    return runs;
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void a_seed_gives_the_same_timeline_in_another_jvm() throws IOException {
     String here = Timelines.ofSomeSeeds();
     assertThat(here).contains("* all faults end", "* the cluster has recovered");
@@ -77,6 +79,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("faults")
+  @Tag("slow")
   void each_kind_of_fault_can_be_injected_alone_and_violates_no_property(ScheduledAction fault) {
     ScheduleGenerator only = new ScheduleGenerator(3, MINUTES, Map.of(fault, 1.0));
     long happened = 0;

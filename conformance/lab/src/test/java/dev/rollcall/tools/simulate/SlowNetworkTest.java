@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests leases and failover with store round trips of up to a twelfth of the lease. */
+@Tag("slow")
 class SlowNetworkTest {
   private static final int TRIALS = 7;
 

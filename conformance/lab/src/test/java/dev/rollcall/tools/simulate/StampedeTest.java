@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that only a crashed primary's ring neighbours try to mark it as failed, although all members monitor it. */
+@Tag("slow")
 class StampedeTest {
   private static final int MEMBERS = 300;
   private static final int ROUNDS = 3;

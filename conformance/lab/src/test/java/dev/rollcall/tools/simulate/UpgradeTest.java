@@ -23,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rolling upgrades from each earlier release and rollbacks to it, both graceful and under random faults. */
+@Tag("slow")
 class UpgradeTest {
   private static final int SEEDS = 60;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);

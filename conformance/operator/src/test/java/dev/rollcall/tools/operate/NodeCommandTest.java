@@ -36,12 +36,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@code node} command on an embedded store, in real time with short timeouts. */
+@Tag("realtime")
 class NodeCommandTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Keys KEYS = new Keys("orders");

@@ -26,10 +26,12 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs operator commands on the embedded store and on FoundationDB, in real time with short timeouts. */
 @FdbCluster.OrEmbedded
+@Tag("realtime")
 class OperatorCommandsOnAnyStoreTest {
   private static final MembershipConfig SHORT_TIMEOUTS = MembershipConfig.builder()
       .leaseDuration(Duration.ofMillis(200)).failureTimeout(Duration.ofMillis(300)).build();

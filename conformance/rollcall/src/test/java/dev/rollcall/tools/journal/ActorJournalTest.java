@@ -25,9 +25,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that journal validation accepts real actor and election events, and rejects forged ones. */
+@Tag("slow")
 class ActorJournalTest {
   /**
    * The alterations that validation accepts, because the altered journal is still a valid behaviour. (1) An actor's

@@ -30,9 +30,11 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Removes each guard from the implementation in turn, and tests whether journal validation detects the removal. */
+@Tag("slow")
 class JournalMutantsTest {
   private enum Found { NOTHING_DONE, ACCEPTED, REJECTED }
 

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that journal validation needs every conjunct of the specification: removing any conjunct lets an invalid
  * journal pass. A new conjunct must forbid a step in some state of {@link #RUN}, or be listed in {@link #UNSEEN}.
  */
+@Tag("slow")
 class SpecConjunctsTest {
   private static final Path SPEC = Path.of("../../tla");
 

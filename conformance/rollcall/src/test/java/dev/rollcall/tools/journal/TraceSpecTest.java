@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class TraceSpecTest {
   }
 
   @Test
+  @Tag("slow")
   void every_step_of_the_trace_spec_is_a_protocol_step_or_changes_only_the_network() throws IOException {
     CheckResult found = check();
     assertThat(found.outcome()).isEqualTo(new Outcome.Passed());

@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that exploration detects extra and missing writes, and that it reports a model's coverage gaps. */
+@Tag("slow")
 class EffectsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Map<String, ClosedModel> READ = new HashMap<>();

@@ -19,11 +19,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that fault injection misses no bugs when it tries only one step from each group of equivalent steps. */
+@Tag("slow")
 class EqualStepsTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final ClosedModel MODEL =

@@ -34,11 +34,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that each writing step of a trace produces a journal event, and that the events reconstruct the store. */
+@Tag("slow")
 class JournalReplayTest {
   private static final Protocol PROTOCOL = Protocol.standard();
 

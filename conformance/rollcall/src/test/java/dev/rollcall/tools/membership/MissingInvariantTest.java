@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the example of a missing invariant in docs/concepts/proofs.md. */
+@Tag("slow")
 class MissingInvariantTest {
   private static final Path SPECS = Path.of("../../tla");
 

@@ -12,6 +12,7 @@ import dev.rollcall.tools.CommittedTraces;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ class ProductionMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
+  @Tag("slow")
   void the_committed_traces_detect_the_removal_of_each_membership_guard(SystemUnderTest.Factory mutant)
       throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();

@@ -8,10 +8,12 @@ import dev.rollcall.conformance.mutate.ProofMutants.Result;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the proofs against a sample of the mutants; {@code scripts/rollcall mutants --prove} runs all of them. */
+@Tag("slow")
 class ProofSensitivityTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Set<String> SOME = Set.of("NodeJoin.settings", "SendHeartbeat.alive", "MarkNodeFailed.votes",

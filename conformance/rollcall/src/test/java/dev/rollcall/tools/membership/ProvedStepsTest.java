@@ -7,9 +7,11 @@ import dev.rollcall.conformance.prove.crosscheck.TranslatedSteps.Result;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the prover's translation allows the same steps as TLC in a model with two nodes. */
+@Tag("slow")
 class ProvedStepsTest {
   private static final Path SPECS = Path.of("../../tla");
   private static final long SEED = Long.getLong("seed", 1);

@@ -35,11 +35,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests replay on a store that, like a remote one, is accessible only through transactions. */
+@Tag("slow")
 class ReplayOnAnyStoreTest {
   private final List<Store> opened = new ArrayList<>();
   private final ActionCoverage coverage = new ActionCoverage();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that the Java versions of the TLA+ action properties reject the same steps as TLC. Accepted steps are not
  * tested here, because state exploration covers them.
  */
+@Tag("slow")
 class StepPropertiesTest {
   private static final Path SPEC = Path.of("../../tla");
 

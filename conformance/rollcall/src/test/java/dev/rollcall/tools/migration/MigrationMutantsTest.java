@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ class MigrationMutantsTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
+  @Tag("slow")
   void the_committed_traces_detect_the_removal_of_each_actor_guard(SystemUnderTest.Factory mutant) throws Exception {
     assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code prove} on a small lock specification in a temporary directory. */
+@Tag("slow")
 class ProveCommandTest {
   private static final String SPEC = """
       ---- MODULE Lock ----

@@ -8,11 +8,13 @@ import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class MutantsCommandTest {
   private static Path staleTrace(Path temp) throws IOException {
     return Files.writeString(Files.createDirectory(temp.resolve("traces")).resolve("Stale.itf.json"),

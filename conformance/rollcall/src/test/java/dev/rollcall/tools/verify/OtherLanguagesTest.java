@@ -9,10 +9,12 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the Python and Rust examples conform, and diverge when a guard is removed. */
+@Tag("slow")
 class OtherLanguagesTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final Path PYTHON = ROOT.resolve("conformance/examples/membership.py");

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code check}, {@code prove} and {@code diff} with {@code --spec FILE.tla} and {@code --library}. */
+@Tag("slow")
 class SingleModuleTest {
   private static final String RING = """
       ---- MODULE Ring ----

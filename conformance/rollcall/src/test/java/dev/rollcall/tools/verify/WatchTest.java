@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code scripts/verify --watch} in a fake project. The watched source file holds shell commands that produce the
  * output of each verification run.
  */
+@Tag("slow")
 class WatchTest {
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 

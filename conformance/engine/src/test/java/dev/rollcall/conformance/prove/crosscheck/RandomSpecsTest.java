@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The translation of a random specification allows the same steps as TLC. {@code -Dspecs=200} tries more
  * specifications, and {@code -Dseed=N -Dspecs=1} reproduces one.
  */
+@Tag("slow")
 class RandomSpecsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int SPECS = Integer.getInteger("specs", 4);

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the prover's Z3 encoding of a spec allows the same steps as TLC. */
+@Tag("slow")
 class TranslatedStepsTest {
   private static final Path SPECS = Path.of("src/test/resources");
   private static final long SEED = Long.getLong("seed", 1);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * These tests simulate an unsound translation. A fake proof claims that the invariant Safe holds for all constant
  * values.
  */
+@Tag("slow")
 class VariationsTest {
   private static final Manifest.Proof ENTRY = new Manifest.Proof("Join", "Join", "Join.cfg", ModelSet.QUICK);
   private static final Proof FORGED =

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The search for lemmas, on small modules. */
+@Tag("slow")
 class InferenceTest {
   private static final Duration AMPLE = Duration.ofHours(1);
   /** A token-passing spec: the token (a baton) is at a central desk, in transit to a runner, or held by a runner. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -239,6 +240,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void tlc_confirms_a_counterexample_with_mixed_types_and_nested_sets_and_a_variable_of_undeclared_type()
       throws IOException {
     gap(Verdict.CONFIRMED, """

@@ -38,10 +38,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The translation of an expression either has the value that TLC computes, or is rejected. */
+@Tag("slow")
 class ExpressionsTest {
   private static final Path SPECS = Path.of("src/test/resources/prove");
   /** The random seed. Pass -Dseed=N to reproduce a failure. */

@@ -1,16 +1,19 @@
-package dev.rollcall.tools.simulate;
+package dev.rollcall.tools.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.rollcall.tools.simulate.EarlierBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs each {@link UserProgram} on the released jars and on this build. They mostly wait, so all run at once. */
+@Tag("slow")
 class ReleasedProgramsTest {
   /** @param wrongIn the releases with a fault that this program shows */
   private record Case(Class<? extends UserProgram> program, String since, List<String> wrongIn, String result) {}

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate;
+package dev.rollcall.tools.api;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
