@@ -84,4 +84,27 @@ LeadersStay ==
        Holds(p, a) /\ hosted'[p][a] = 0 /\ host[a] # None =>
          Vacated(a) \/ ActorsStop(p)]_allVars
 
+-----------------------------------------------------------------------------
+(* Proved by Z3 for any finite sets of model values: *)
+(* scripts/rollcall prove Elections                  *)
+
+THEOREM ElectionSpec =>
+  /\ []ActorsTypeOK
+  /\ []SingleActivation
+  /\ []RunsWherePlaced
+  /\ []FencePassesOne
+  /\ []ActorsNeedIncarnation
+  /\ []DueIsNotActive
+  /\ NoActorLost
+  /\ EpochsCountPlacements
+  /\ FloorCoversTheForgotten
+  /\ BatchesAreBounded
+  /\ OwnersPlace
+  /\ StartsWherePlaced
+  /\ OutageMovesNothing
+  /\ LeadersStood
+  /\ LeadersAreLeftAlone
+  /\ LeadersStay
+  /\ ImplementsMembership
+
 =============================================================================

@@ -13,4 +13,13 @@ ASSUME Slow * Margin >= (Fast + Slow) * Granularity
 (* Timeouts is finite, so it has a maximum. *)
 ASSUME \E m \in Timeouts : \A n \in Timeouts : n <= m
 
+-----------------------------------------------------------------------------
+(* Proved by Z3 under these assumptions, for any finite sets of model values: *)
+(* scripts/rollcall prove HeartbeatLease                                      *)
+
+THEOREM Spec =>
+  /\ []SilentMeansLeaseOver
+  /\ []OutageSilencesNobody
+  /\ ImplementsProtocol
+
 =============================================================================

@@ -186,4 +186,18 @@ NoTryGetsAStaleAnswer == [][Busy => trying \ asked \subseteq trying']_vars
 
 EveryWaiterIsServed == \A t \in Threads : pc[t] = "waiting" ~> pc[t] # "waiting"
 
+-----------------------------------------------------------------------------
+(* Not proved: TLC checks small instances. *)
+
+THEOREM Nobody \notin Threads /\ Spec =>
+  /\ []OneThreadHolds
+  /\ []OnlyTheHoldersFencePasses
+  /\ []LossIsTold
+  /\ []NoLockIsLeftBehind
+  /\ []NoTryWaitsForTheHolder
+  /\ NoThreadOvertakes
+  /\ NoTryGetsAStaleAnswer
+
+THEOREM Nobody \notin Threads /\ FairSpec => EveryWaiterIsServed
+
 =============================================================================

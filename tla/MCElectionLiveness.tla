@@ -27,4 +27,9 @@ ElectionLiveSpec ==
 (* If enough processes survive, every election eventually has a leader. *)
 ElectionsAreLed == []<>(Enough => \A a \in Actors : \E p \in Processes : Runs(p, a))
 
+-----------------------------------------------------------------------------
+(* Not proved: TLC checks small instances. *)
+
+THEOREM PlainCluster /\ ElectionLiveSpec => ElectionsAreLed
+
 =============================================================================

@@ -63,4 +63,13 @@ WorkResumes == Runs ~> (work = "running" \/ ~Runs)
 
 FuturesComplete == Calms => <>[](request = "none")
 
+-----------------------------------------------------------------------------
+(* Not proved: TLC checks small instances.  With a factory, it checks these *)
+(* properties and WorkResumes only without DrainTimeout and Close.          *)
+
+THEOREM MaxEpoch \in Nat /\ ~HasFactory /\ LiveSpec =>
+  /\ TransactionsAreProtocolSteps
+  /\ LastRequestWins
+  /\ FuturesComplete
+
 =============================================================================

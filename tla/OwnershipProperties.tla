@@ -138,4 +138,20 @@ RequestIsServed ==
        /\ wish = "acquire" /\ (doubt \/ (txn = "acquire" /\ result = "acquired"))
        /\ failed \/ (host = "here" /\ ~arrival)
 
+-----------------------------------------------------------------------------
+(* Proved by Z3 for any number of epochs: scripts/rollcall prove Ownership *)
+
+THEOREM Spec =>
+  /\ []TypeOK
+  /\ []WorksOnlyWhilePlaced
+  /\ []RunsOnlyWhilePlaced
+  /\ []NothingLeftBehind
+  /\ []StopsWithLease
+  /\ StartsOnlyUnderLease
+  /\ CallbacksAlternate
+  /\ EpochsRise
+  /\ StopsOnlyForCause
+  /\ FuturesTellTheTruth
+  /\ NothingStartsAfterClose
+
 =============================================================================
