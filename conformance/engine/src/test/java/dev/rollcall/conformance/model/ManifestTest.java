@@ -132,6 +132,16 @@ class ManifestTest {
   }
 
   @Test
+  void a_default_configuration_needs_no_entry_only_if_it_is_marked_as_the_copy_of_a_model() {
+    door.with("Door.cfg", "\\* Copy of model Small\nSPECIFICATION Spec");
+    assertThat(door.manifest().model("Small")).isPresent();
+    door.with("Door.cfg", "\\* Copy of model Large\nSPECIFICATION Spec");
+    isRejected("does not list", "Door.cfg");
+    door.with("Door.cfg", "SPECIFICATION Spec");
+    isRejected("does not list", "Door.cfg");
+  }
+
+  @Test
   void a_mutant_file_that_the_manifest_does_not_list_is_reported() {
     door.with("mutants/Release.holder.mutant", "What: x");
     isRejected("does not list", "Release.holder.mutant", "or delete them");

@@ -1,0 +1,87 @@
+package dev.rollcall.tools.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.Configurations;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.tlc.ConfigFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares what a user of stock TLC relies on, default configurations and theorems, with the manifest. Runs no TLC. */
+class StockTlcTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final String MARK = "\\* Copy of model ";
+  private static final String WRITE = "rollcall.cfg.write";
+  private static final long MAX_STATES = 10_000;
+  /** Captures the specification and the properties of {@code THEOREM Hypotheses /\ Spec => Properties}. */
+  private static final Pattern THEOREM = Pattern.compile("(?m)^THEOREM (?:.|\\R )*?(\\w+) =>(.*(?:\\R .*)*)");
+
+  private final Manifest manifest = Manifest.read(SPEC);
+  private final Configurations configurations = Configurations.in(SPEC);
+
+  @Test
+  void each_model_module_has_a_default_configuration_that_is_a_current_copy_of_a_small_model() throws IOException {
+    for (String module : manifest.models().stream().map(Manifest.Model::module).distinct().toList()) {
+      Path file = SPEC.resolve(module + ".cfg");
+      assertThat(file).as("write it as tla/README.md describes").content().startsWith(MARK);
+      Manifest.Model model = manifest.model(Files.readAllLines(file).get(0).substring(MARK.length())).orElseThrow();
+      assertThat(model.distinct()).as("states of %s", file).isBetween(1L, MAX_STATES);
+      String copy = MARK + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
+          + configurations.text(model.cfg()).stripTrailing() + "\n";
+      // Stock TLC checks for deadlock by default. The engine does not, because a model may stop at its bounds.
+      if (!ConfigFile.of(copy).keywords().contains("CHECK_DEADLOCK")) {
+        copy += "CHECK_DEADLOCK FALSE\n";
+      }
+      if (Boolean.getBoolean(WRITE)) {
+        Files.writeString(file, copy);
+      }
+      assertThat(file).as("to update it, run this test with -D%s=true", WRITE).hasContent(copy);
+    }
+  }
+
+  @Test
+  void each_property_of_a_theorem_is_checked_for_the_same_specification() throws IOException {
+    List<String> claimed = new ArrayList<>();
+    try (Stream<Path> files = Files.list(SPEC)) {
+      for (Path module : files.filter(file -> file.toString().endsWith(".tla")).toList()) {
+        String text = Files.readString(module);
+        List<MatchResult> theorems = THEOREM.matcher(text).results().toList();
+        assertThat(text.lines().filter(line -> line.startsWith("THEOREM"))).hasSameSizeAs(theorems);
+        for (MatchResult theorem : theorems) {
+          List<String> properties =
+              Stream.of(theorem.group(2).split("/\\\\")).map(String::strip).filter(p -> !p.isEmpty()).toList();
+          assertThat(properties).as("a theorem of %s", module)
+              .isSubsetOf(checked(module, theorem.group(1), text.contains("Proved by Z3")));
+          claimed.addAll(properties);
+        }
+      }
+    }
+    assertThat(claimed).contains("[]NoSplitBrain", "[]MembershipConsistency", "EventualPrimary");
+  }
+
+  /** Returns the formulas that the proofs, or else the models, check for a specification in the module's scope. */
+  private List<String> checked(Path module, String specification, boolean isProved) {
+    List<? extends Manifest.Configured> entries = isProved ? manifest.proofs() : manifest.models();
+    List<String> formulas = new ArrayList<>();
+    for (Manifest.Configured entry : entries) {
+      ConfigFile config = ConfigFile.of(configurations.text(entry.cfg()));
+      if (config.specification().equals(Optional.of(specification))
+          && ModuleFiles.of(SPEC, entry.module()).contains(module)) {
+        config.properties().stream()
+            .filter(name -> !(entry instanceof Manifest.Proof proof && proof.left().contains(name)))
+            .forEach(name -> formulas.add(config.isInvariant(name) ? "[]" + name : name));
+      }
+    }
+    return formulas;
+  }
+}
