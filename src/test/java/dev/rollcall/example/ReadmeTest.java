@@ -37,10 +37,18 @@ class ReadmeTest {
   }
 
   @Test
-  void the_readme_links_to_every_page_of_the_manual() throws IOException {
-    String readme = read("README.md");
-    assertThat(LinksTest.pages(ROOT.resolve("docs"))).isNotEmpty()
-        .allSatisfy(page -> assertThat(readme).contains("](" + ROOT.relativize(page).toString().replace('\\', '/')));
+  void the_readme_links_to_an_index_of_every_page_of_the_manual() throws IOException {
+    assertThat(read("README.md")).contains("](docs/README.md)");
+    Path docs = ROOT.resolve("docs");
+    String index = read("docs/README.md");
+    assertThat(LinksTest.pages(docs)).filteredOn(page -> !page.equals(docs.resolve("README.md"))).isNotEmpty()
+        .allSatisfy(page -> assertThat(index).contains("](" + docs.relativize(page).toString().replace('\\', '/')));
+  }
+
+  @Test
+  void the_readme_quotes_no_split_brain_from_the_specification() throws IOException {
+    assertThat(block("tla")).contains("NoSplitBrain ==");
+    assertThat(read("tla/MembershipProperties.tla").lines()).containsAll(block("tla").lines().toList());
   }
 
   @Test
