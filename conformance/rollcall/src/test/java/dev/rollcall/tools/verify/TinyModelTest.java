@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests otherwise slow commands on a model with only a few states. */
-@Tag("slow")
 class TinyModelTest {
   @TempDir
   private Path temp;
@@ -31,6 +30,20 @@ class TinyModelTest {
         Stream.of("--spec", specs.toString(), "--out", temp.resolve("out").toString())).toArray(String[]::new));
   }
   @Test
+  void the_traces_that_tlc_exports_as_json_replay_on_the_implementation() throws IOException {
+    Path config = specs.resolve("Tiny.cfg");
+    Files.writeString(config, Files.readString(config).replace("SYMMETRY Symmetry", ""));
+
+    CommandRun exported = run("export", "--covering", "Tiny");
+    CommandRun replayed = run("replay", temp.resolve("out/traces/covering-Tiny").toString());
+
+    assertThat(exported.exit()).as("%s", exported).isEqualTo(Rollcall.VERIFIED);
+    assertThat(replayed.exit()).as("%s", replayed).isEqualTo(Rollcall.VERIFIED);
+    assertThat(replayed.out()).containsPattern("^ok   [1-9]\\d traces, [1-9]\\d\\d steps, .* refused tries");
+  }
+
+  @Test
+  @Tag("slow")
   void a_failed_verification_prints_its_tables_only_with_the_details_option() {
     CommandRun brief = run("verify", "--quick", "--no-fail-fast");
     assertThat(brief.exit()).as(brief.err()).isEqualTo(Rollcall.VIOLATION);
@@ -58,6 +71,7 @@ class TinyModelTest {
   }
 
   @Test
+  @Tag("slow")
   void diff_writes_a_page_with_the_steps_that_only_one_version_allows() throws IOException {
     Path before = TinyModel.write(temp.resolve("before"));
     Path module = specs.resolve("ClusterMembership.tla");
