@@ -113,9 +113,11 @@ public final class HeartbeatHistory {
    * Returns {@link Long#MAX_VALUE} if no timeout is pending.
    */
   public long nextSilentInNanos(long nowNanos) {
-    return sightings.values().stream().filter(sighting -> !isSilent(sighting))
-        .mapToLong(sighting -> Math.max(0, sighting.observed.timeout().toNanos() - (nowNanos - sighting.sinceNanos)))
-        .min().orElse(Long.MAX_VALUE);
+    long next = Long.MAX_VALUE;
+    for (Sighting each : sightings.values()) {
+      next = isSilent(each) ? next : Math.min(next, each.observed.timeout().toNanos() - (nowNanos - each.sinceNanos));
+    }
+    return Math.max(0, next);
   }
 
   /**

@@ -61,8 +61,12 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   }
 
   public static <T> T find(List<? extends GuardedAction<?>> actions, Class<T> type) {
-    return actions.stream().filter(type::isInstance).map(type::cast).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no " + type.getSimpleName()));
+    for (GuardedAction<?> action : actions) {
+      if (type.isInstance(action)) {
+        return type.cast(action);
+      }
+    }
+    throw new IllegalArgumentException("there is no " + type.getSimpleName());
   }
 
   /** Returns the name of the action in the spec, in traces, in the journal and in coverage reports. */

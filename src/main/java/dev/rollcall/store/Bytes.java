@@ -22,7 +22,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns a copy of {@code bytes}. */
   public static Bytes of(byte... bytes) {
-    return new Bytes(bytes.clone());
+    return new Bytes(Arrays.copyOf(bytes, bytes.length));
   }
 
   /** Returns the UTF-8 encoding of {@code text}. */

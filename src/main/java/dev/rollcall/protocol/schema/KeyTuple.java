@@ -41,11 +41,11 @@ final class KeyTuple {
 
   /** Encodes the names as a tuple. Encoded tuples can be concatenated. */
   static Bytes of(String... names) {
-    Bytes key = Bytes.EMPTY;
+    StringBuilder key = new StringBuilder();
     for (String name : names) {
-      key = key.concat(Bytes.of(STRING)).concat(Bytes.utf8(name)).concat(Bytes.of(END));
+      key.append((char) STRING).append(name).append((char) END);
     }
-    return key;
+    return Bytes.utf8(key.toString());
   }
 
   /**
@@ -68,21 +68,9 @@ final class KeyTuple {
     return read(key, elements) == key.length() ? Optional.of(elements) : Optional.empty();
   }
 
-  /** Decodes a key that consists of strings only. Returns empty for any other key. */
-  static Optional<List<String>> names(Bytes key) {
-    // Avoids streams, because key decoding is the hottest path.
-    Optional<List<Object>> elements = elements(key);
-    if (elements.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> names = new ArrayList<>(2);
-    for (Object element : elements.get()) {
-      if (!(element instanceof String name)) {
-        return Optional.empty();
-      }
-      names.add(name);
-    }
-    return Optional.of(names);
+  /** Decodes the elements that follow a prefix of the key. Returns none if any is malformed. */
+  static List<Object> after(Bytes prefix, Bytes key) {
+    return elements(key.slice(prefix.length(), key.length())).orElse(List.of());
   }
 
   /** Returns the leading string elements of a key. */

@@ -9,7 +9,9 @@ import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.ReadView;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A parsed store key: its kind and its elements. docs/reference/formats.md lists the kinds. Immutable. */
 public final class StoredKey {
@@ -66,6 +68,9 @@ public final class StoredKey {
     }
   }
 
+  private static final Map<Object, List<Kind>> KINDS =
+      Arrays.stream(Kind.values()).collect(Collectors.groupingBy(kind -> kind.name));
+
   private final Keys keys;
   private final Kind kind;
   private final List<Object> parts;
@@ -82,22 +87,24 @@ public final class StoredKey {
       return Optional.of(new StoredKey(cluster, Kind.JOURNAL, List.of()));
     }
     Keys keys = keysWith(cluster, key);
-    List<Object> elements = KeyTuple.elements(behindPrefix(keys, key)).orElse(List.of());
+    List<Object> elements = KeyTuple.after(keys.actors().prefix(), key);
     if (elements.isEmpty()) {
       return Optional.empty();
     }
     List<Object> parts = elements.subList(1, elements.size());
-    return Arrays.stream(Kind.values())
-        .filter(kind -> kind != Kind.JOURNAL && kind.isAmong(keys) && kind.name.equals(elements.get(0)))
-        .filter(kind -> fits(kind, parts)).findFirst().map(kind -> new StoredKey(keys, kind, parts));
+    for (Kind kind : KINDS.getOrDefault(elements.get(0), List.of())) {
+      if (kind != Kind.JOURNAL && kind.isAmong(keys) && fits(kind, parts)) {
+        return Optional.of(new StoredKey(keys, kind, parts));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the kind indicated by the key's prefix, even if the rest of the key is malformed. */
   public static Optional<Kind> kindOf(Keys cluster, Bytes key) {
     Keys keys = keysWith(cluster, key);
-    List<String> names = KeyTuple.leading(behindPrefix(keys, key));
-    return Arrays.stream(Kind.values())
-        .filter(kind -> !names.isEmpty() && kind.isAmong(keys) && kind.name.equals(names.get(0))).findFirst();
+    return KeyTuple.leading(key.slice(keys.actors().prefix().length(), key.length())).stream().limit(1)
+        .flatMap(name -> KINDS.getOrDefault(name, List.of()).stream()).filter(kind -> kind.isAmong(keys)).findFirst();
   }
 
   /** Returns whether an entry is absent or decodable. An index entry must also match the actor's placement. */
@@ -151,10 +158,6 @@ public final class StoredKey {
 
   private static Keys keysWith(Keys cluster, Bytes key) {
     return key.startsWith(cluster.elections().actors().prefix()) ? cluster.elections() : cluster;
-  }
-
-  private static Bytes behindPrefix(Keys keys, Bytes key) {
-    return key.slice(keys.actors().prefix().length(), key.length());
   }
 
   private static boolean fits(Kind kind, List<Object> parts) {

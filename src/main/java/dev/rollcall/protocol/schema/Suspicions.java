@@ -55,7 +55,7 @@ final class Suspicions {
    * records.
    */
   boolean mayCount() {
-    return all().entrySet().stream().anyMatch(
+    return !all().isEmpty() && all().entrySet().stream().anyMatch(
         votes -> votes.getValue().values().stream().anyMatch(suspicion -> isCurrent(votes.getKey(), suspicion.seen())));
   }
 

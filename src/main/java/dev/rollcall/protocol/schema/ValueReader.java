@@ -119,7 +119,7 @@ final class ValueReader {
       tags.put(name, readText());
     }
     try {
-      return tags.isEmpty() ? Tags.NONE : Tags.of(tags);
+      return tags.isEmpty() ? Tags.NONE : new Tags(tags);
     } catch (IllegalArgumentException e) {
       throw Damage.of(key, String.valueOf(e.getMessage()));
     }

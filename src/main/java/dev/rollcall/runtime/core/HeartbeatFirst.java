@@ -2,7 +2,6 @@ package dev.rollcall.runtime.core;
 
 import dev.rollcall.store.Store;
 import dev.rollcall.store.forwarding.ForwardingStore;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +22,11 @@ public final class HeartbeatFirst extends ForwardingStore {
    *
    * @param heartbeat sends the heartbeat if it is due; throws {@link StoreUnavailableException} if that fails
    */
-  public long during(LongSupplier task, Runnable heartbeat) {
+  public long during(MemberTask task, Runnable heartbeat) {
     heartbeatIfDue = heartbeat;
     driver = Thread.currentThread();
     try {
-      return task.getAsLong();
+      return task.runGuarded();
     } finally {
       driver = null;
     }

@@ -27,7 +27,9 @@ final class DelayedTransaction extends ForwardingTransaction {
   /** Waits for one round trip unless all ranges are cached, and caches them. */
   private void fetch(List<KeyRange> ranges) {
     KeySet missing = new KeySet();
-    ranges.forEach(range -> missing.addExcept(range.begin(), range.end(), cached));
+    for (KeyRange range : ranges) {
+      missing.addExcept(range.begin(), range.end(), cached);
+    }
     if (!missing.isEmpty()) {
       trips.read();
       ranges.forEach(range -> cached.add(range.begin(), range.end()));

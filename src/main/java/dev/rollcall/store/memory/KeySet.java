@@ -1,7 +1,6 @@
 package dev.rollcall.store.memory;
 
 import dev.rollcall.store.Bytes;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -54,10 +53,9 @@ final class KeySet {
       merge(tree, begin, end);
       return;
     }
-    if (size == begins.length) {
-      int capacity = Math.max(MAX_LIST_SIZE / 4, size * 2);
-      begins = Arrays.copyOf(begins, capacity);
-      ends = Arrays.copyOf(ends, capacity);
+    if (size == 0) {
+      begins = new Bytes[MAX_LIST_SIZE];
+      ends = new Bytes[MAX_LIST_SIZE];
     }
     begins[size] = begin;
     ends[size] = end;
@@ -201,6 +199,9 @@ final class KeySet {
       Map.Entry<Bytes, @Nullable Bytes> before = except.tree.floorEntry(begin);
       if (before != null) {
         from = max(from, end(before));
+      }
+      if (from.compareTo(end) >= 0) {
+        return;
       }
       for (Map.Entry<Bytes, @Nullable Bytes> hole : except.tree.subMap(begin, false, end, false).entrySet()) {
         add(from, hole.getKey());

@@ -35,7 +35,7 @@ class KeyTupleTest {
   @Property
   void string_encoding_matches_the_tuple_layer(@ForAll("names") List<String> names) {
     assertThat(encoded(names)).isEqualTo(packed(names));
-    assertThat(KeyTuple.names(encoded(names))).contains(names);
+    assertThat(KeyTuple.elements(encoded(names))).contains(List.copyOf(names));
   }
 
   private static Bytes encoded(Object element) {
@@ -99,7 +99,7 @@ class KeyTupleTest {
   @Property
   void decoding_arbitrary_bytes_never_throws_or_yields_a_nul_character(@ForAll byte[] bytes) {
     Bytes key = Bytes.of(bytes);
-    KeyTuple.names(key).ifPresent(names -> assertThat(names).allMatch(name -> name.indexOf('\u0000') < 0));
+    KeyTuple.elements(key).ifPresent(all -> assertThat(all).allMatch(each -> each.toString().indexOf('\u0000') < 0));
     assertThat(KeyTuple.describe(key)).isNotNull();
   }
 }
