@@ -87,7 +87,9 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   private Transaction begin(long deadline, Supplier<Transaction> opener) {
-    List.copyOf(late).forEach(this::commitLate);
+    if (!late.isEmpty()) {
+      List.copyOf(late).forEach(this::commitLate);
+    }
     call(deadline);
     Transaction transaction = opener.get();
     receive(deadline);
@@ -246,26 +248,27 @@ final class FaultyStore implements Store, DelayedStore.Timer {
       this.deadline = deadline;
     }
 
-    private <T> T roundTrip(Supplier<T> read) {
-      call(deadline);
-      T result = read.get();
+    private <T> T received(T result) {
       receive(deadline);
       return result;
     }
 
     @Override
     protected Bytes get(ReadView view, Bytes key) {
-      return roundTrip(() -> view.get(key));
+      call(deadline);
+      return received(view.get(key));
     }
 
     @Override
     protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
-      return roundTrip(() -> view.getAll(keys));
+      call(deadline);
+      return received(view.getAll(keys));
     }
 
     @Override
     protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
-      return roundTrip(() -> view.getRange(range, limit, reverse));
+      call(deadline);
+      return received(view.getRange(range, limit, reverse));
     }
 
     @Override

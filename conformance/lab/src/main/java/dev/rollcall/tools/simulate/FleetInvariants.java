@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
@@ -15,18 +16,23 @@ import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
  * Checks the specification's safety properties on a simulated cluster, after each run of a member's event loop. Earlier
  * views, terms and epochs are remembered, so that conflicts between states at different times are found too. Not
  * thread-safe.
+ *
+ * <p>The checks avoid streams and capturing lambdas, which cost more than the checks until the optimizing JIT has run.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals only index the counters.
 public final class FleetInvariants {
   /** A safety property. It has the same name as in the specification, if it appears there. */
   public enum Property {
@@ -66,7 +72,7 @@ public final class FleetInvariants {
   private final Map<Long, SortedSet<NodeId>> membersOf = new HashMap<>();
   private final Map<Long, String> holderOf = new HashMap<>();
   private final Map<ActorId, Long> epochOf = new HashMap<>();
-  private final Map<Property, Long> evaluations = new EnumMap<>(Property.class);
+  private final long[] evaluations = new long[Property.values().length];
   private final Map<Property, Long> broken = new EnumMap<>(Property.class);
   private final List<Violation> violations = new ArrayList<>();
   private long checked;
@@ -102,7 +108,7 @@ public final class FleetInvariants {
    * each process, actor or primary in a state.
    */
   public long evaluations(Property property) {
-    return evaluations.getOrDefault(property, 0L);
+    return evaluations[property.ordinal()];
   }
 
   /** Returns the number of states that were checked. */
@@ -119,48 +125,59 @@ public final class FleetInvariants {
       registry = new Registry(contents, fleet.keys());
       placements = new Placements(contents, fleet.keys());
     }
-    List<ObservedProcess> processes = fleet.members().stream()
-        .map(member -> new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()))
-        .toList();
+    List<ObservedProcess> processes = new ArrayList<>();
+    for (FleetMember member : fleet.members()) {
+      processes.add(new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()));
+    }
     require(Property.NO_SPLIT_BRAIN, ProductionInvariants.noSplitBrain(processes));
     singleActivation();
     if (changed) {
-      unlessDamaged(this::historyOnlyGrows);
+      try {
+        historyOnlyGrows();
+      } catch (DamagedValueException e) {
+        // An unreadable stored value does not mean that a property is violated.
+      }
     }
-    processes.forEach(this::checkProcess);
-  }
-
-  private static void unlessDamaged(Runnable check) {
-    try {
-      check.run();
-    } catch (DamagedValueException e) {
-      // Skip the check: an unreadable stored value does not mean that the property is violated.
+    for (ObservedProcess process : processes) {
+      checkProcess(process);
     }
   }
 
   private void singleActivation() {
-    Map<ActorId, FleetMember> runs = new HashMap<>();
+    Set<ActorId> running = new HashSet<>();
     for (FleetMember member : fleet.members()) {
-      if (member.isRunning()) {
-        member.driver().actors().running().forEach((actor, epoch) -> {
-          if (member.driver().actors().runs(actor)) {
-            FleetMember other = runs.put(actor, member);
-            require(other == null, Property.SINGLE_ACTIVATION,
-                () -> actor + " runs at " + member.node() + " and another");
-            unlessDamaged(() -> runsWherePlaced(member, actor, epoch));
+      if (!member.isRunning()) {
+        continue;
+      }
+      Actors actors = member.driver().actors();
+      for (Map.Entry<ActorId, Long> each : actors.running().entrySet()) {
+        ActorId actor = each.getKey();
+        if (actors.runs(actor)) {
+          if (isFirstViolation(Property.SINGLE_ACTIVATION, running.add(actor))) {
+            report(Property.SINGLE_ACTIVATION, actor + " runs at " + member.node() + " and another");
           }
-        });
+          runsWherePlaced(member, actor, each.getValue());
+        }
       }
     }
   }
 
   private void runsWherePlaced(FleetMember member, ActorId actor, long epoch) {
-    PlacementRecord placement = placements.placement(actor);
+    PlacementRecord placement;
+    try {
+      placement = placements.placement(actor);
+    } catch (DamagedValueException e) {
+      return;
+    }
     ActorHost host = new ActorHost(member.node(), member.process().incarnation());
-    require(placement.epoch() == epoch && placement.isAt(host), Property.RUNS_WHERE_PLACED,
-        () -> actor + " runs at " + member.node() + " in epoch " + epoch + ", but is placed " + describe(placement));
+    if (isFirstViolation(Property.RUNS_WHERE_PLACED, placement.epoch() == epoch && placement.isAt(host))) {
+      report(Property.RUNS_WHERE_PLACED,
+          actor + " runs at " + member.node() + " in epoch " + epoch + ", but is placed " + describe(placement));
+    }
     long before = epochOf.merge(actor, epoch, Math::max);
-    require(before <= epoch, Property.EPOCHS_NEVER_FALL, () -> actor + " runs in " + epoch + " after " + before);
+    if (isFirstViolation(Property.EPOCHS_NEVER_FALL, before <= epoch)) {
+      report(Property.EPOCHS_NEVER_FALL, actor + " runs in " + epoch + " after " + before);
+    }
   }
 
   private static String describe(PlacementRecord placement) {
@@ -189,14 +206,11 @@ public final class FleetInvariants {
     consistent(process.state().view(), process.name());
     // Check a property only where its premise holds, so that vacuous checks are not counted as evaluations.
     if (process.hasValidLease()) {
-      unlessDamaged(() -> require(Property.FAILED_MEANS_LEASE_OVER,
-          ProductionInvariants.failedMeansLeaseOver(process, registry)));
-      unlessDamaged(() -> require(Property.LIVE_LEASE_NOT_SUSPECTED,
-          ProductionInvariants.liveLeaseNotSuspected(process, registry)));
+      require(Property.FAILED_MEANS_LEASE_OVER, process, ProductionInvariants::failedMeansLeaseOver);
+      require(Property.LIVE_LEASE_NOT_SUSPECTED, process, ProductionInvariants::liveLeaseNotSuspected);
     }
     if (process.claimsPrimary()) {
-      unlessDamaged(() -> require(Property.PRIMARY_CLAIM_IS_CURRENT,
-          ProductionInvariants.primaryClaimIsCurrent(process, registry)));
+      require(Property.PRIMARY_CLAIM_IS_CURRENT, process, ProductionInvariants::primaryClaimIsCurrent);
     }
   }
 
@@ -204,14 +218,34 @@ public final class FleetInvariants {
     require(Property.MEMBERSHIP_CONSISTENCY, ProductionInvariants.membershipConsistency(where, view, membersOf));
   }
 
+  private void require(
+      Property property, ObservedProcess process, BiFunction<ObservedProcess, Registry, Optional<String>> invariant) {
+    try {
+      require(property, invariant.apply(process, registry));
+    } catch (DamagedValueException e) {
+      // An unreadable stored value does not mean that the property is violated.
+    }
+  }
+
   private void require(Property property, Optional<String> violation) {
-    require(violation.isEmpty(), property, violation::orElseThrow);
+    if (isFirstViolation(property, violation.isEmpty())) {
+      report(property, violation.orElseThrow());
+    }
   }
 
   private void require(boolean holds, Property property, Supplier<String> otherwise) {
-    evaluations.merge(property, 1L, Long::sum);
-    if (!holds && broken.merge(property, 1L, Long::sum) == 1) {
-      violations.add(new Violation(fleet.time().now(), property.toString(), otherwise.get()));
+    if (isFirstViolation(property, holds)) {
+      report(property, otherwise.get());
     }
+  }
+
+  /** Counts one evaluation of the property, and returns whether it is the first that failed. */
+  private boolean isFirstViolation(Property property, boolean holds) {
+    evaluations[property.ordinal()]++;
+    return !holds && broken.merge(property, 1L, Long::sum) == 1;
+  }
+
+  private void report(Property property, String why) {
+    violations.add(new Violation(fleet.time().now(), property.toString(), why));
   }
 }

@@ -2,12 +2,13 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.protocol.ClockReading;
 import java.time.Instant;
+import java.time.InstantSource;
 
 /**
  * The clocks of one machine, which may run faster or slower than virtual time. While the machine is suspended, the
  * monotonic clock stops and the wall clock keeps running. Not thread-safe.
  */
-final class MachineClock {
+final class MachineClock implements InstantSource {
   private final VirtualTime time;
   private double rate = 1;
   private boolean suspended;
@@ -24,12 +25,18 @@ final class MachineClock {
     return suspended ? monotonicNanos : monotonicNanos + elapsed();
   }
 
-  Instant wall() {
+  @Override
+  public Instant instant() {
     return Instant.EPOCH.plusNanos(wallNanos + elapsed());
   }
 
+  @Override
+  public long millis() {
+    return (wallNanos + elapsed()) / 1_000_000;
+  }
+
   ClockReading reading() {
-    return new ClockReading(nanos(), wall().toEpochMilli());
+    return new ClockReading(nanos(), millis());
   }
 
   private long elapsed() {

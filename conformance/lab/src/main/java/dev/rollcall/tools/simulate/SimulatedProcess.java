@@ -66,7 +66,7 @@ final class SimulatedProcess {
     this.hostsActors = variant > 0;
     NodeContext context = new NodeContext(member.node(), member.node() + ":7000", Tags.NONE,
         hostsActors ? Hosting.ANY : Hosting.NONE, fleet.keys(), store,
-        member.clock()::nanos, member.clock()::wall, peer -> true, config,
+        member.clock()::nanos, member.clock(), peer -> true, config,
         () -> new UUID(random.nextLong(), random.nextLong()), fleet.journal());
     boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
     this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);

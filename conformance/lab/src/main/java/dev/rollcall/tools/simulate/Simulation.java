@@ -180,9 +180,7 @@ public final class Simulation {
   }
 
   private void take(Entry entry) {
-    int line = timeline.begin();
-    boolean found = steps.apply(entry);
-    timeline.complete(line, (found ? "* " : "- ") + entry);
+    boolean found = recordsTimeline ? applyAndRecord(entry) : steps.apply(entry);
     if (found && trace != null) {
       trace.record(entry);
     }
@@ -191,6 +189,13 @@ public final class Simulation {
     } else if (!entry.action().isCountedOnInjection(entry)) {
       done.merge(entry.action(), 1L, Long::sum);
     }
+  }
+
+  private boolean applyAndRecord(Entry entry) {
+    int line = timeline.begin();
+    boolean found = steps.apply(entry);
+    timeline.complete(line, (found ? "* " : "- ") + entry);
+    return found;
   }
 
   private void heal() {
