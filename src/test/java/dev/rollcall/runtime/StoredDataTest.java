@@ -48,6 +48,7 @@ class StoredDataTest {
   private static final String WITH_JOURNAL = "format-1-with-journal"; // By e7b0a50f.
   private static final String WITH_ELECTIONS = "format-1-with-elections"; // By 5cb8cbb0.
   private static final String WITH_LOCKS = "format-1-with-locks"; // By 9e963e32.
+  private static final String WITH_WAITERS = "format-1-with-waiters"; // By 0df07b70.
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -102,7 +103,8 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71"})
+  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
+      WITH_WAITERS + ", 72"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -140,9 +142,11 @@ class StoredDataTest {
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
-  @Test
-  void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build() throws IOException {
-    MemoryStore store = open(WITH_LOCKS);
+  @ParameterizedTest
+  @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2"})
+  void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
+      long orderTerm) throws IOException {
+    MemoryStore store = open(name);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
     List<ActorId> opened = new ArrayList<>();
     ManualMember n2 = new ManualMember(KEYS, "n2", store, (actor, fence) -> {
@@ -152,12 +156,14 @@ class StoredDataTest {
     n2.driver().join();
     CompletableFuture<Long> invoices = n2.driver().lock("invoices").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> imports = n2.driver().lock("import").acquireAsync().thenApply(Held::term);
+    CompletableFuture<Long> order = n2.driver().lock("orders/42 ü").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
     n2.advance(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
 
     assertThat(opened).hasSize(12).doesNotHaveDuplicates();
     assertThat(invoices).isCompletedWithValue(4L);
     assertThat(imports).isCompletedWithValue(2L);
+    assertThat(order).isCompletedWithValue(orderTerm);
     assertThat(reports).isCompletedWithValue(2L);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
@@ -167,7 +173,8 @@ class StoredDataTest {
   @CsvSource({
       WITH_JOURNAL + ", nodes heartbeats receipts primary actors journal",
       WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      WITH_WAITERS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {
