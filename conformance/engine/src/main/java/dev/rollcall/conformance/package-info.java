@@ -3,9 +3,9 @@
  *
  * <h2>Supported API</h2>
  *
- * <p>Programs may rely on the types below: those that the manual names, and those in their signatures. A nested type is
- * listed only if its enclosing type is not. <b>Every other type is internal</b>, even if it is public, and may change
- * or disappear in any release.
+ * <p>Programs may rely on the types below and on their public nested types. The list includes every public type that
+ * they permit or use in a signature. <b>Every other type is internal</b>, even if it is public, and may change or
+ * disappear in any release.
  *
  * <ul>
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs
@@ -15,20 +15,22 @@
  *   <li>{@link dev.rollcall.conformance.explore}: Check, ChoiceCounts, ClosedExplorer.Options, ClosedModel,
  *       EffectCoverage, ExplorableSystem, Exploration, ExploreOptions, Explorer, GraphDigest, ReplayedSystem,
  *       StoreFault, Variant
- *   <li>{@link dev.rollcall.conformance.model}: Manifest.Configured, Manifest.OfSystem, Manifest.Proof, ModelSet
+ *   <li>{@link dev.rollcall.conformance.model}: Manifest, ModelCheck.Result, ModelSet, Pin
  *   <li>{@link dev.rollcall.conformance.preflight}: Preflight
  *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Inference, Proof
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
- *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest
- *   <li>{@link dev.rollcall.conformance.report}: Progress, ReportPage.Style, ReportPage.Track, Verdict
+ *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest,
+ *       UnreplayableTraceException
+ *   <li>{@link dev.rollcall.conformance.report}: Checkout, Progress, ReportPage.Guarantee, ReportPage.Style,
+ *       ReportPage.Track, Verdict
  *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
  *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcRun, Transition,
  *       TransitionListener
  *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource,
  *       TraceState, TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
- *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, Systems, Verification,
- *       VerifyOptions
+ *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, StageResult, Systems,
+ *       Verification, VerifyOptions
  * </ul>
  */
 package dev.rollcall.conformance;

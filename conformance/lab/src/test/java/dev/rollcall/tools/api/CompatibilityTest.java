@@ -19,13 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.JavaFileObject.Kind;
 import javax.tools.StandardJavaFileManager;
@@ -35,20 +35,19 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks backward compatibility: everything listed in {@code src/test/resources/api} must still exist. With
- * {@code -Drollcall.api.write}, the tests add new API to those listings.
+ * {@code -Drollcall.api.write}, the tests add new API to those listings. New engine types, and new fields of output
+ * that has no schema, are added by hand.
  */
 class CompatibilityTest {
   private static final Path LISTINGS = Path.of("src", "test", "resources", "api");
   private static final Path DOCS = Path.of("..", "..", "docs");
-  /** The pages of the manual that define the public API of the conformance engine. */
-  private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
-      "guides/own-logs.md", "guides/other-languages.md", "guides/running-checks.md", "reference/engine.md");
-  private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
+  /** The supported types of the conformance engine. Its other public types are internal. */
+  private static final Path ENGINE_TYPES = LISTINGS.resolve("rollcall-conformance-types.txt");
   private static final Path ENGINE_JAVADOC =
       Path.of("../engine/src/main/java/dev/rollcall/conformance/package-info.java");
   private static final Pattern SUPPORTED = Pattern.compile("<li>\\{@link ([\\w.]+)}:([^<]*)");
   private static final Pattern NAME = Pattern.compile("[\\w.]+");
-  private static final Pattern ENGINE_CLASS = Pattern.compile("dev\\.rollcall\\.conformance\\.[\\w.$]+");
+  private static final Pattern ENGINE_CLASS = Pattern.compile("dev\\.rollcall\\.conformance(\\.[\\w$]+)+");
 
   @Test
   void the_library_api_is_backward_compatible() throws Exception {
@@ -65,19 +64,27 @@ class CompatibilityTest {
   }
 
   @Test
-  void the_documented_engine_api_is_backward_compatible() throws Exception {
+  void the_supported_engine_api_is_backward_compatible() throws Exception {
     Listing offered = new Listing();
-    List<Class<?>> classes = publicClasses(jar(Conformance.class));
-    classes.forEach(type -> ClassListing.add(type, offered));
-    assertCompatible("rollcall-conformance.txt", offered, documented(classes));
+    supportedEngineTypes().forEach(type -> ClassListing.add(type, offered));
+    assertCompatible("rollcall-conformance.txt", offered, offered);
   }
 
   @Test
-  void the_javadoc_of_the_conformance_engine_lists_all_released_or_documented_types_and_no_others()
+  void the_supported_engine_types_include_their_nested_and_permitted_types_and_those_in_their_signatures()
       throws Exception {
-    Listing promised = documented(publicClasses(jar(Conformance.class)));
-    promised.lines().addAll(Files.readAllLines(LISTINGS.resolve("rollcall-conformance.txt")));
-    Set<String> types = promised.lines().stream().map(line -> line.split("[: ]", 2)[0]).collect(Collectors.toSet());
+    Set<String> exposed = supportedEngineTypes().stream().flatMap(CompatibilityTest::exposedBy)
+        .collect(Collectors.toCollection(TreeSet::new));
+    exposed.retainAll(publicClasses(jar(Conformance.class)).stream().map(Class::getName).toList());
+    List<String> listed = Files.readAllLines(ENGINE_TYPES);
+    assertThat(exposed.stream().filter(type -> !listed.contains(type))).as("missing from %s", ENGINE_TYPES).isEmpty();
+    assertThat(listed.stream().filter(type -> !exposed.contains(type))).as("not public, but in %s", ENGINE_TYPES)
+        .isEmpty();
+  }
+
+  @Test
+  void the_javadoc_of_the_conformance_engine_lists_all_supported_types_and_no_others() throws IOException {
+    List<String> types = Files.readAllLines(ENGINE_TYPES);
     Set<String> expected = types.stream()
         .filter(type -> !type.contains("$") || !types.contains(type.substring(0, type.indexOf('$'))))
         .map(type -> type.replace('$', '.')).collect(Collectors.toCollection(TreeSet::new));
@@ -92,18 +99,20 @@ class CompatibilityTest {
 
   @Test
   void commands_and_their_machine_readable_output_are_backward_compatible() throws IOException {
-    Listing offered = new Listing();
-    CommandListing.add("rollcall", Rollcall.commandLine(), offered);
+    Listing declared = new Listing();
+    CommandListing.add("rollcall", Rollcall.commandLine(), declared);
+    FieldListing.add("verdict.json",
+        new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), declared);
+    // Other tests compare these tables with the output. They show that a promised field exists, but promise nothing.
+    Listing offered = new Listing(declared.lines());
     FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Cluster status", offered);
     FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "JSON output", offered);
     FieldListing.add("journal", DOCS.resolve("reference/formats.md"), "Journal lines", offered);
     FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
-    FieldListing.add("verdict.json",
-        new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), offered);
-    assertCompatible("commands.txt", offered, offered);
+    assertCompatible("commands.txt", offered, declared);
   }
 
-  private static void assertCompatible(String file, Listing offered, Listing documented) throws IOException {
+  private static void assertCompatible(String file, Listing offered, Listing toPromise) throws IOException {
     Path path = LISTINGS.resolve(file);
     Listing promised = new Listing(Files.readAllLines(path));
     List<String> broken = promised.brokenBy(offered);
@@ -112,7 +121,7 @@ class CompatibilityTest {
             + "no longer offered, beside the new way, and mark it deprecated. Give a default to what is newly required.",
         path, String.join("\n  ", broken)).isEmpty();
     if (System.getProperty("rollcall.api.write") != null) {
-      promised.lines().addAll(documented.lines());
+      promised.lines().addAll(toPromise.lines());
       Files.write(path, promised.lines());
     }
     assertThat(promised.lines()).isNotEmpty();
@@ -142,22 +151,17 @@ class CompatibilityTest {
         && (type.getEnclosingClass() == null || isPublic(type.getEnclosingClass()));
   }
 
-  /** Lists the engine classes mentioned in the manual, and all classes reachable through their signatures. */
-  private static Listing documented(List<Class<?>> classes) throws IOException {
-    Set<String> words = new HashSet<>();
-    for (String page : PAGES) {
-      CODE.matcher(Files.readString(DOCS.resolve(page))).results()
-          .forEach(code -> words.addAll(List.of(code.group().split("\\W+"))));
-    }
-    Set<String> names = classes.stream()
-        .filter(type -> type.getEnclosingClass() == null && words.contains(type.getSimpleName())).map(Class::getName)
-        .collect(Collectors.toSet());
-    Listing listing = new Listing();
-    Set<Class<?>> listed = new HashSet<>();
-    while (listed.addAll(classes.stream().filter(type -> names.contains(type.getName())).toList())) {
-      listed.forEach(type -> ClassListing.add(type, listing));
-      ENGINE_CLASS.matcher(String.join("\n", listing.lines())).results().map(MatchResult::group).forEach(names::add);
-    }
-    return listing;
+  private static List<Class<?>> supportedEngineTypes() throws Exception {
+    List<String> listed = Files.readAllLines(ENGINE_TYPES);
+    return publicClasses(jar(Conformance.class)).stream().filter(type -> listed.contains(type.getName())).toList();
+  }
+
+  /** Returns the names of a type, its nested and permitted types, and the engine types in its signatures. */
+  private static Stream<String> exposedBy(Class<?> type) {
+    Listing signatures = new Listing();
+    ClassListing.add(type, signatures);
+    Stream<Class<?>> permitted = type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty();
+    return Stream.concat(Stream.concat(Stream.of(type.getClasses()), permitted).map(Class::getName),
+        ENGINE_CLASS.matcher(String.join("\n", signatures.lines())).results().map(MatchResult::group));
   }
 }
