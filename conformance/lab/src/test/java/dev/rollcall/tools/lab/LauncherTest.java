@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code scripts/rollcall} in a stub project whose only class prints a word. */
+/**
+ * Tests {@code scripts/rollcall} in a stub project whose only class prints a word. Tests that do not depend on how Java
+ * compiles or starts use a fake JDK, which starts no JVM.
+ */
 @Tag("slow")
 class LauncherTest {
   private static final Path ROOT = Path.of("..", "..");
@@ -79,8 +82,111 @@ class LauncherTest {
     return file;
   }
 
+  /**
+   * Installs a JDK whose compiler copies the sources, and whose JVM prints the word in that copy. The first compilation
+   * runs the given shell commands before and after it reads the sources.
+   */
+  private void useFakeJdk(String before, String after) throws IOException {
+    environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    environment.put("SOURCE", source.toString());
+    program("jdk/bin/javac", """
+        [ $1 != -J-fullversion ] || exec echo 'full version "17+1"'
+        until [ "$1" = -d ]; do shift; done
+        [ -f compiled ] && first=false || first=true
+        sed 's|.*/||; s|"||' "${3#@}" >>compiled
+        if $first; then %s; fi
+        xargs cat <"${3#@}" >"$2/code"
+        if $first; then %s; fi""".formatted(before, after));
+    program("jdk/bin/java", """
+        echo "$*" >arguments
+        until [ "$1" = -cp ]; do shift; done
+        cut -d '"' -f 2 "${2%%:*}/code"
+        """);
+  }
+
+  private void useFakeJdk() throws IOException {
+    useFakeJdk(":", ":");
+  }
+
+  /** Returns everything in {@code target} but the cached classes of the engine. */
+  private List<Path> builds() throws IOException {
+    try (Stream<Path> entries = Files.list(home.resolve("target"))) {
+      return entries.filter(entry -> !entry.toFile().getName().startsWith("classes-engine-")).toList();
+    }
+  }
+
+  @Test
+  void an_edit_that_is_undone_during_a_build_does_not_reach_the_classes() throws Exception {
+    useFakeJdk("cp \"$SOURCE\" saved; sed s/one/two/ saved >\"$SOURCE\"", "cp saved \"$SOURCE\"");
+    assertThat(run(0)).isEqualTo("one");
+    assertThat(temp.resolve("saved")).exists();
+  }
+
+  @Test
+  void an_edit_during_a_build_is_compiled_too_and_each_version_is_cached_under_its_own_hash() throws Exception {
+    useFakeJdk("cp \"$SOURCE\" saved; sed s/one/two/ saved >\"$SOURCE\"", ":");
+    assertThat(run(0)).isEqualTo("two");
+    write("one");
+    assertThat(run(0)).isEqualTo("one");
+    assertThat(errors).isEmpty();
+  }
+
+  @Test
+  void concurrent_commands_publish_one_build() throws Exception {
+    useFakeJdk("bash '" + script + "' >second", ":");
+    assertThat(run(0)).isEqualTo("one");
+    assertThat(temp.resolve("second")).hasContent("one");
+    assertThat(builds()).hasSize(1);
+    assertThat(builds().get(0).toFile().list()).containsExactly("code");
+  }
+
+  @Test
+  void whole_modules_are_recompiled_but_the_engine_only_if_it_changed() throws Exception {
+    useFakeJdk();
+    Path engine = Files.writeString(home.resolve("conformance/engine/src/main/Engine.java"), "");
+    Files.writeString(source.resolveSibling("Other.java"), "");
+    run(0);
+    Path compiled = Files.writeString(temp.resolve("compiled"), "");
+    write("two");
+    run(0);
+    assertThat(Files.readAllLines(compiled)).containsExactly("Launcher.java", "Other.java");
+    Files.writeString(compiled, "");
+    Files.writeString(engine, "// Changed.");
+    run(0);
+    assertThat(Files.readAllLines(compiled)).containsExactly("Engine.java", "Launcher.java", "Other.java");
+  }
+
+  @Test
+  void a_build_deletes_old_classes_unless_it_uses_them() throws Exception {
+    useFakeJdk();
+    run(0);
+    for (File entry : home.resolve("target").toFile().listFiles()) {
+      Files.setLastModifiedTime(entry.toPath(), FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
+    }
+    write("two");
+    assertThat(run(0)).isEqualTo("two");
+    assertThat(errors).containsOnlyOnce("Compiling...");
+    assertThat(builds()).hasSize(1);
+  }
+
+  @Test
+  void the_version_option_gets_the_commit_only_from_a_repository_of_the_project() throws Exception {
+    useFakeJdk();
+    environment.put("PATH", program("git/git", "echo abc").getParent() + File.pathSeparator + System.getenv("PATH"));
+    run(0, "--version");
+    assertThat(temp.resolve("arguments")).content().doesNotContain("rollcall.commit");
+    Files.writeString(home.resolve(".git"), ""); // A file, as in a worktree.
+    run(0, "--version");
+    assertThat(temp.resolve("arguments")).content().contains("-Drollcall.commit=abc ");
+    program("git/git", "echo 'not found' >&2; exit 127");
+    run(0, "-V");
+    assertThat(temp.resolve("arguments")).content().contains("-Drollcall.commit= ");
+    assertThat(errors).isEmpty();
+  }
+
   @Test
   void a_changed_source_is_recompiled_regardless_of_its_timestamp() throws IOException, InterruptedException {
+    useFakeJdk();
     assertThat(run(0)).isEqualTo("one");
     write("two");
     Files.setLastModifiedTime(source, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
@@ -89,45 +195,35 @@ class LauncherTest {
 
   @Test
   void the_launcher_reuses_cached_classes_when_a_source_file_is_reverted() throws IOException, InterruptedException {
+    useFakeJdk();
     assertThat(run(0)).isEqualTo("one");
     write("two");
     assertThat(run(0)).isEqualTo("two");
     write("one");
     assertThat(run(0)).isEqualTo("one");
-    try (Stream<Path> versions = Files.list(home.resolve("target"))) {
-      assertThat(versions).hasSize(2);
-    }
+    assertThat(builds()).hasSize(2);
   }
 
   @Test
-  void changing_a_method_body_recompiles_only_its_file() throws Exception {
+  void a_change_to_a_class_reaches_its_users_in_other_modules() throws Exception {
     Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
     String text = "package dev.rollcall; public class Word { public static final int N = 1; "
         + "public static String get() { return \"one\"; } }";
     Files.writeString(word, text);
     write("\" + dev.rollcall.Word.get() + dev.rollcall.Word.N + \"");
-    Path jdk = Path.of(environment.put("JAVA_HOME", temp.resolve("jdk").toString()));
-    Path compiled = temp.resolve("compiled");
-    for (String tool : List.of("java", "javap", "javac")) {
-      program("jdk/bin/" + tool, "for a; do case $a in @*) cp \"${a#@}\" '" + compiled + "';; esac; done; exec '"
-          + jdk.resolve("bin").resolve(tool) + "' \"$@\"");
-    }
     assertThat(run(0)).isEqualTo("one1");
 
     Files.writeString(word, text.replace("one", "two"));
     assertThat(run(0)).isEqualTo("two1");
-    assertThat(Files.readAllLines(compiled)).singleElement().asString().contains("Word.java");
 
     Files.writeString(word, text.replace("N = 1", "N = 2"));
     assertThat(run(0)).as("a constant is copied into other classes").isEqualTo("one2");
     Files.writeString(word, text.replace("N = 1", "N = 2").replace("get()", "got()"));
     run(2);
-    assertThat(errors).contains("Launcher.java");
+    assertThat(errors).as("names the source, not its copy").contains(source.toRealPath().toString());
     Files.delete(word);
     run(2);
-    try (Stream<Path> versions = Files.list(home.resolve("target"))) {
-      assertThat(versions).as("what does not compile leaves nothing").hasSize(3);
-    }
+    assertThat(builds()).as("what does not compile leaves nothing").hasSize(3);
   }
 
   @Test
@@ -148,7 +244,8 @@ class LauncherTest {
     Path elsewhere = Files.createDirectories(temp.resolve("out")).resolve("verdict.json");
     Files.writeString(verdict, "{}");
     Files.writeString(elsewhere, "{}");
-    write("\n");
+    useFakeJdk();
+    program("jdk/bin/javac", "[ $1 = -J-fullversion ] && echo 'full version \"17+1\"'");
     run(2, "check");
     assertThat(verdict).exists();
     run(2, "verify", "--out", elsewhere.getParent().toString());
@@ -160,6 +257,7 @@ class LauncherTest {
 
   @Test
   void an_invalid_heap_size_exits_with_code_2() throws IOException, InterruptedException {
+    useFakeJdk();
     for (String wrong : List.of("much", "0g", "4 g", "4096")) {
       environment.put("ROLLCALL_HEAP", wrong);
       run(2);
@@ -174,6 +272,7 @@ class LauncherTest {
 
   @Test
   void the_launcher_runs_through_a_symlinked_directory_with_cdpath_set() throws Exception {
+    useFakeJdk();
     Files.createSymbolicLink(temp.resolve("linked"), home.resolve("scripts"));
     script = Path.of("linked/rollcall");
     environment.put("CDPATH", temp.toString());
@@ -211,6 +310,7 @@ class LauncherTest {
 
   @Test
   void maven_runs_only_once_to_resolve_a_missing_class_path() throws Exception {
+    useFakeJdk();
     Path libraries = home.resolve("conformance/lab/target/classpath");
     Files.delete(libraries);
     Path maven = program("maven/mvn", "echo \"mvn $*\"; : >'" + libraries + "'");
