@@ -2,12 +2,14 @@ package dev.rollcall.tools.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.report.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,6 +147,23 @@ class ArchiveIT {
         "JDK_JAVA_OPTIONS=-XX:+NoSuchOption bin/rollcall --version");
     assertThat(run.err().lines()).singleElement().asString().contains("rollcall cannot start", "NoSuchOption");
     assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @Test
+  void the_manifests_and_the_version_option_name_the_commit_of_the_checkout() throws IOException, InterruptedException {
+    Path root = Path.of("../..");
+    String commit = Files.exists(root.resolve(".git")) ? Checkout.of(root).commit() : "";
+    try (Stream<Path> files = Files.list(home.resolve("lib"))) {
+      assertThat(files.filter(file -> file.toFile().getName().startsWith("rollcall"))).hasSize(5).allSatisfy(file -> {
+        try (JarFile jar = new JarFile(file.toFile())) {
+          assertThat(jar.getManifest().getMainAttributes().getValue("Git-Commit")).isIn(commit, commit + "-dirty");
+        }
+      });
+    }
+    Run run = run("bin/rollcall", "--version");
+    assertThat(run.out()).isEqualTo("rollcall 0.1.0\n");
+    assertThat(run.err()).matches("commit " + (commit.isEmpty() ? "unknown" : commit) + "(-dirty)?\n");
+    assertThat(run.exit()).isZero();
   }
 
   @Test

@@ -99,6 +99,13 @@ class RollcallTest {
   }
 
   @Test
+  void the_version_is_alone_on_standard_output_and_the_commit_is_on_standard_error() {
+    assertThat(execute("--version")).isZero();
+    assertThat(out.lines()).containsExactly("rollcall 0.1.0");
+    assertThat(err.strip()).matches("commit (unknown|[0-9a-f]{40}(-dirty)?)");
+  }
+
+  @Test
   void the_top_level_help_fits_one_screen_and_lists_every_command() {
     assertThat(execute("--help")).isZero();
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 80);
