@@ -22,22 +22,24 @@ class TutorialTest {
   private static final Pattern BLOCK =
       Pattern.compile("^```(diff|console)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final String PROMPT = "$ ";
-  /**
-   * Copies the repository with its resolved class path, so that the scripts need no Maven. Shrinks the Quick model to a
-   * quarter of its states, which is enough for the tutorial.
-   */
+  /** Copies the repository with its resolved class path, so that the scripts need no Maven. */
   private static final String CLONE = """
       set -e
       tar -c -C '%1$s' --exclude=target --exclude=.git . | tar -x
       mkdir conformance/lab/target
       cp '%1$s/conformance/lab/target/classpath' conformance/lab/target
-      sed -i.page 's/MaxViewNumber = 3/MaxViewNumber = 2/; s/MaxTerm = 2/MaxTerm = 1/' tla/Quick.cfg
-      rm tla/Quick.cfg.page
-      scripts/rollcall check --pin Quick
       git init --quiet
       git add .
       git -c user.name=a -c user.email=a@example.org commit --quiet --message=Clone
       """.formatted(ROOT);
+  /**
+   * Shrinks the Quick model for the commands that visit all its states. The earlier ones are faster with the original:
+   * no node fails within two views, so they would search other models for the guard that NodeForget lacks.
+   */
+  private static final String SHRINK = """
+      sed -i.page 's/MaxViewNumber = 3/MaxViewNumber = 2/; s/MaxTerm = 2/MaxTerm = 1/; s/, "partition"//' tla/Quick.cfg
+      rm tla/Quick.cfg.page
+      """;
 
   @TempDir
   private Path clone;
@@ -64,6 +66,9 @@ class TutorialTest {
         .map(line -> line.substring(PROMPT.length())).collect(Collectors.joining("\n"));
     String shown = console.lines().filter(line -> !line.startsWith(PROMPT)).map(TutorialTest::pattern)
         .collect(Collectors.joining());
+    if (commands.contains("--pin Quick")) {
+      run(SHRINK, "");
+    }
     assertThat(run(commands, "")).containsPattern(shown);
   }
 
