@@ -168,7 +168,7 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("realtime")
   void an_idle_member_has_two_or_three_threads_and_none_after_close() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     for (int i = 0; i < 3; i++) {

@@ -11,9 +11,9 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
-import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -25,7 +25,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -460,7 +459,6 @@ class PrimaryElectionTest {
 
   /** The member can campaign out of turn, because only a few members detect the primary's failure simultaneously. */
   @Test
-  @Tag("slow")
   void a_member_that_detects_a_silent_primary_campaigns_immediately() {
     for (int finder = 1; finder < 4; finder++) {
       MemoryStore own = new MemoryStore();
