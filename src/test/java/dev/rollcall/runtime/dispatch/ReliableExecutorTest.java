@@ -219,6 +219,24 @@ class ReliableExecutorTest {
   }
 
   @Test
+  void a_long_start_in_a_listener_is_one_health_issue_that_names_the_actor_and_the_setting() {
+    ManualMember n1 = new ManualMember("n1", store);
+    List<Complaint> complaints = new ArrayList<>();
+    n1.advanceUntilDone(n1.driver().join());
+    n1.listener().onEvent(event -> {
+      if (event.startsWith("activated shard")) {
+        n1.pauseFor(LEASE.plusMillis(1));
+        complaints.addAll(n1.driver().health().complaints());
+      }
+    });
+
+    n1.driver().actors().activate(ActorId.of("shard"));
+
+    assertThat(complaints).filteredOn(complaint -> complaint.code() == Code.LISTENER_BLOCKED).singleElement()
+        .asString().contains("activated of shard", "startTimeout");
+  }
+
+  @Test
   void health_names_a_listener_callback_that_blocks_for_longer_than_a_lease() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Complaint> complaints = new ArrayList<>();
