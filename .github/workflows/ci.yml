@@ -35,7 +35,7 @@ jobs:
       - id: verify
         run: scripts/verify ${{ matrix.jdk != '17' && '--quick' || '' }}
       - if: ${{ !cancelled() }}
-        run: mvn -B verify -Pcomparison${{ matrix.jdk == '17' && ',lint' || '' }}
+        run: mvn -B verify -T1 -Pcomparison${{ matrix.jdk == '17' && ',lint' || '' }}
       - if: ${{ !cancelled() }}
         run: mvn -B verify -Pslow
       - if: ${{ !cancelled() }}
@@ -84,7 +84,7 @@ jobs:
           docker compose -f docs/compose/compose.yaml run --rm configure
           echo 'rollcall:rollcall@172.30.73.11:4500,172.30.73.12:4500,172.30.73.13:4500' > "$FDB_CLUSTER_FILE"
           fdbcli --exec status
-      - run: mvn -B verify -Pfdb
+      - run: mvn -B verify -T1 -Pfdb
       - run: scripts/verify --quick --store fdb --every-transition
 
   full:

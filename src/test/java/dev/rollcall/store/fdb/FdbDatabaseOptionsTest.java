@@ -44,12 +44,13 @@ class FdbDatabaseOptionsTest {
       new Option("setSnapshotRywEnable"),
       new Option("setTransactionAutomaticIdempotency"),
       new Option("setTransactionBypassUnreadable"),
-      new Option("setTransactionCausalReadRisky"),
       new Option("setTransactionIncludePortInAddress"),
       new Option("setTransactionLoggingMaxFieldLength", 1L),
       new Option("setTransactionMaxRetryDelay", 0L),
       new Option("setTransactionReportConflictingKeys"),
-      new Option("setTransactionUsedDuringCommitProtectionDisable"));
+      new Option("setTransactionUsedDuringCommitProtectionDisable"),
+      // The client can neither report nor undo this one. It allows stale reads only if a server's clock misbehaves.
+      new Option("setTransactionCausalReadRisky"));
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final byte[] LOCK_KEY = "\377\377/management/db_locked".getBytes(ISO_8859_1);
 
