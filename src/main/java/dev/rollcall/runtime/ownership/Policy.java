@@ -5,13 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the effects of the {@link Machine} for actors or for elections. The methods run under the {@link Owner}'s
- * lock, so they must defer anything that blocks or calls the application.
+ * lock, so they must defer anything that blocks or calls the application. An effect must not fire a transition.
  */
 @UnderOwner
 public interface Policy {
-  /**
-   * Schedules a task that runs the transaction and {@linkplain OwnershipTable.TxnAttempt#conclude reports} its result.
-   */
+  /** Schedules the transaction, whose result must be {@linkplain OwnershipTable.TxnAttempt#conclude reported}. */
   void transact(OwnershipTable.TxnAttempt attempt);
 
   /** Schedules a task that {@linkplain OwnershipTable.Call#begin marks the callback as started} and then invokes it. */
@@ -31,7 +29,7 @@ public interface Policy {
    */
   void answer(ActorId name, Machine.Effect answer, OwnershipTable.@Nullable Result cause);
 
-  /** Called after each transition and its side effects. May fire further transitions for this actor or election. */
+  /** Called for each transition, in order, as a {@linkplain OwnershipTable#followUp follow-up}. Never re-entered. */
   void changed(ActorId name, Entry before, Entry after, OwnershipTable.@Nullable Result cause);
 
   /**
