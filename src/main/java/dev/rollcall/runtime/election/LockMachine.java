@@ -61,9 +61,7 @@ public final class LockMachine<C> {
     return remove(trying, Effect.UNAVAILABLE);
   }
 
-  /**
-   * Grants the lock to the first waiter. The member must hold a term (fencing token) that no earlier holder has used.
-   */
+  /** Grants the lock to the first waiter. The member must hold a term that no earlier holder has used. */
   public boolean grant() {
     if (holder != null || queue.isEmpty()) {
       return false;
