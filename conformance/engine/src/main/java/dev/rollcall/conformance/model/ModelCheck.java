@@ -134,10 +134,10 @@ public final class ModelCheck {
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
-  /** Returns transition counts by action; empty for a liveness model, in which TLC cannot name the actions. */
+  /** Returns transition counts by action; empty without conformance, since no implementation takes those steps. */
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
     SortedMap<String, Long> taken = new TreeMap<>();
-    if (!model.liveness()) {
+    if (model.conformance()) {
       result.coverage().forEach(row -> taken.merge(row.action(), row.taken(), Long::sum));
     }
     return taken;

@@ -41,7 +41,7 @@ public final class CodeMutants {
     }
     List<String> tried = new ArrayList<>();
     for (Manifest.Model model : Manifest.read(specDir).modelsOf(ModelSet.QUICK).stream()
-        .filter(model -> model.system().equals(system) && model.mutants() && !model.liveness())
+        .filter(model -> model.system().equals(system) && model.mutants() && model.conformance())
         .sorted(Comparator.comparingLong(Manifest.Model::transitions)).toList()) {
       List<Variant> alive = implementation.variants().stream().filter(v -> !killed.containsKey(v.name())).toList();
       if (alive.isEmpty()) {

@@ -58,6 +58,21 @@ class ManifestTest {
   }
 
   @Test
+  void a_liveness_model_has_no_conformance_unless_its_entry_says_so() {
+    assertThat(door.manifest().models()).allMatch(Manifest.Model::conformance);
+    door.replacing("models.json", "\"liveness\": false", "\"liveness\": true");
+    assertThat(door.manifest().models()).noneMatch(Manifest.Model::conformance);
+    door.replacing("models.json", "\"liveness\": true", "\"liveness\": true, \"conformance\": true");
+    assertThat(door.manifest().models()).allMatch(model -> model.liveness() && model.unpinned().conformance());
+  }
+
+  @Test
+  void a_safety_model_can_be_declared_without_conformance() {
+    door.replacing("models.json", "\"liveness\": false", "\"conformance\": false");
+    assertThat(door.manifest().models()).noneMatch(model -> model.liveness() || model.conformance());
+  }
+
+  @Test
   void the_error_for_a_missing_manifest_suggests_the_spec_option() {
     door.without("models.json");
     isRejected("no such file", "--spec");

@@ -73,7 +73,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       return ListOption.print(manifest);
     }
     Manifest.Model model = Workspace.model(manifest, name);
-    if (model.liveness()) {
+    if (!model.conformance()) {
       throw Workspace.notExplorable(model);
     }
     ExploreOptions failing = ExploreOptions.ALL.without(Check.LATE_SETTLEMENT);
