@@ -14,6 +14,11 @@ public interface StoreEffects extends ExplorableSystem {
   /** Returns whether the action belongs to this system's protocol layer, not to a lower one such as membership. */
   boolean isOwn(String action);
 
+  /** Returns at least those {@linkplain #violatedInvariants violations} that depend on the latest step's writes. */
+  default List<InvariantViolation> violatedByWrites() {
+    return violatedInvariants();
+  }
+
   /**
    * Returns the stored variables to check for accidental resets. For each one, exploration must find a step of this
    * action that preserves a non-initial value.

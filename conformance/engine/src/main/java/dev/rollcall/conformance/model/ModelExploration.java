@@ -65,8 +65,9 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     long maxStates =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
     // Check that the Java copies of the spec's action properties are up to date. A run with mutants leaves this check
-    // to the run without mutants, provided that a state graph digest is recorded.
-    boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
+    // to the run without mutants, provided that a state graph digest is recorded. A sampling run is the only run.
+    boolean compares = model.set() == ModelSet.QUICK
+        && (variants.isEmpty() || options.samples() || model.digestOf(specDir).isEmpty());
     ConfigFile config = model.config(specDir);
     Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
         .collect(Collectors.toSet());
