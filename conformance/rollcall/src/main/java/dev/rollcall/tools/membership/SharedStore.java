@@ -116,7 +116,7 @@ public final class SharedStore {
   }
 
   /** Returns a snapshot of the store. The same instance is returned until the store changes. */
-  MemorySnapshot contents() {
+  public MemorySnapshot contents() {
     if (embedded != null) {
       MemorySnapshot now = embedded.snapshot();
       stale = now == contents ? stale : contents;

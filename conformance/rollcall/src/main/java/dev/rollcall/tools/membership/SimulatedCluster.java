@@ -281,6 +281,11 @@ public final class SimulatedCluster {
     return shared.contents();
   }
 
+  /** Returns the store as it was before the latest write. */
+  public MemorySnapshot stale() {
+    return shared.stale();
+  }
+
   public Registry registry() {
     return registries.of(shared.contents());
   }

@@ -19,6 +19,7 @@ import dev.rollcall.migration.HandOverActors;
 import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.ReleaseActor;
+import dev.rollcall.migration.StepGroup;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -59,12 +61,7 @@ final class MigrationSystem extends MembershipSystem {
   private final RecentCache<MemorySnapshot, StoredActors> stored;
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
-
-  /**
-   * Whether a store fault is being injected. If so, no delayed transactions are simulated, because the fault would hit
-   * them instead of the step under test.
-   */
-  private boolean isUnderFault;
+  private final GroupCheck groups;
 
   /** Performs an action by which a process acquires an actor. */
   private interface Acquisition {
@@ -92,6 +89,7 @@ final class MigrationSystem extends MembershipSystem {
     this.ofElections = actorActions.contains("TakeDueActor");
     this.hosts = new SimulatedHosts(cluster(), ofElections);
     this.delayed = new DelayedTransactions(driver, hosts);
+    this.groups = new GroupCheck(cluster(), actions, constants.actors(), StepGroup::perform);
     this.stored = new RecentCache<>(contents -> StoredActors.read(cluster(), keys(), constants));
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
@@ -209,7 +207,8 @@ final class MigrationSystem extends MembershipSystem {
    * performed, so that the write shows up as a divergence from the specification.
    */
   private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, ActionCall step) {
-    if (isUnderFault) {
+    // An injected fault would hit a delayed transaction instead of the step under test.
+    if (driver.isUnderFault()) {
       return false;
     }
     StoredActors now = stored();
@@ -237,8 +236,14 @@ final class MigrationSystem extends MembershipSystem {
         driver.runConcurrentSteps(state.incarnation());
       }
       return driver.settled(action, process, first, ActorOutcome.OutcomeUnknown.class,
-          unknown -> isApplied.test(unknown)
-              ? new ActorOutcome.Performed(unknown.ifApplied()) : retry.with(context, state, epoch));
+          unknown -> {
+            ActorOutcome next = isApplied.test(unknown)
+                ? new ActorOutcome.Performed(unknown.ifApplied()) : retry.with(context, state, epoch);
+            // As in the runtime, a retry that fails says nothing about the first attempt.
+            return next instanceof ActorOutcome.Refused refused
+                && (refused.reason() == Refusal.CONFLICT || refused.reason() == Refusal.STORE_UNAVAILABLE)
+                    ? unknown : next;
+          });
     });
   }
 
@@ -289,14 +294,18 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  public Optional<FaultedStep> performUnder(
-      StoreFault fault, String action, Map<String, Value> params, Runnable meanwhile) {
-    isUnderFault = true;
-    try {
-      return super.performUnder(fault, action, params, meanwhile);
-    } finally {
-      isUnderFault = false;
-    }
+  public Optional<InvariantViolation> violatedOnOtherPaths(
+      ActionInstance step, Object from, StoreFault.FaultCounts counts) {
+    // The membership models check the paths of membership actions.
+    return !isOwn(step.action()) ? Optional.empty() : super.violatedOnOtherPaths(step, from, counts).or(() -> {
+      restore(from);
+      return violatedByGroups(groups, processIndex(step), fault -> counts.count(step.action(), fault.kind()));
+    });
+  }
+
+  Optional<InvariantViolation> violatedByGroups(GroupCheck check, int process, Consumer<StoreFault> injected) {
+    return driver.act(new ActivateActor(), process,
+        (context, state) -> check.violatedBy(scoped(context), state, injected));
   }
 
   /**

@@ -8,11 +8,15 @@ import dev.rollcall.conformance.explore.ClosedModel;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.Settlement;
+import dev.rollcall.store.ReadSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +50,31 @@ class EqualStepsTest {
     assertThat(reduced.faults().total()).isLessThan(all.faults().total() / 2);
     all.faults().counts().forEach((action, kinds) -> kinds.forEach((kind, count) -> assertThat(
         reduced.faults().counts().get(action).get(kind) > 0).as("%s, %s", action, kind).isEqualTo(count > 0)));
+  }
+
+  @Test
+  void a_sample_injects_fewer_failures_but_explores_the_same_graph_and_kills_the_same_mutants_of_guards() {
+    List<Variant> mutants = ProductionMutants.all().stream().filter(Implementation.Mutant::replayable)
+        .map(Implementation.Mutant::variant).toList();
+    ExploreOptions options = ExploreOptions.ALL.skippingEqualWork().without(Check.LIVE_WALK, Check.LATE_SETTLEMENT);
+    Exploration all = Explorer.run(MODEL, new MembershipFactory(), options, mutants, ClosedExplorer.Options.DEFAULT);
+    Exploration sample =
+        Explorer.run(MODEL, new MembershipFactory(), options.sampling(), mutants, ClosedExplorer.Options.DEFAULT);
+    assertThat(sample.passed()).isTrue();
+    assertThat(sample.digest()).isEqualTo(all.digest());
+    assertThat(sample.faults().total()).isPositive().isLessThan(all.faults().total());
+    assertThat(sample.effects()).isEqualTo(all.effects());
+    all.noticed().forEach(
+        (mutant, kills) -> assertThat(sample.noticed().get(mutant).isEmpty()).as(mutant).isEqualTo(kills.isEmpty()));
+  }
+
+  @Test
+  void a_sample_still_tries_the_other_paths_of_a_step() {
+    Protocol flawed = Protocol.standard().with(new NodeJoin() {
+      @Override
+      public void declareReads(Attempt attempt, ReadSet reads) {}
+    });
+    assertThat(explore(flawed, ALL_STEPS.sampling()).divergence().orElseThrow().text("")).contains(StepPaths.DECLARED);
   }
 
   /**
