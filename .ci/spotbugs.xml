@@ -31,10 +31,10 @@
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
     <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|AvailabilityTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
   </Match>
-  <!-- The builder and the driver are used by one thread at a time. The owner's lock guards the table. -->
+  <!-- The builder and the driver are used by one thread at a time. The owner's lock guards the table and the candidacies. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
-    <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.OwnershipTable)"/>
+    <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.OwnershipTable|election\.Candidacies)"/>
   </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>
@@ -108,7 +108,7 @@
   <!-- Randomness is used for jitter and reproducible sampling, never for secrets. -->
   <Match>
     <Bug pattern="PREDICTABLE_RANDOM"/>
-    <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.infer\.StateSample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
+    <Class name="~dev\.rollcall\.(runtime\.(MemberThreads|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.infer\.StateSample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
   </Match>
   <!-- The command starts this JVM's own java executable, without a shell. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/></Match>

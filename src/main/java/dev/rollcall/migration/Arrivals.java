@@ -39,10 +39,6 @@ public final class Arrivals implements AutoCloseable {
     }
   }
 
-  public Arrivals(NodeContext context) {
-    this(context, Damage::raise);
-  }
-
   /** @param damage called for each malformed key in this process's list of incoming actors */
   public Arrivals(NodeContext context, Consumer<DamagedValueException> damage) {
     this.context = context;

@@ -57,19 +57,6 @@ public record MemberEnvironment(
     requiredActors = List.copyOf(requiredActors);
   }
 
-  /** Creates an environment without an actor factory. */
-  public MemberEnvironment(
-      MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
-      Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
-      Executor electionTransactions, Executor spare, IntPredicate triesAgain, PeerProbes probes,
-      PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
-      Runnable wake, Runnable wakeTimer) {
-    this(listener, actorListener, metrics, callbackExecutor, actorExecutor, electionExecutor, workers,
-        actorTransactions, electionTransactions, spare, triesAgain, probes, placement, balances, drain, random, wake,
-        wakeTimer, Optional.empty(), workers, electionExecutor, electionExecutor, new Supervisor(failure -> {}),
-        List.of(), Optional.empty());
-  }
-
   /**
    * Creates an environment without dedicated threads. The {@code workers} executor runs all background work except
    * listener callbacks, and the member's driver runs the timers.
@@ -79,22 +66,7 @@ public record MemberEnvironment(
       Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,
       boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
     this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers,
-        spare,
-        triesAgain, probes, placement, balances, drain, random, wake, wake);
-  }
-
-  /** Returns this environment with an actor factory, and the executors that open and close its workers. */
-  public MemberEnvironment withFactory(ActorFactory factory, Executor opening, Executor closing) {
-    return new MemberEnvironment(listener, actorListener, metrics, callbackExecutor, Optional.of(opening),
-        electionExecutor, workers, actorTransactions, electionTransactions, spare, triesAgain, probes, placement,
-        balances, drain, random, wake, wakeTimer, Optional.of(factory), closing, lossExecutor, placementExecutor,
-        supervisor, requiredActors, startTimeout);
-  }
-
-  /** Returns this environment with required actors, and a time limit for starts. */
-  public MemberEnvironment withActors(List<ActorId> required, Optional<Duration> timeout) {
-    return new MemberEnvironment(listener, actorListener, metrics, callbackExecutor, actorExecutor, electionExecutor,
-        workers, actorTransactions, electionTransactions, spare, triesAgain, probes, placement, balances, drain, random,
-        wake, wakeTimer, actorFactory, closingExecutor, lossExecutor, placementExecutor, supervisor, required, timeout);
+        spare, triesAgain, probes, placement, balances, drain, random, wake, wake, Optional.empty(), workers, workers,
+        workers, new Supervisor(failure -> {}), List.of(), Optional.empty());
   }
 }

@@ -8,6 +8,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.UnsupportedFormatException;
 import dev.rollcall.doctor.Defect.Kind;
 import dev.rollcall.protocol.journal.Journal;
@@ -110,7 +111,7 @@ class DoctorTest {
   }
 
   private static void joins(WritableRegistry registry, NodeId node, long incarnation, NodeState state) {
-    registry.putRecord(node, new NodeRecord(state, incarnation, "h"));
+    registry.putRecord(node, new NodeRecord(state, incarnation, "h", Optional.empty(), Tags.NONE));
     if (state.isAlive()) {
       registry.putHeartbeat(node, new Heartbeat(incarnation, 7));
     }
@@ -200,7 +201,8 @@ class DoctorTest {
 
   private static List<Case> contradictions() {
     return List.of(
-        set(KEYS.node(B), new NodeRecord(NodeState.LEAVING, 99, "h").encode(), Kind.INCONSISTENT,
+        set(KEYS.node(B), new NodeRecord(NodeState.LEAVING, 99, "h", Optional.empty(), Tags.NONE).encode(),
+            Kind.INCONSISTENT,
             "its incarnation is 99, but the last one assigned is 4", false)
             .and(tx -> tx.set(KEYS.heartbeat(B), new Heartbeat(99, 7).encode())),
         set(KEYS.heartbeat(B), new Heartbeat(3, 1).encode(), Kind.INCONSISTENT,
@@ -429,7 +431,8 @@ class DoctorTest {
     assertThat(doctor.remove(orphan)).as("another value").isEqualTo(Removal.CHANGED);
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode());
-      Registry.writable(transaction, KEYS).putRecord(C, new NodeRecord(NodeState.JOINING, 3, "h"));
+      Registry.writable(transaction, KEYS).putRecord(C,
+          new NodeRecord(NodeState.JOINING, 3, "h", Optional.empty(), Tags.NONE));
     });
     assertThat(doctor.remove(orphan)).as("needed now").isEqualTo(Removal.CHANGED);
     assertThat(defects()).isEmpty();
@@ -450,7 +453,7 @@ class DoctorTest {
         if (!joined) {
           joined = true;
           StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).putRecord(C,
-              new NodeRecord(NodeState.JOINING, 3, "h")));
+              new NodeRecord(NodeState.JOINING, 3, "h", Optional.empty(), Tags.NONE)));
         }
         return begun;
       }

@@ -10,6 +10,7 @@ import dev.rollcall.protocol.KeyAccessLog;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.RecordingStore;
 import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.KeyRange;
 import java.io.IOException;
@@ -62,13 +63,13 @@ class ActorConflictsTest {
     activates(n3);
     cluster.fails(n3, n2);
     recorded("a batch is planned", n1, n3.actorHost(), null,
-        context -> Migration.queue(context, 10).read());
+        context -> Migration.queue(context, 10).read(true));
     recorded("MigrateActors", n1, n3.actorHost(), n2.actorHost(),
         context -> new MigrateActors().perform(context, n1.process.state, Map.of(A, n2.id)));
     recorded("a batch is planned", n1, n3.actorHost(), null,
         context -> Migration.step(Migration.queue(context, 10), n1.process.state));
     recorded("a poll of arrivals", n2, null, null,
-        context -> new Arrivals(context).poll(n2.actorHost().incarnation(), null, 10));
+        context -> new Arrivals(context, Damage::raise).poll(n2.actorHost().incarnation(), null, 10));
     activates(n2);
     recorded("ReleaseActor", n2, null, null,
         context -> new ReleaseActor().perform(context, n2.process.state, A, n2.epoch(A)));

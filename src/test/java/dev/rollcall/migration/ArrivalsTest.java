@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.Fault;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +19,7 @@ class ArrivalsTest {
   private final SteppedHost n1 = cluster.member("n1");
   private final SteppedHost n2 = cluster.member("n2");
   private final SteppedHost n3 = cluster.member("n3");
-  private final Arrivals arrivals = new Arrivals(n2.process.context);
+  private final Arrivals arrivals = new Arrivals(n2.process.context, Damage::raise);
 
   @BeforeEach
   void n3Fails() {

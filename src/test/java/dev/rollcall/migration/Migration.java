@@ -20,7 +20,7 @@ public final class Migration {
   }
 
   static MigrationProgress step(MigrationQueue queue, PlacementStrategy strategy, ProcessState process) {
-    DueActors due = queue.read();
+    DueActors due = queue.read(true);
     return queue.move(process, due,
         due.candidates().isEmpty() ? Map.of() : strategy.chooseAmong(due.candidates(), due.loads().values()));
   }

@@ -3,6 +3,7 @@ package dev.rollcall.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -22,25 +23,25 @@ class ChangeWatchTest {
 
   @Test
   void the_change_watch_fires_when_a_new_membership_view_is_committed() {
-    try (ChangeWatch watch = new ChangeWatch(n1.context)) {
-      ChangeWatch.Seen seen = watch.poll();
+    try (ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise)) {
+      ChangeWatch.Seen seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(1);
       assertThat(seen.mayHaveChanged()).isNotDone();
       n2.does(new NodeJoin());
       n2.does(new NodeJoinComplete());
       assertThat(seen.mayHaveChanged()).isDone();
-      assertThat(watch.poll().viewNumber()).isEqualTo(2);
+      assertThat(watch.poll(Long.MAX_VALUE).viewNumber()).isEqualTo(2);
     }
   }
 
   @Test
   void a_change_of_primary_fires_the_watch() {
-    try (ChangeWatch watch = new ChangeWatch(n1.context)) {
-      ChangeWatch.Seen held = watch.poll();
+    try (ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise)) {
+      ChangeWatch.Seen held = watch.poll(Long.MAX_VALUE);
       assertThat(held.primary().isHeldBy(n1.id)).isTrue();
       n1.does(new NodeLeave());
       assertThat(held.mayHaveChanged()).isDone();
-      ChangeWatch.Seen vacant = watch.poll();
+      ChangeWatch.Seen vacant = watch.poll(Long.MAX_VALUE);
       assertThat(vacant.primary().holder()).isEmpty();
       assertThat(vacant.mayHaveChanged()).isNotDone();
     }
@@ -48,8 +49,8 @@ class ChangeWatchTest {
 
   @Test
   void heartbeats_do_not_fire_the_watch() {
-    try (ChangeWatch watch = new ChangeWatch(n1.context)) {
-      ChangeWatch.Seen seen = watch.poll();
+    try (ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise)) {
+      ChangeWatch.Seen seen = watch.poll(Long.MAX_VALUE);
       n1.does(new SendHeartbeat());
       assertThat(seen.mayHaveChanged()).isNotDone();
     }
@@ -58,9 +59,9 @@ class ChangeWatchTest {
   @Test
   void the_change_watcher_keeps_at_most_two_store_watches_pending_and_cancels_them_on_close() {
     WatchedStore counting = new WatchedStore(cluster.store);
-    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
+    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting), Damage::raise);
     for (int i = 0; i < 20; i++) {
-      watch.poll();
+      watch.poll(Long.MAX_VALUE);
       n1.does(new SyncViews());
       assertThat(counting.pending()).isEqualTo(2);
     }
@@ -71,12 +72,12 @@ class ChangeWatchTest {
   @Test
   void a_poll_during_an_outage_throws_and_leaves_no_watch_pending() {
     WatchedStore counting = new WatchedStore(n1.context.store());
-    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
-    watch.poll();
+    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting), Damage::raise);
+    watch.poll(Long.MAX_VALUE);
     n1.withFault(Fault.UNAVAILABLE);
-    assertThatThrownBy(watch::poll).isInstanceOf(StoreUnavailableException.class);
+    assertThatThrownBy(() -> watch.poll(Long.MAX_VALUE)).isInstanceOf(StoreUnavailableException.class);
     assertThat(counting.pending()).isZero();
-    assertThat(watch.poll().viewNumber()).isEqualTo(1);
+    assertThat(watch.poll(Long.MAX_VALUE).viewNumber()).isEqualTo(1);
   }
 
   /** A store wrapper that counts pending watches. */
@@ -112,11 +113,11 @@ class ChangeWatchTest {
   void view_changes_are_still_seen_while_the_primary_record_is_damaged() {
     List<Bytes> damaged = new ArrayList<>();
     try (ChangeWatch watch = new ChangeWatch(n1.context, damage -> damaged.add(damage.key()))) {
-      watch.poll();
+      watch.poll(Long.MAX_VALUE);
       cluster.damages(cluster.keys.primary());
       n2.does(new NodeJoin());
       n2.does(new NodeJoinComplete());
-      ChangeWatch.Seen seen = watch.poll();
+      ChangeWatch.Seen seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(2);
       assertThat(seen.primary().isHeldBy(n1.id)).isTrue();
       assertThat(damaged).containsExactly(cluster.keys.primary());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Heartbeat;
@@ -18,6 +19,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -41,7 +43,7 @@ class LargeClusterTest {
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, keys);
       for (int i = 0; i < NODES; i++) {
-        registry.putRecord(id(i), new NodeRecord(NodeState.ACTIVE, i + 1, address(i)));
+        registry.putRecord(id(i), new NodeRecord(NodeState.ACTIVE, i + 1, address(i), Optional.empty(), Tags.NONE));
         registry.putHeartbeat(id(i), new Heartbeat(i + 1, 1));
       }
       registry.installView();

@@ -15,11 +15,12 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
-import dev.rollcall.PeerProbes;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.loop.MemberThread;
 import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -222,8 +223,11 @@ class CallbackTest {
     MemberThread dead = new MemberThread(work -> exitsImmediately, manual.core().failures);
     manual.driver().join();
     manual.advance(ManualMember.CONFIG.leaseDuration());
-    ClusterMember member = new RunningMember(manual.context(), manual.driver(), dead, PeerProbes.NONE, Duration.ZERO,
-        Thread::new);
+    Platform platform = new Platform(dead, dead, Runnable::run, purpose -> Runnable::run, Runnable::run,
+        (wait, atMost) -> true, () -> 0, UUID::randomUUID, manual.core().supervisor, () -> {});
+    ClusterMember member = new RunningMember(
+        new Assembly(manual.context(), ManualMember.SETTINGS, manual.environment(), platform, Duration.ZERO),
+        manual.driver());
     assertThat(member.state()).isEqualTo(NodeState.ACTIVE);
     assertThat(member.health().complainsOf(Code.THREAD_DEAD)).isFalse();
     dead.start(manual.driver()::run, () -> {});

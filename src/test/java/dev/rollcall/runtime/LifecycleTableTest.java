@@ -56,10 +56,11 @@ class LifecycleTableTest {
   private CompletableFuture<Void> workerClosed = CompletableFuture.completedFuture(null);
   private CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
   private final ManualMember member = new ManualMember("n2", link, NOPLogger.NOP_LOGGER,
-      all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), Runnable::run, Runnable::run,
-          Runnable::run, all.triesAgain(), all.probes(), all.placement(), false, () -> drained, all.random(),
-          all.wake())
-          .withFactory((actor, fence) -> () -> {}, Runnable::run, close -> workerClosed.thenRun(close)));
+      all -> Environments.withFactory(
+          new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), Runnable::run, Runnable::run,
+              Runnable::run, all.triesAgain(), all.probes(), all.placement(), false, () -> drained, all.random(),
+              all.wake()),
+          (actor, fence) -> () -> {}, Runnable::run, close -> workerClosed.thenRun(close)));
   private final MemberDriver driver = member.driver();
 
   enum State {

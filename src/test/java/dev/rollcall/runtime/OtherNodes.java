@@ -13,6 +13,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Writes joins, leaves and failures of simulated nodes directly to the store, and records these changes. */
@@ -51,7 +52,7 @@ public final class OtherNodes {
       long next = registry.viewNumber() + 1;
       if (record == null || record.state() == NodeState.FAILED) {
         long incarnation = registry.nextIncarnation();
-        registry.putRecord(node, new NodeRecord(NodeState.ACTIVE, incarnation, node + ":1"));
+        registry.putRecord(node, active(incarnation, node + ":1"));
         registry.installView();
         changes.add(new MembershipChange(next, node, Kind.JOINED, incarnation, node + ":1", Tags.NONE));
       } else if (random.nextBoolean()) {
@@ -63,5 +64,10 @@ public final class OtherNodes {
         changes.add(new MembershipChange(next, node, Kind.LEFT, record.incarnation()));
       }
     });
+  }
+
+  /** Returns the record of an Active node that states no lease and no settings. */
+  public static NodeRecord active(long incarnation, String address) {
+    return new NodeRecord(NodeState.ACTIVE, incarnation, address, Optional.empty(), Tags.NONE);
   }
 }

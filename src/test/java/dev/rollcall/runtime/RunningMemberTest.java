@@ -11,6 +11,7 @@ import dev.rollcall.NodeDetails;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.StaleFenceException;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -19,6 +20,7 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -135,7 +137,7 @@ class RunningMemberTest {
   void a_joining_node_is_missing_from_the_list_of_member_details_but_can_be_looked_up_by_id() throws Exception {
     Await.result(n1.join());
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, new Keys("c")).putRecord(N2,
-        new NodeRecord(NodeState.JOINING, 9, "host:2")));
+        new NodeRecord(NodeState.JOINING, 9, "host:2", Optional.empty(), Tags.NONE)));
     assertThat(n1.details()).containsOnlyKeys(N1);
     assertThat(n1.details(N2).orElseThrow().address()).isEqualTo("host:2");
   }

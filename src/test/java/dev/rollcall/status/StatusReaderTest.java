@@ -63,9 +63,9 @@ class StatusReaderTest {
     write(registry -> {
       registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "host-a", TEN, RACK));
       registry.putHeartbeat(A, new Heartbeat(1, 10));
-      registry.putRecord(B, new NodeRecord(NodeState.LEAVING, 2, "host-b"));
+      registry.putRecord(B, new NodeRecord(NodeState.LEAVING, 2, "host-b", Optional.empty(), Tags.NONE));
       registry.putHeartbeat(B, new Heartbeat(2, 20));
-      registry.putRecord(C, new NodeRecord(NodeState.FAILED, 3, "host-c"));
+      registry.putRecord(C, new NodeRecord(NodeState.FAILED, 3, "host-c", Optional.empty(), Tags.NONE));
       registry.installView();
       registry.putPrimary(new PrimaryRecord(4, Optional.of(new PrimaryRecord.Holder(A, 1, 5_000))));
     });
@@ -156,7 +156,7 @@ class StatusReaderTest {
     assertThat(reader.clusters(9)).isEmpty();
     for (String name : List.of("b", "a", "a1", "c")) {
       write(new Keys(name), registry -> {
-        registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, ""));
+        registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "", Optional.empty(), Tags.NONE));
         registry.putHeartbeat(A, new Heartbeat(1, 1));
         registry.installView();
       });

@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pure state machine that decides when a member visits one wait queue, and why. Immutable. TLA+: {@code due},
- * {@code listed} and {@code contended} of {@code WaitQueue}.
+ * A pure state machine that decides when a member visits one wait queue, and why. Immutable. TLA+: {@code due} and
+ * {@code listed} of {@code WaitQueue}.
  *
  * @param expectsToWrite whether the next visit may use a cached read version
  * @param entry the key range that contains the member's queue entry, or null if the member is not queued
@@ -31,13 +31,19 @@ public record Wait(State state, Latest latest, boolean expectsToWrite, @Nullable
   public enum State { NONE, DUE, VISITING, WAITING, LINGERING, WITHDRAWING }
 
   /** How the latest transaction ended: with a conflict, as a {@code tryAcquire} that failed, or in another way. */
-  public enum Latest { CONFLICT, TRIED, OTHER }
+  public enum Latest {
+    CONFLICT, TRIED, OTHER
+  }
 
   /** LINGER is WITHDRAW after a grace period. LEAVE skips no hung waiter, and FORGET does not use the store. */
-  public enum Intent { ACQUIRE, LINGER, WITHDRAW, LEAVE, FORGET }
+  public enum Intent {
+    ACQUIRE, LINGER, WITHDRAW, LEAVE, FORGET
+  }
 
   /** The caller must start a visit, or replace the timer that calls {@link #check}. */
-  public enum Effect { NONE, VISIT, WITHDRAW, CHECK_NOW, CHECK_AFTER_BACKOFF, CHECK_AFTER_GRACE, CHECK_AFTER_TURN }
+  public enum Effect {
+    NONE, VISIT, WITHDRAW, CHECK_NOW, CHECK_AFTER_BACKOFF, CHECK_AFTER_GRACE, CHECK_AFTER_TURN
+  }
 
   public record Step(Wait next, Effect effect) {}
 

@@ -6,6 +6,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.schema.Keys;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ public class MemberBasics {
     this.settings = settings;
     this.clock = new MemberClock(node.clock(), config.longestBackoff(), random);
     this.log = log;
-    this.logId = logId(node);
+    this.logId = logId(node.keys(), self);
     this.failures = new FailureLog(log, logId);
     this.metrics = new GuardedMetrics(metrics, failures, supervisor);
     this.supervisor = supervisor;
@@ -56,8 +57,8 @@ public class MemberBasics {
     return logId;
   }
 
-  public static String logId(NodeContext node) {
-    return "cluster=" + node.keys().cluster() + " node=" + node.self();
+  public static String logId(Keys keys, NodeId node) {
+    return "cluster=" + keys.cluster() + " node=" + node;
   }
 
   /**

@@ -19,7 +19,9 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
       new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
 
   /** Whether the member owns the actor or election in the store. */
-  public enum Claim { FREE, ACQUIRING, HELD, RELEASING }
+  public enum Claim {
+    FREE, ACQUIRING, HELD, RELEASING
+  }
 
   /** The kinds of transactions that acquire or release an actor or election. */
   public enum Txn {
@@ -37,7 +39,9 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   }
 
   /** How ownership ends. LEAVE is a leaving member's batched handover; the other values each name a {@link Txn}. */
-  public enum Ending { NONE, VACATE, ABANDON, MOVE, LEAVE }
+  public enum Ending {
+    NONE, VACATE, ABANDON, MOVE, LEAVE
+  }
 
   /** The operation that the application has requested. */
   public enum Intent { NONE, ACQUIRE, RELEASE, MOVE }

@@ -21,6 +21,7 @@ import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.Store;
@@ -150,7 +151,7 @@ class MigrationOnAnyStoreTest {
   }
 
   private void activatesArrivals(HostProcess host) {
-    try (Arrivals arrivals = new Arrivals(host.context)) {
+    try (Arrivals arrivals = new Arrivals(host.context, Damage::raise)) {
       List<ActorId> actors;
       do {
         actors = arrivals.poll(host.state.incarnation(), null, 50).actors();

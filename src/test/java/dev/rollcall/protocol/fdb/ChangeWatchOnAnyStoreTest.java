@@ -10,6 +10,7 @@ import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
@@ -52,29 +53,29 @@ class ChangeWatchOnAnyStoreTest {
   @Test
   void the_watch_fires_when_the_view_or_the_primary_changes() throws Exception {
     does(n1, new NodeJoin());
-    try (ChangeWatch watch = new ChangeWatch(n1.context)) {
-      ChangeWatch.Seen seen = watch.poll();
+    try (ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise)) {
+      ChangeWatch.Seen seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(1);
       does(n1, new SendHeartbeat());
       does(n2, new NodeJoin());
       does(n2, new NodeJoinComplete());
       seen.mayHaveChanged().get(LONG.toSeconds(), TimeUnit.SECONDS);
-      seen = watch.poll();
+      seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(2);
       does(n1, new NodeLeave());
       seen.mayHaveChanged().get(LONG.toSeconds(), TimeUnit.SECONDS);
-      assertThat(watch.poll().primary().holder()).isEmpty();
+      assertThat(watch.poll(Long.MAX_VALUE).primary().holder()).isEmpty();
     }
   }
 
   @Test
   void closing_a_watch_completes_its_future() {
     does(n1, new NodeJoin());
-    ChangeWatch watch = new ChangeWatch(n1.context);
+    ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise);
     for (int i = 0; i < 200; i++) {
-      watch.poll();
+      watch.poll(Long.MAX_VALUE);
     }
-    CompletableFuture<Void> last = watch.poll().mayHaveChanged();
+    CompletableFuture<Void> last = watch.poll(Long.MAX_VALUE).mayHaveChanged();
     assertThat(last).isNotDone();
     watch.close();
     assertThat(last).isDone();

@@ -37,7 +37,7 @@ class ChangeLogTest {
 
   private void joins(NodeId node, long incarnation) {
     write((transaction, registry) -> {
-      registry.putRecord(node, new NodeRecord(NodeState.ACTIVE, incarnation, node + ":1"));
+      registry.putRecord(node, new NodeRecord(NodeState.ACTIVE, incarnation, node + ":1", Optional.empty(), Tags.NONE));
       registry.installView();
     });
   }
@@ -104,7 +104,7 @@ class ChangeLogTest {
     joins(A, 2);
     MembershipView first = registry().view();
     write((transaction, registry) -> {
-      registry.putRecord(B, new NodeRecord(NodeState.ACTIVE, 3, ""));
+      registry.putRecord(B, new NodeRecord(NodeState.ACTIVE, 3, "", Optional.empty(), Tags.NONE));
       EarlierRelease.installView(transaction, KEYS);
     });
     leaves(A);

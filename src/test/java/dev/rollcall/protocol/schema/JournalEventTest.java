@@ -71,7 +71,8 @@ class JournalEventTest {
     Bytes value = Bytes.of(HexFormat.of().parseHex(old.replace(" ", "")));
     assertThat(JournalEvent.decode(Bytes.utf8("k"), value)).isEqualTo(
         new JournalEvent(1_000, "MarkNodeFailed", A, 1, 1, Optional.of(B), List.of(
-            new Change.OfRecord(B, Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1"))),
+            new Change.OfRecord(B,
+                Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1", Optional.empty(), Tags.NONE))),
             new Change.OfHeartbeat(B, Optional.empty()), new Change.OfView(4))));
   }
 

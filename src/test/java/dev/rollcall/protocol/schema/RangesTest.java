@@ -45,7 +45,8 @@ class RangesTest {
 
   static Stream<Field> fields() {
     return Stream.of(
-        new Field("its incarnation", n -> new NodeRecord(NodeState.ACTIVE, n, "h").encode(), NodeRecord::decode, 1),
+        new Field("its incarnation",
+            n -> new NodeRecord(NodeState.ACTIVE, n, "h", Optional.empty(), Tags.NONE).encode(), NodeRecord::decode, 1),
         new Field("its incarnation", n -> bytes("01 02").concat(Bytes.bigEndian(n)).concat(Bytes.bigEndian(0)),
             NodeRecord::decode, 1),
         new Field("its lease in nanoseconds", n -> bytes("02 02 0000000000000001 0000000000000000")

@@ -8,6 +8,7 @@ import dev.rollcall.Electorate;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
@@ -23,6 +24,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,7 +42,7 @@ class RegistryTest {
   RegistryTest() {
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
-      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "here", Optional.empty(), Tags.NONE));
       registry.putHeartbeat(A, new Heartbeat(1, 1));
       registry.installView();
       transaction.tryCommit();
@@ -172,13 +174,13 @@ class RegistryTest {
       registry.putSuspicion(A, A, new Suspicion(1, new Heartbeat(1, 2)));
       assertThat(registry.electorate(1).doomed()).containsExactly(A);
       assertThat(registry.voters(A)).containsExactly(A);
-      registry.putRecord(A, new NodeRecord(NodeState.LEAVING, 1, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.LEAVING, 1, "here", Optional.empty(), Tags.NONE));
       assertThat(registry.voters(A)).isEmpty();
-      registry.putRecord(A, new NodeRecord(NodeState.JOINING, 1, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.JOINING, 1, "here", Optional.empty(), Tags.NONE));
       assertThat(registry.voters(A)).containsExactly(A);
-      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 2, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 2, "here", Optional.empty(), Tags.NONE));
       assertThat(registry.voters(A)).isEmpty();
-      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.ACTIVE, 1, "here", Optional.empty(), Tags.NONE));
       registry.withdraw(A);
       assertThat(registry.voters(A)).isEmpty();
       assertThat(registry.hasSuspicions()).isFalse();
@@ -226,7 +228,7 @@ class RegistryTest {
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
       assertThat(registry.hasActive()).isTrue();
-      registry.putRecord(A, new NodeRecord(NodeState.LEAVING, 1, "here"));
+      registry.putRecord(A, new NodeRecord(NodeState.LEAVING, 1, "here", Optional.empty(), Tags.NONE));
       assertThat(registry.hasActive()).isFalse();
       assertThat(registry.active()).isEmpty();
     }
@@ -249,7 +251,7 @@ class RegistryTest {
       WritableRegistry registry = Registry.writable(transaction, keys);
       assertThat(registry.record(B)).isNull();
       assertThat(registry.electorate(1).active()).containsExactly(A);
-      registry.putRecord(B, new NodeRecord(NodeState.ACTIVE, 2, "there"));
+      registry.putRecord(B, new NodeRecord(NodeState.ACTIVE, 2, "there", Optional.empty(), Tags.NONE));
       registry.putHeartbeat(B, new Heartbeat(2, 1));
       assertThat(registry.state(B)).isEqualTo(NodeState.ACTIVE);
       assertThat(registry.heartbeat(B)).contains(new Heartbeat(2, 1));
@@ -280,7 +282,8 @@ class RegistryTest {
       StoreFixture.commit(cluster, transaction -> {
         WritableRegistry registry = Registry.writable(transaction, keys);
         for (NodeId node : nodes) {
-          registry.putRecord(node, new NodeRecord(states[1 + random.nextInt(states.length - 1)], 2, ""));
+          registry.putRecord(node,
+              new NodeRecord(states[1 + random.nextInt(states.length - 1)], 2, "", Optional.empty(), Tags.NONE));
           registry.putHeartbeat(node, new Heartbeat(2, 1));
         }
         for (int i = random.nextInt(30); i > 0; i--) {

@@ -83,7 +83,8 @@ class SchemaPageTest {
   @Test
   void node_state_codes_match_the_documentation() {
     String shown = List.of(NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING, NodeState.FAILED).stream()
-        .map(state -> new NodeRecord(state, 1, "").encode().get(1) + " " + state.specName())
+        .map(
+            state -> new NodeRecord(state, 1, "", Optional.empty(), Tags.NONE).encode().get(1) + " " + state.specName())
         .collect(Collectors.joining(", ", "States: ", "."));
     assertThat(page.text()).contains(shown);
   }

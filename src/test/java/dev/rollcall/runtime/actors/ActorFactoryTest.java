@@ -10,8 +10,9 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.Fence;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -44,7 +45,7 @@ class ActorFactoryTest {
   private final Queue<Runnable> dueCloses = new ArrayDeque<>();
   private boolean areClosesHeld;
   private ActorFactory factory = this::open;
-  private final ManualMember n1 = new ManualMember("n1", link, log, all -> all.withFactory(
+  private final ManualMember n1 = new ManualMember("n1", link, log, all -> Environments.withFactory(all,
       (actor, fence) -> factory.open(actor, fence), Runnable::run, this::close));
   private final Actors actors = n1.driver().actors();
 

@@ -14,6 +14,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreUnavailableException;
@@ -66,7 +67,8 @@ class ShardedWorkerTest {
     };
     Executor opening = task -> (holdsOpens ? (Executor) heldOpens::add : (Executor) Runnable::run).execute(task);
     return cluster.join(new ManualMember(id, cluster.link, NOPLogger.NOP_LOGGER,
-        all -> all.withFactory(factory, opening, Runnable::run).withActors(required, startTimeout)));
+        all -> Environments.withActors(Environments.withFactory(all, factory, opening, Runnable::run), required,
+            startTimeout)));
   }
 
   /** Places the shard on this host, and runs the action while its {@code open} blocks. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.NodeState;
+import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.ManualMember;
@@ -75,7 +76,7 @@ class FailureLogTest {
     };
     MemberDriver driver = new MemberDriver(new NodeContext(base.self(), base.address(), base.keys(), base.store(),
         base.clock(), wallClock, base.reachability(), base.config(), base.tokens(), base.journal()),
-        Protocol.standard(), ManualMember.SETTINGS, n1.environment());
+        Protocol.standard(), ActorActions.STANDARD, ManualMember.SETTINGS, n1.environment());
     driver.join();
     while (driver.state() != NodeState.ACTIVE) {
       driver.run();

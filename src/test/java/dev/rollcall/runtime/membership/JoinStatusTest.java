@@ -3,6 +3,7 @@ package dev.rollcall.runtime.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
@@ -10,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
@@ -28,7 +30,7 @@ class JoinStatusTest {
       (member, reachability, actors) -> new JoinStatus(member, reachability));
 
   private void waitsForIncarnation(long incarnation) {
-    status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, ""));
+    status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, "", Optional.empty(), Tags.NONE));
   }
 
   @Test

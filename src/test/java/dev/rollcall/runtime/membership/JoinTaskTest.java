@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
@@ -173,7 +174,8 @@ class JoinTaskTest {
       WritableRegistry registry = Registry.writable(transaction, second.context().keys());
       long incarnation = registry.nextIncarnation();
       registry.requireFormat();
-      registry.putRecord(second.context().self(), new NodeRecord(state, incarnation, "first:1"));
+      registry.putRecord(second.context().self(),
+          new NodeRecord(state, incarnation, "first:1", Optional.empty(), Tags.NONE));
       if (beats) {
         registry.putHeartbeat(second.context().self(), new Heartbeat(incarnation, 1));
       }

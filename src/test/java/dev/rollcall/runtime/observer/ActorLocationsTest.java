@@ -11,8 +11,9 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -36,7 +37,8 @@ class ActorLocationsTest {
   private final AtomicInteger reads = new AtomicInteger();
   private long nowNanos;
   private final ObserverDriver observer = new ObserverDriver(
-      store, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
+      store, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {},
+      new Supervisor(failure -> {}));
   private final ActorLocations actors =
       new ActorLocations(link, KEYS, () -> nowNanos, observer, Runnable::run, new PlacementWatches.Budget(1_000));
 

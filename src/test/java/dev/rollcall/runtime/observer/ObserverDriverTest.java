@@ -10,11 +10,12 @@ import dev.rollcall.UnsupportedFormatException;
 import dev.rollcall.protocol.schema.EarlierRelease;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.runtime.RecordingListener;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.OtherNodes;
-import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.RecordingListener;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Seeds;
 import dev.rollcall.store.StoreFixture;
@@ -44,7 +45,8 @@ class ObserverDriverTest {
   private long nowNanos;
   private boolean woken;
   private final ObserverDriver observer = new ObserverDriver(
-      link, KEYS, listener, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> woken = true);
+      link, KEYS, listener, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> woken = true,
+      new Supervisor(failure -> {}));
 
   private void runObserver(Duration time) {
     long end = nowNanos + time.toNanos();

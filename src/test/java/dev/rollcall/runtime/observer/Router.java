@@ -7,8 +7,9 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
 import java.time.Duration;
@@ -41,7 +42,8 @@ final class Router {
   Router(Store store, PlacementWatches.Budget budget) {
     link = new HookedLink(store);
     driver = new ObserverDriver(
-        link, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
+        link, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {},
+        new Supervisor(failure -> {}));
     actors = new ActorLocations(link, KEYS, () -> nowNanos, driver, read -> background.execute(read), budget);
     leaders =
         new ActorLocations(link, KEYS.elections(), () -> nowNanos, driver, read -> background.execute(read), budget);

@@ -8,12 +8,12 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
-import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.OtherNodes;
+import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -131,7 +131,7 @@ class PrimaryElectionTest {
       WritableRegistry registry = Registry.writable(transaction, KEYS);
       registry.requireFormat();
       for (int i = 100; i < 300; i++) {
-        registry.putRecord(NodeId.of("n" + i), new NodeRecord(NodeState.ACTIVE, registry.nextIncarnation(), ""));
+        registry.putRecord(NodeId.of("n" + i), OtherNodes.active(registry.nextIncarnation(), ""));
       }
       registry.installView();
     });

@@ -13,9 +13,9 @@ import dev.rollcall.protocol.schema.EarlierRelease;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.OtherNodes;
-import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Seeds;
 import dev.rollcall.store.StoreFixture;
@@ -23,6 +23,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -107,7 +108,7 @@ class ViewEventsTest {
     others.change(NodeId.of("m1"));
     StoreFixture.commit(store, transaction -> {
       Registry.writable(transaction, KEYS)
-          .putRecord(NodeId.of("m2"), new NodeRecord(NodeState.ACTIVE, 70, "m2:1"));
+          .putRecord(NodeId.of("m2"), new NodeRecord(NodeState.ACTIVE, 70, "m2:1", Optional.empty(), Tags.NONE));
       EarlierRelease.installView(transaction, KEYS);
     });
     others.change(NodeId.of("m3"));

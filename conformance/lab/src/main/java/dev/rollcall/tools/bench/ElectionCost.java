@@ -93,7 +93,7 @@ public final class ElectionCost {
   }
 
   private void campaign(FleetMember member) {
-    elections.forEach(name -> member.driver().election(name).campaign());
+    elections.forEach(name -> member.api().election(name).campaign());
   }
 
   private Duration kill() {
@@ -108,7 +108,7 @@ public final class ElectionCost {
   }
 
   private long count(FleetMember member) {
-    return elections.stream().map(member.driver()::election).filter(Election::isLeader).count();
+    return elections.stream().map(member.api()::election).filter(Election::isLeader).count();
   }
 
   private Duration awaitLeaders() {
@@ -123,7 +123,7 @@ public final class ElectionCost {
 
   private boolean hasLeader(String election) {
     return fleet.members().stream()
-        .anyMatch(member -> member.isRunning() && member.driver().election(election).isLeader());
+        .anyMatch(member -> member.isRunning() && member.api().election(election).isLeader());
   }
 
   private void pass(Duration time) {

@@ -115,7 +115,7 @@ public final class Failover {
     for (int i = 0; i < options.nodes(); i++) {
       FleetMember member = fleet.add();
       failover.members.add(new Member(member::start, member::crash,
-          () -> member.process().view().size() == options.nodes() && member.driver().health().isHealthy(),
+          () -> member.process().view().size() == options.nodes() && member.api().health().isHealthy(),
           member::fence));
     }
     return failover;

@@ -3,6 +3,7 @@ package dev.rollcall.tools.bench;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.observer.ObserverDriver;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -41,7 +42,7 @@ public final class IdleObservers {
     for (int i = 0; i < MEMBERS; i++) {
       fleet.add().start();
     }
-    fleet.passUntil(() -> fleet.members().stream().allMatch(member -> member.driver().state() == NodeState.ACTIVE),
+    fleet.passUntil(() -> fleet.members().stream().allMatch(member -> member.api().state() == NodeState.ACTIVE),
         Scale.CONFIG.failureTimeout());
     StoreTraffic traffic = new StoreTraffic();
     SplittableRandom random = new SplittableRandom(seed);
@@ -66,7 +67,8 @@ public final class IdleObservers {
     Observer(VirtualTime time, Store store, SplittableRandom random) {
       this.time = time;
       this.driver = new ObserverDriver(store, new Keys(Fleet.CLUSTER), MembershipListener.SILENT, time::nowNanos,
-          () -> Instant.EPOCH.plus(time.now()), random::nextDouble, () -> runAt(this.time.nowNanos()));
+          () -> Instant.EPOCH.plus(time.now()), random::nextDouble, () -> runAt(this.time.nowNanos()),
+          new Supervisor(failure -> {}));
       runAt(time.nowNanos());
     }
 

@@ -7,6 +7,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
+import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
@@ -40,10 +41,11 @@ final class LoadMember implements MemberMetrics {
     this.options = options;
     this.context = new NodeContext(id, "host-of-" + id + ":4711", keys, traffic.on(store), () -> nanos,
         () -> Instant.EPOCH.plusNanos(nanos), peer -> true, options.config(), UUID::randomUUID, Journal.OFF);
-    this.driver = new MemberDriver(context, Protocol.standard(), MemberSettings.of(options.config()),
-        new MemberEnvironment(MembershipListener.SILENT, ActorListener.SILENT, this, Runnable::run, Runnable::run,
-            Runnable::run, tries -> false, PeerProbes.NONE, new LeastLoaded(), true,
-            () -> CompletableFuture.completedFuture(null), new Random(seed)::nextDouble, () -> woken = true));
+    this.driver =
+        new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(options.config()),
+            new MemberEnvironment(MembershipListener.SILENT, ActorListener.SILENT, this, Runnable::run, Runnable::run,
+                Runnable::run, tries -> false, PeerProbes.NONE, new LeastLoaded(), true,
+                () -> CompletableFuture.completedFuture(null), new Random(seed)::nextDouble, () -> woken = true));
   }
 
   void join(Meter meter) {

@@ -169,7 +169,7 @@ public final class Scale {
       fleet.add().start();
     }
     passUntil("all are members", () -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == size));
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == size));
     // Wait for the steady state: for a while after joining, a member monitors more nodes than usual.
     pass(CONFIG.failureTimeout().multipliedBy(2));
   }

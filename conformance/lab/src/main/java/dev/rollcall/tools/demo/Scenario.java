@@ -40,7 +40,7 @@ final class Scenario {
     fleet.members().forEach(FleetMember::start);
     expect("all are members", this::allAreMembers);
     view.say("Each member gets an actor: a task that must run on only one node at a time.");
-    IntStream.rangeClosed(1, fleet.members().size()).forEach(i -> fleet.members().get(i - 1).driver().actors()
+    IntStream.rangeClosed(1, fleet.members().size()).forEach(i -> fleet.members().get(i - 1).api().actors()
         .activate(ActorId.of("cart-" + i)));
     view.pass(PAUSE);
   }
@@ -135,7 +135,7 @@ final class Scenario {
   private boolean allAreMembers() {
     long number = fleet.members().get(0).process().view().number();
     return fleet.members().stream().allMatch(member -> member.isRunning()
-        && member.driver().state() == NodeState.ACTIVE && member.process().view().size() == fleet.members().size()
+        && member.api().state() == NodeState.ACTIVE && member.process().view().size() == fleet.members().size()
         && member.process().view().number() == number);
   }
 
@@ -144,6 +144,6 @@ final class Scenario {
   }
 
   private static boolean isHost(FleetMember member) {
-    return !member.driver().actors().running().isEmpty();
+    return !member.api().actors().running().isEmpty();
   }
 }

@@ -71,6 +71,19 @@ public final class LockHistory {
     return request;
   }
 
+  /** Asks every granted lock whether it is held. At most one of each name may be. */
+  public void checkHolders() {
+    for (int i = 0; i < open.size(); i++) {
+      Request first = open.get(i);
+      for (int j = first.isHeld() ? i + 1 : open.size(); j < open.size(); j++) {
+        Request second = open.get(j);
+        if (second.name.equals(first.name) && second.isHeld()) {
+          history.require(false, Property.SINGLE_HOLDER, () -> first + " and " + second + " are both held");
+        }
+      }
+    }
+  }
+
   /** Returns the requests that are waiting for or holding a lock, oldest first. */
   public List<Request> open() {
     return List.copyOf(open);
@@ -143,6 +156,10 @@ public final class LockHistory {
 
     public boolean isGranted() {
       return held != null;
+    }
+
+    private boolean isHeld() {
+      return held != null && held.isHeld();
     }
 
     /** Closes the lock if it was granted, and otherwise cancels the request. Idempotent. */

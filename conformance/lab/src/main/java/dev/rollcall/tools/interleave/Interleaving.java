@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Application;
@@ -221,7 +222,8 @@ final class Interleaving {
           executor("elections' executor"), executor("worker"), executor("thread for actors"),
           executor("thread for elections"), executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
-          timer::wake));
+          timer::wake, Optional.empty(), executor("worker"), executor("elections' executor"),
+          executor("elections' executor"), new Supervisor(failure -> {}), List.of(), Optional.empty()));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos,
           () -> driver.process().lease().leftNanos(context.reading()), SETTINGS.drainTimeout()));
     }

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.interleave;
 
 import dev.rollcall.MemberSettings;
+import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.MemberDriver;
@@ -10,7 +11,7 @@ import dev.rollcall.runtime.MemberEnvironment;
 @FunctionalInterface
 public interface MemberFactory {
   MemberFactory STANDARD = (context, settings, environment) -> new MemberDriver(
-      context, Protocol.standard(), settings, environment);
+      context, Protocol.standard(), ActorActions.STANDARD, settings, environment);
 
   MemberDriver start(NodeContext context, MemberSettings settings, MemberEnvironment environment);
 }

@@ -87,6 +87,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   private Transaction begin(long deadline, Supplier<Transaction> opener) {
+    fleet.onWork();
     if (!late.isEmpty()) {
       List.copyOf(late).forEach(this::commitLate);
     }

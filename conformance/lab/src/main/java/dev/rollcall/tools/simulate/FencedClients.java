@@ -70,8 +70,8 @@ final class FencedClients {
   private Map<String, Fence> fences(FleetMember member) {
     Map<String, Fence> current = new TreeMap<>();
     member.fence().ifPresent(fence -> current.put(PRIMARY, fence));
-    for (ActorId actor : member.driver().actors().running().keySet()) {
-      member.driver().actors().fence(actor).ifPresent(fence -> current.put("actor " + actor, fence));
+    for (ActorId actor : member.api().actors().running().keySet()) {
+      member.api().actors().fence(actor).ifPresent(fence -> current.put("actor " + actor, fence));
     }
     fleet.elections().fences(member).forEach((election, fence) -> current.put("election " + election, fence));
     return current;

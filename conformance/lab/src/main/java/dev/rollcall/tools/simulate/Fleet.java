@@ -5,7 +5,6 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
-import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
@@ -55,8 +54,9 @@ public final class Fleet {
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<ScheduledAction, Long> injectedFaults = new EnumMap<>(ScheduledAction.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
+  private Runnable afterEachWork = () -> {};
   private MemberMetrics metrics = MemberMetrics.NONE;
-  private Journal journal = Journal.OFF;
+  private Optional<Duration> journalRetention = Optional.empty();
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
   private boolean probing = true;
@@ -255,7 +255,7 @@ public final class Fleet {
     List<FleetMember> staying = members.stream().filter(member -> member.isRunning() && !member.hasLeft()).toList();
     for (FleetMember member : staying) {
       if (member.isAskedToLeave() || !member.isActive()) {
-        return Optional.of(member.node() + " is " + member.driver().state()
+        return Optional.of(member.node() + " is " + member.api().state()
             + (member.isAskedToLeave() ? ", asked to leave" : ""));
       }
     }
@@ -297,8 +297,27 @@ public final class Fleet {
     afterEachStep.accept(member, action);
   }
 
+  /** Registers an action to be called for each task and each transaction of any member. */
+  void afterEachWork(Runnable action) {
+    afterEachWork = action;
+  }
+
+  void onWork() {
+    afterEachWork.run();
+  }
+
   void onRun() {
-    afterEachRun.forEach(Runnable::run);
+    onWork();
+    for (int i = 0; i < afterEachRun.size(); i++) {
+      afterEachRun.get(i).run();
+    }
+  }
+
+  /** Kills all processes without further checks, so that no thread stays asleep in virtual time. */
+  void shutDown() {
+    afterEachRun.clear();
+    members.forEach(FleetMember::crash);
+    time.pass(Duration.ofMinutes(1));
   }
 
   /** Sets the metrics of processes started from now on. */
@@ -306,9 +325,9 @@ public final class Fleet {
     metrics = by;
   }
 
-  /** Sets the journal in which processes started from now on record their steps. */
-  public void useJournal(Journal events) {
-    journal = events;
+  /** Makes processes started from now on record their steps in the journal. */
+  public void keepJournal() {
+    journalRetention = Optional.of(Duration.ofDays(1));
   }
 
   /** Replaces the standard protocol actions for processes started from now on. */
@@ -325,8 +344,8 @@ public final class Fleet {
     return builds.apply(node, time.now());
   }
 
-  Journal journal() {
-    return journal;
+  Optional<Duration> journalRetention() {
+    return journalRetention;
   }
 
   void countFault(ScheduledAction fault) {

@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
@@ -24,9 +25,9 @@ import java.util.function.Supplier;
 public final class FleetElections {
   private final Fleet fleet;
   private final Map<FleetMember, Set<ActorId>> candidacies = new HashMap<>();
-  private final Map<MemberBuild.Driver, Set<ActorId>> subscriptions = new HashMap<>();
+  private final Map<ClusterMember, Set<ActorId>> subscriptions = new HashMap<>();
   /** For each election, the processes that have received {@code gained} but not yet {@code lost}. */
-  private final Map<ActorId, Map<MemberBuild.Driver, FleetMember>> services = new TreeMap<>();
+  private final Map<ActorId, Map<ClusterMember, FleetMember>> services = new TreeMap<>();
   private final Map<String, Violation> violations = new TreeMap<>();
 
   FleetElections(Fleet fleet) {
@@ -47,7 +48,7 @@ public final class FleetElections {
   public void resign(FleetMember member, ActorId election) {
     of(member).remove(election);
     if (member.isRunning()) {
-      member.request(() -> member.driver().election(election.value()).resign());
+      member.request(() -> member.api().election(election.value()).resign());
     }
   }
 
@@ -60,7 +61,7 @@ public final class FleetElections {
   }
 
   private void enterElection(FleetMember member, ActorId id) {
-    MemberBuild.Driver process = member.driver();
+    ClusterMember process = member.api();
     Election election = process.election(id.value());
     if (subscriptions.computeIfAbsent(process, any -> new HashSet<>()).add(id)) {
       election.listen(new ElectionListener() {
@@ -78,9 +79,9 @@ public final class FleetElections {
     election.campaign();
   }
 
-  private void onGained(ActorId election, MemberBuild.Driver process, FleetMember member) {
-    Map<MemberBuild.Driver, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
-    running.forEach((other, at) -> require(other != at.driver() || !at.process().lease().isLive(at.reading()),
+  private void onGained(ActorId election, ClusterMember process, FleetMember member) {
+    Map<ClusterMember, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
+    running.forEach((other, at) -> require(other != at.api() || !at.process().lease().isLive(at.reading()),
         "ServicesDoNotOverlap", () -> member.node() + " begins to lead " + election + " while " + at.node()
             + " still works for it under a live lease"));
     running.put(process, member);
@@ -90,17 +91,19 @@ public final class FleetElections {
     Placements placements = new Placements(fleet.store().snapshot(), fleet.keys().elections());
     Map<ActorId, FleetMember> leaders = new HashMap<>();
     for (FleetMember member : fleet.members()) {
-      for (ActorId election : member.isRunning() ? subscriptions.getOrDefault(member.driver(), Set.of())
+      for (ActorId election : member.isRunning() ? subscriptions.getOrDefault(member.api(), Set.of())
           : Set.<ActorId>of()) {
-        Optional<Fence> fence = member.driver().election(election.value()).fence();
-        if (fence.isPresent()) {
+        Election asked = member.api().election(election.value());
+        Optional<Fence> fence = asked.fence();
+        if (fence.isPresent() || asked.isLeader()) {
           FleetMember other = leaders.put(election, member);
           require(other == null, "SingleLeader",
               () -> member.node() + " and " + other.node() + " both lead " + election + " under live leases");
+          long term = fence.map(Fence::token).orElse(0L);
           PlacementRecord stored = placements.placement(election);
-          require(stored.epoch() == fence.get().token()
+          require(stored.epoch() == term
               && stored.isAt(new ActorHost(member.node(), member.process().incarnation())), "LeadsAsStored",
-              () -> member.node() + " leads " + election + " in term " + fence.get().token() + ", but the store has "
+              () -> member.node() + " leads " + election + " in term " + term + ", but the store has "
                   + stored);
         }
       }
@@ -121,9 +124,9 @@ public final class FleetElections {
   /** Returns the fence of each election that the process leads. */
   Map<ActorId, Fence> fences(FleetMember member) {
     Map<ActorId, Fence> fences = new TreeMap<>();
-    // Keep a reference to the driver. In earlier releases its getters may block on the store, and the process may die
+    // Keep a reference to the member. In earlier releases its getters may block on the store, and the process may die
     // during the call.
-    MemberBuild.Driver process = member.driver();
+    ClusterMember process = member.api();
     List.copyOf(of(member)).forEach(election -> process.election(election.value()).fence()
         .ifPresent(fence -> fences.put(election, fence)));
     return fences;
@@ -138,7 +141,7 @@ public final class FleetElections {
       }
     });
     vacant.removeIf(election -> candidacies.keySet().stream()
-        .anyMatch(member -> member.isRunning() && member.driver().election(election.value()).isLeader()));
+        .anyMatch(member -> member.isRunning() && member.api().election(election.value()).isLeader()));
     return vacant.isEmpty() ? Optional.empty() : Optional.of("nobody leads " + vacant);
   }
 }

@@ -3,7 +3,9 @@ package dev.rollcall.tools.simulate;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.DamagedValueException;
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
@@ -27,7 +29,8 @@ import java.util.function.Supplier;
 
 /**
  * Checks the specification's safety properties on a simulated cluster, after each run of a member's event loop. Earlier
- * views, terms and epochs are remembered, so that conflicts between states at different times are found too. Not
+ * views, terms and epochs are remembered, so that conflicts between states at different times are found too. Roles and
+ * views are asked through the public API, also at a paused member, whose threads have not seen its clock move. Not
  * thread-safe.
  *
  * <p>The checks avoid streams and capturing lambdas, which cost more than the checks until the optimizing JIT has run.
@@ -129,7 +132,8 @@ public final class FleetInvariants {
     for (FleetMember member : fleet.members()) {
       processes.add(new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()));
     }
-    require(Property.NO_SPLIT_BRAIN, ProductionInvariants.noSplitBrain(processes));
+    Optional<String> twoClaims = ProductionInvariants.noSplitBrain(processes);
+    require(Property.NO_SPLIT_BRAIN, twoClaims.isPresent() ? twoClaims : noSplitBrain());
     singleActivation();
     if (changed) {
       try {
@@ -138,8 +142,46 @@ public final class FleetInvariants {
         // An unreadable stored value does not mean that a property is violated.
       }
     }
-    for (ObservedProcess process : processes) {
-      checkProcess(process);
+    for (int i = 0; i < processes.size(); i++) {
+      checkProcess(processes.get(i));
+      if (fleet.members().get(i).isRunning()) {
+        checkAnswers(fleet.members().get(i), processes.get(i));
+      }
+    }
+  }
+
+  private Optional<String> noSplitBrain() {
+    FleetMember primary = null;
+    for (FleetMember member : fleet.members()) {
+      if (member.isPrimary() || member.fence().isPresent()) {
+        if (primary != null) {
+          return Optional.of(primary.node() + " and " + member.node() + " both tell their applications that they are "
+              + "primary");
+        }
+        primary = member;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Checks that the API answers as the protocol state does, so that its properties reach applications. */
+  private void checkAnswers(FleetMember member, ObservedProcess process) {
+    ClusterMember api = member.api();
+    if (api.view() != process.state().view()) {
+      consistent(api.view(), process.name());
+    }
+    Optional<SimulatedObserver> observer = member.simulated().observer();
+    if (observer.isPresent()) {
+      consistent(observer.get().api().view(), "an observer");
+    }
+    Fence fence = api.fence().orElse(null);
+    boolean isPrimary = api.isPrimary();
+    if ((isPrimary || fence != null) && isFirstViolation(Property.PRIMARY_CLAIM_IS_CURRENT,
+        isPrimary && process.claimsPrimary() && fence != null && fence.token() == process.state().primaryTerm())) {
+      report(Property.PRIMARY_CLAIM_IS_CURRENT, process.name() + " answers isPrimary() with " + isPrimary + ", and has "
+          + (fence == null ? "no fence" : "a fence of term " + fence.token()) + ", but "
+          + (process.claimsPrimary() ? "is primary in term " + process.state().primaryTerm()
+              : "is not primary under a valid lease"));
     }
   }
 
@@ -149,7 +191,7 @@ public final class FleetInvariants {
       if (!member.isRunning()) {
         continue;
       }
-      Actors actors = member.driver().actors();
+      Actors actors = member.api().actors();
       for (Map.Entry<ActorId, Long> each : actors.running().entrySet()) {
         ActorId actor = each.getKey();
         if (actors.runs(actor)) {

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
@@ -8,7 +9,6 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.ClockReading;
-import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.util.List;
@@ -53,9 +53,7 @@ public final class FleetMember {
     }
     process = new SimulatedProcess(fleet, this, config, settings, random);
     fleet.elections().started(this);
-    CompletableFuture<MembershipView> joined = process.join();
-    process.wake();
-    return joined;
+    return process.join();
   }
 
   /** Changes the settings for processes started from now on. */
@@ -75,15 +73,12 @@ public final class FleetMember {
   /** Asks a process to join again after it has left or was marked as failed. */
   public CompletableFuture<MembershipView> rejoin() {
     askedToLeave = false;
-    CompletableFuture<MembershipView> joined = process.join();
-    process.wake();
-    return joined;
+    return process.join();
   }
 
   public CompletableFuture<Void> leave() {
     askedToLeave = true;
     left = process.leave();
-    process.wake();
     return left;
   }
 
@@ -143,10 +138,7 @@ public final class FleetMember {
 
   public void resume() {
     paused = false;
-    // Copy the field, because the process may be killed while it resumes.
-    SimulatedProcess resumed = process;
-    resumed.resume();
-    resumed.wake();
+    process.resume();
   }
 
   /** Suspends the machine, which stops the process and its monotonic clock. The wall clock keeps running. */
@@ -220,9 +212,9 @@ public final class FleetMember {
     return clock.reading();
   }
 
-  /** Returns the driver of the running process, or null if the node is down. */
-  public MemberBuild.Driver driver() {
-    return process == null ? null : process.driver();
+  /** Returns the member as its application sees it, or null if the node is down. */
+  public ClusterMember api() {
+    return process == null ? null : process.api();
   }
 
   /** Returns the running process, or null if the node is down. */
@@ -237,34 +229,32 @@ public final class FleetMember {
 
   /** Returns the process's local protocol state, or {@link ProcessState#NEW} if the node is down. */
   public ProcessState process() {
-    return process == null ? ProcessState.NEW : process.driver().process();
+    return process == null ? ProcessState.NEW : process.state();
   }
 
   /** Returns whether the process is an Active member with a valid lease. */
   boolean isActive() {
-    return driver().state() == NodeState.ACTIVE && process().lease().isLive(reading());
+    return api().state() == NodeState.ACTIVE && process().lease().isLive(reading());
   }
 
   /** Returns the actors that the process runs with a valid lease. The list is empty if the node is down. */
   public List<ActorId> actors() {
     return process == null ? List.of()
-        : driver().actors().running().keySet().stream().filter(driver().actors()::runs).toList();
+        : api().actors().running().keySet().stream().filter(api().actors()::runs).toList();
   }
 
   /** Returns the process's primary fence, or empty if it is not the primary. */
   public Optional<Fence> fence() {
-    return isPrimary()
-        ? Optional.of(new PrimaryFence(fleet.keys(), node, process().incarnation(), process().primaryTerm()))
-        : Optional.empty();
+    return process == null ? Optional.empty() : api().fence();
   }
 
   public boolean isPrimary() {
-    return process().isPrimary(reading());
+    return process != null && api().isPrimary();
   }
 
   @Override
   public String toString() {
     return node + (process == null ? " not running"
-        : " " + driver().health() + " " + process().view() + (isPrimary() ? " primary" : ""));
+        : " " + api().health() + " " + process().view() + (isPrimary() ? " primary" : ""));
   }
 }

@@ -1,11 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import dev.rollcall.MemberSettings;
 import dev.rollcall.migration.ActorActions;
-import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
-import dev.rollcall.runtime.MemberDriver;
-import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.membership.ProductionMutants;
 import dev.rollcall.tools.migration.MigrationMutants;
@@ -48,7 +46,8 @@ public record MemberActions(Protocol protocol, ActorActions actors) implements M
   }
 
   @Override
-  public MemberBuild.Driver start(NodeContext context, MemberSettings settings, MemberEnvironment environment) {
-    return MemberBuild.Driver.of(new MemberDriver(context, protocol, actors, settings, environment));
+  public Started start(Assembly assembly) {
+    RunningMember member = assembly.start(protocol, actors);
+    return new Started(member, member::process);
   }
 }

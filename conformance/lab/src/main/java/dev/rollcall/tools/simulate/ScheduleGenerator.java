@@ -37,7 +37,7 @@ public final class ScheduleGenerator {
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
 
   /** These actions appear in random schedules only if the caller gives them a rate. */
-  public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN);
+  public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN, ScheduledAction.PRIMARY_RESIGN);
 
   /**
    * The relative frequencies of API calls and callback faults. These are generated last, so that enabling them does not
@@ -184,6 +184,7 @@ public final class ScheduleGenerator {
           }
         }
         case CAMPAIGN -> campaign(at, of);
+        case PRIMARY_RESIGN -> add(at, action, List.of(), null);
         case CALL_API -> add(at, action, of, 1 + random.nextInt(12));
         case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
             callbackFault(at, action, of);

@@ -62,6 +62,7 @@ public final class ScheduleSteps {
           member -> call(member, Method.DEACTIVATE, entry, Actors::deactivate));
       case CAMPAIGN -> each(entry, member -> true, member -> fleet.elections().campaign(member, entry.actor()));
       case RESIGN -> each(entry, member -> true, member -> fleet.elections().resign(member, entry.actor()));
+      case PRIMARY_RESIGN -> each(entry, FleetMember::isPrimary, member -> member.request(member.api()::resign));
       case PLACE_ACTOR ->
           each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
       case CALL_API -> each(entry, FleetMember::isRunning, member -> {
@@ -85,7 +86,7 @@ public final class ScheduleSteps {
    */
   private static void call(FleetMember member, Method method, Entry entry, BiConsumer<Actors, ActorId> direct) {
     Application application = member.simulated().application();
-    member.request(application == null ? () -> direct.accept(member.driver().actors(), entry.actor())
+    member.request(application == null ? () -> direct.accept(member.api().actors(), entry.actor())
         : () -> application.call(method, new Name(false, entry.actor()), member.node()));
   }
 

@@ -47,6 +47,7 @@ public enum ScheduledAction {
   PLACE_ACTOR(0, Argument.ACTOR),
   CAMPAIGN(0, Argument.ELECTION),
   RESIGN(0, Argument.ELECTION),
+  PRIMARY_RESIGN(0),
   CALL_API(0, Argument.CALLS),
   SLOW_CALLBACKS(0, Argument.TIME),
   FAIL_CALLBACKS(0, Argument.RATE),

@@ -108,8 +108,10 @@ public final class SimulateCommand implements Callable<Integer> {
   @Mixin
   private LinkOptions latency;
 
-  @Mixin
-  private Options.Threads threads;
+  @Option(names = "--threads", paramLabel = "N",
+      description = "Number of parallel runs (default: " + SimulationRuns.THREADS_PER_PROCESSOR + " per processor).")
+  @Range(Range.THREADS)
+  private Integer threads;
 
   @Mixin
   private Options.Results out;
@@ -199,8 +201,10 @@ public final class SimulateCommand implements Callable<Integer> {
   private int report(SimulationRuns runs, int count, Stream<Schedule> schedules, MemberActions actions,
       Consumer<SimulationResult> each) throws IOException {
     long began = System.nanoTime();
+    int parallel = Objects.requireNonNullElse(threads,
+        SimulationRuns.THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
     try (Progress progress = Workspace.progress("simulate", count)) {
-      runs.run(threads.threads(), schedules.map(latency::apply).iterator(), result -> {
+      runs.run(parallel, schedules.map(latency::apply).iterator(), result -> {
         each.accept(result);
         progress.at("schedules", runs.failures().size() + " failed");
         progress.done("");

@@ -5,7 +5,6 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.doctor.Doctor;
-import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.Keys;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Runs one {@link Schedule} against production members, in virtual time on an embedded store. The same schedule gives
@@ -35,13 +35,17 @@ import java.util.TreeMap;
  * points.
  */
 public final class Simulation {
-  private static final Duration JOURNAL_RETENTION = Duration.ofDays(1);
-
+  private static final String COMES_TO_REST = "ComesToRest";
   /** The number of invariant checks between two runs of the store's consistency check (the doctor). */
   private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
   private static final int MOVE_TRIPS = 40;
   private static final int HAND_OVER_TRIPS = 10;
+  /** The budget of tasks and transactions: a fixed part, and a part for each node and virtual second. */
+  private static final long BASE_BUDGET = 100_000;
+  private static final long BUDGET_PER_SECOND = 500;
+  /** Observers poll every ten seconds, and back off for as long after an outage. */
+  private static final Duration OBSERVER_LAG = Duration.ofSeconds(30);
 
   private final Schedule schedule;
   private final MembershipConfig config;
@@ -60,6 +64,7 @@ public final class Simulation {
   private Set<Long> states = Set.of();
   private final Map<String, Violation> defects = new TreeMap<>();
   private int idle;
+  private long work;
   private Duration healedAt;
   private Duration recoveredSince;
   /**
@@ -72,10 +77,10 @@ public final class Simulation {
   private String lastBlocker = "";
 
   /**
-   * @param actions the protocol actions that all members run
+   * @param build the code that all members run
    * @param recordsTimeline whether to record the timeline, which slows the run
    */
-  public Simulation(Schedule schedule, MemberActions actions, boolean recordsTimeline) {
+  public Simulation(Schedule schedule, MemberBuild build, boolean recordsTimeline) {
     this.schedule = schedule;
     this.recordsTimeline = recordsTimeline;
     this.config = schedule.config();
@@ -84,7 +89,7 @@ public final class Simulation {
     time.allowSleep();
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
     this.fleet = new Fleet(time, store, store, config, settings, this::onEvent, schedule.seed());
-    fleet.useActions(actions);
+    fleet.useBuilds((node, at) -> build);
     if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
       fleet.runApplications(schedule.seed());
     }
@@ -94,13 +99,14 @@ public final class Simulation {
     this.invariants = new FleetInvariants(fleet);
     this.decisions = new DecisionChecks(fleet, schedule.probes(), schedule.votes());
     fleet.afterEachRun(this::runDoctor);
+    fleet.afterEachWork(this::spendBudget);
     this.clients = new FencedClients(fleet, schedule.seed());
     this.steps = new ScheduleSteps(fleet);
   }
 
   /** Enables the protocol {@link #journal}. Must be called before {@link #run}. */
   public void keepJournal() {
-    fleet.useJournal(Journal.keeping(JOURNAL_RETENTION));
+    fleet.keepJournal();
   }
 
   /** Returns the fleet, which may be reconfigured until the run begins. */
@@ -139,7 +145,8 @@ public final class Simulation {
     return events;
   }
 
-  public SimulationResult run() {
+  /** Starts the initial processes. */
+  void begin() {
     for (int i = 1; i <= schedule.highestNode(); i++) {
       clients.start(fleet.add());
       fleet.members().get(i - 1).latency(schedule.links().get((i - 1) % schedule.links().size()));
@@ -148,15 +155,56 @@ public final class Simulation {
       timeline.add("* links " + schedule.links());
     }
     fleet.members().subList(0, schedule.nodes()).forEach(FleetMember::start);
+  }
+
+  public SimulationResult run() {
+    SimulationResult result = runWithoutShutdown();
+    if (!defects.containsKey(COMES_TO_REST)) {
+      fleet.shutDown();
+    }
+    return result;
+  }
+
+  /** Runs the schedule, and leaves the members running. */
+  SimulationResult runWithoutShutdown() {
+    begin();
     for (Entry entry : schedule.entries()) {
       if (entry.at().compareTo(schedule.lasts()) < 0) {
         time.at(entry.at().toNanos(), () -> take(entry));
       }
     }
-    time.pass(schedule.lasts());
-    time.at(time.nowNanos(), this::heal);
-    SimulationResult.Recovery recovery = awaitRecovery();
-    List<Violation> violations = new ArrayList<>(fleet.applications().map(this::awaitRest).orElse(List.of()));
+    try {
+      time.pass(schedule.lasts());
+      time.at(time.nowNanos(), this::heal);
+      SimulationResult.Recovery recovery = awaitRecovery();
+      Collection<Violation> atRest = fleet.applications().map(this::awaitRest).orElse(List.of());
+      awaitObservers();
+      return result(recovery, atRest);
+    } catch (IllegalStateException e) {
+      if (!defects.containsKey(COMES_TO_REST)) {
+        throw e;
+      }
+      return result(new SimulationResult.Recovery(bound(), Optional.empty(), "the run was ended"), List.of());
+    }
+  }
+
+  private void spendBudget() {
+    if (++work > BASE_BUDGET + BUDGET_PER_SECOND * fleet.members().size() * (time.nowNanos() / 1_000_000_000)) {
+      String why = "the members have run " + work + " tasks and transactions, which exceeds the budget";
+      defects.put(COMES_TO_REST, new Violation(time.now(), COMES_TO_REST, why));
+      time.abort(new IllegalStateException(why));
+    }
+  }
+
+  private void awaitObservers() {
+    Supplier<Optional<String>> lag = () -> fleet.members().stream().filter(FleetMember::isRunning)
+        .flatMap(member -> member.simulated().observer().flatMap(SimulatedObserver::lag).stream()).findFirst();
+    fleet.passUntil(() -> lag.get().isEmpty(), OBSERVER_LAG);
+    lag.get().ifPresent(why -> defects.put(why, new Violation(time.now(), "ObserverCatchesUp", why)));
+  }
+
+  private SimulationResult result(SimulationResult.Recovery recovery, Collection<Violation> atRest) {
+    List<Violation> violations = new ArrayList<>(atRest);
     violations.addAll(invariants.violations());
     violations.addAll(decisions.violations());
     violations.addAll(clients.violations());
@@ -179,7 +227,7 @@ public final class Simulation {
     }
   }
 
-  private void take(Entry entry) {
+  void take(Entry entry) {
     boolean found = recordsTimeline ? applyAndRecord(entry) : steps.apply(entry);
     if (found && trace != null) {
       trace.record(entry);
@@ -189,6 +237,8 @@ public final class Simulation {
     } else if (!entry.action().isCountedOnInjection(entry)) {
       done.merge(entry.action(), 1L, Long::sum);
     }
+    // Check before any thread has reacted, for example at a member that has just woken from a pause.
+    fleet.onRun();
   }
 
   private boolean applyAndRecord(Entry entry) {
@@ -259,7 +309,7 @@ public final class Simulation {
   /** Returns whether any member is backing off before it retries joining or starting an actor. */
   private boolean isAnyDelayed() {
     return fleet.members().stream().filter(FleetMember::isRunning)
-        .flatMap(member -> member.driver().health().complaints().stream())
+        .flatMap(member -> member.api().health().complaints().stream())
         .anyMatch(complaint -> complaint.code() == Complaint.Code.JOIN_WAITING
             || complaint.code() == Complaint.Code.ACTOR_START_FAILED);
   }

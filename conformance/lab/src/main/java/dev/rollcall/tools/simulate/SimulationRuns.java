@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -14,10 +15,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Runs many simulations in parallel. The totals are safe to read in the result callback, or after all runs end. */
 public final class SimulationRuns {
+  /** A simulation leaves its processor idle whenever it changes threads, so each processor runs several. */
+  static final int THREADS_PER_PROCESSOR = 3;
+
   /** If an action is scheduled this many times and never takes effect, the simulator has a bug. */
   private static final int MIN_ENTRIES_TO_EXPECT_EFFECT = 50;
 
@@ -44,23 +49,29 @@ public final class SimulationRuns {
    * @param each receives each result as soon as it is available, on one thread at a time
    */
   public void run(int threads, Iterator<Schedule> schedules, Consumer<SimulationResult> each) {
+    Supplier<Boolean> worker = () -> {
+      for (Schedule next = next(schedules); next != null; next = next(schedules)) {
+        Simulation simulation = new Simulation(next, actions, false);
+        if (collects) {
+          simulation.collectStates();
+        }
+        add(simulation.run(), each);
+      }
+      return true;
+    };
+    inParallel(threads, Collections.nCopies(threads, worker), any -> {});
+  }
+
+  /** Runs the jobs, and returns their results in the same order. {@code each} receives them in that order too. */
+  static <T> List<T> inParallel(int threads, List<Supplier<T>> jobs, Consumer<T> each) {
     ExecutorService workers = Executors.newFixedThreadPool(threads);
     try {
-      List<Future<?>> running = new ArrayList<>();
-      for (int i = 0; i < threads; i++) {
-        running.add(workers.submit(() -> {
-          for (Schedule next = next(schedules); next != null; next = next(schedules)) {
-            Simulation simulation = new Simulation(next, actions, false);
-            if (collects) {
-              simulation.collectStates();
-            }
-            add(simulation.run(), each);
-          }
-        }));
+      List<T> results = new ArrayList<>();
+      for (Future<T> job : jobs.stream().map(job -> workers.submit(job::get)).toList()) {
+        results.add(job.get());
+        each.accept(job.get());
       }
-      for (Future<?> worker : running) {
-        worker.get();
-      }
+      return results;
     } catch (ExecutionException e) {
       throw new IllegalStateException("a schedule could not be run", e.getCause());
     } catch (InterruptedException e) {

@@ -117,6 +117,13 @@ public final class VirtualTime {
     nowNanos = endNanos;
   }
 
+  /** Ends the current {@link #pass} with a failure. Never returns, because the caller may be in an endless loop. */
+  void abort(RuntimeException reason) {
+    failure = reason;
+    finished.release();
+    new Semaphore(0).acquireUninterruptibly();
+  }
+
   private void runQueue() {
     try {
       if (!runDueTasks()) {

@@ -37,14 +37,14 @@ class LockHistoryTest {
 
     User() {
       member.start();
-      application.attach(new Host(member.driver().actors(), member.driver()::election, fleet.time()::nowNanos,
+      application.attach(new Host(member.api().actors(), member.api()::election, fleet.time()::nowNanos,
           () -> member.process().lease().leftNanos(member.reading()), SETTINGS.drainTimeout()));
       settle();
     }
 
     /** Requests the lock without recording the request in the history. */
     CompletableFuture<ClusterLock.Held> acquire() {
-      CompletableFuture<ClusterLock.Held> future = member.driver().lock("a").acquireAsync();
+      CompletableFuture<ClusterLock.Held> future = member.api().lock("a").acquireAsync();
       settle();
       return future;
     }

@@ -9,8 +9,11 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Property;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +68,9 @@ class InterleavingsTest {
     return MemberFactory.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener,
         all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(),
         all.actorTransactions(), all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(),
-        all.placement(), all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer()));
+        all.placement(), all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), Optional.empty(),
+        all.workers(), all.electionExecutor(), all.electionExecutor(), new Supervisor(failure -> {}), List.of(),
+        Optional.empty()));
   }
 
   @Test

@@ -79,7 +79,7 @@ class DamageTest {
       fleet.add().start();
       fleet.time().pass(MINUTE);
       for (int actor = 0; actor < EACH; actor++) {
-        n(i).driver().actors().activate(ActorId.of("n" + i + "-actor" + actor));
+        n(i).api().actors().activate(ActorId.of("n" + i + "-actor" + actor));
       }
     }
     fleet.time().pass(MINUTE);
@@ -130,12 +130,12 @@ class DamageTest {
   }
 
   private boolean reports(FleetMember member, Bytes key) {
-    return member.isRunning() && member.driver().health().complaints().stream().anyMatch(
+    return member.isRunning() && member.api().health().complaints().stream().anyMatch(
         complaint -> complaint.code() == Code.DAMAGED_KEY && complaint.text().contains("'" + Keys.describe(key) + "'"));
   }
 
   private boolean reports(Code code) {
-    return fleet.members().stream().anyMatch(m -> m.isRunning() && m.driver().health().complainsOf(code));
+    return fleet.members().stream().anyMatch(m -> m.isRunning() && m.api().health().complainsOf(code));
   }
 
   /** Asserts that each affected member reports the damaged key once, and that the store load stays bounded. */
@@ -184,7 +184,7 @@ class DamageTest {
     assertReportedWithBoundedLoad(key, baseline);
     for (int i = 1; i <= unharmed; i++) {
       assertThat(events).doesNotContain("n" + i + " leaseLost ");
-      assertThat(n(i).driver().actors().count()).isEqualTo(EACH);
+      assertThat(n(i).api().actors().count()).isEqualTo(EACH);
       assertThat(n(i).process().lease().isLive(n(i).reading())).isTrue();
     }
     assertRecoversAfterRepair(key, original);
@@ -256,7 +256,7 @@ class DamageTest {
     put(key, harm == null ? Bytes.EMPTY : harm.change.apply(original));
     n(3).crash();
     assertThat(fleet
-        .passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 2 * EACH + moving, MINUTE))
+        .passUntil(() -> n(1).api().actors().count() + n(2).api().actors().count() == 2 * EACH + moving, MINUTE))
         .as("moved").isPresent();
     if (counter) {
       // The damaged actor counter is deleted, because its host has crashed and has no actors left.
@@ -277,7 +277,7 @@ class DamageTest {
     n(3).crash();
     assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
     fleet.time().pass(SETTINGS.drainTimeout().plus(CONFIG.leaseDuration().multipliedBy(2)));
-    assertThat(n(1).driver().health().complaints())
+    assertThat(n(1).api().health().complaints())
         .anyMatch(complaint -> complaint.code() == Code.MIGRATION_STUCK && complaint.text().contains("n2-actor0"));
     assertRecoversAfterRepair(key, null);
   }
@@ -291,7 +291,7 @@ class DamageTest {
       put(keys.placement(actor), Bytes.of((byte) 99));
     }
     n(3).crash();
-    assertThat(fleet.passUntil(() -> n(1).driver().actors().count() == EACH + EACH / 2, MINUTE)).isPresent();
+    assertThat(fleet.passUntil(() -> n(1).api().actors().count() == EACH + EACH / 2, MINUTE)).isPresent();
   }
 
   @Test
@@ -303,9 +303,9 @@ class DamageTest {
       put(keys.placement(actor), Bytes.of((byte) 99));
     }
     n(3).crash();
-    assertThat(fleet.passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 3 * EACH,
+    assertThat(fleet.passUntil(() -> n(1).api().actors().count() + n(2).api().actors().count() == 3 * EACH,
         MINUTE)).isPresent();
-    assertThat(n(1).driver().health().complaints()).filteredOn(c -> c.code() == Code.DAMAGED_KEY).hasSize(17);
+    assertThat(n(1).api().health().complaints()).filteredOn(c -> c.code() == Code.DAMAGED_KEY).hasSize(17);
   }
 
   @Test
@@ -315,7 +315,7 @@ class DamageTest {
     fleet.time().pass(MINUTE);
     assertThat(reports(Code.MIGRATION_STUCK)).isFalse();
     fleet.time().pass(SETTINGS.drainTimeout().plus(CONFIG.leaseDuration().multipliedBy(2)));
-    assertThat(n(1).driver().health().complaints())
+    assertThat(n(1).api().health().complaints())
         .anyMatch(complaint -> complaint.code() == Code.MIGRATION_STUCK && complaint.text().contains(LOST.value()));
   }
 
@@ -340,7 +340,7 @@ class DamageTest {
     assertThatThrownBy(joined::join).hasCauseInstanceOf(DamagedValueException.class)
         .hasMessageContaining("'" + Keys.describe(key) + "'");
     fleet.time().pass(CONFIG.leaseDuration());
-    assertThat(fourth.driver().state()).isEqualTo(NodeState.LEFT);
+    assertThat(fourth.api().state()).isEqualTo(NodeState.LEFT);
     assertThat(get(fleet.keys().node(fourth.node()))).isNull();
     put(key, original);
     CompletableFuture<MembershipView> again = fourth.rejoin();
@@ -355,7 +355,7 @@ class DamageTest {
     harm(fleet.keys().actors().host(process(3)), harm);
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, SETTINGS.drainTimeout().plus(MINUTE))).isPresent();
-    assertThat(fleet.passUntil(() -> n(1).driver().actors().count() + n(2).driver().actors().count() == 3 * EACH,
+    assertThat(fleet.passUntil(() -> n(1).api().actors().count() + n(2).api().actors().count() == 3 * EACH,
         MINUTE)).isPresent();
   }
 

@@ -56,7 +56,7 @@ class DoctorOnFleetTest {
     List.of(1, 2, 3).forEach(i -> fleet.add().start());
     fleet.time().pass(Duration.ofMinutes(1));
     FleetMember n2 = fleet.members().get(1);
-    n2.driver().actors().activate(ActorId.of("cart"));
+    n2.api().actors().activate(ActorId.of("cart"));
     world.set(key, Bytes.EMPTY);
     n2.crash();
     FleetMember n4 = fleet.add();

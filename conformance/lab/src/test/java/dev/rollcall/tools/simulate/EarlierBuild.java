@@ -1,17 +1,29 @@
 package dev.rollcall.tools.simulate;
 
-import dev.rollcall.MemberSettings;
+import dev.rollcall.Actors;
+import dev.rollcall.ClusterLock;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Election;
+import dev.rollcall.MemberHealth;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeState;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.PrimaryFence;
+import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
-import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.Platform;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.loop.Supervisor;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -41,10 +53,71 @@ public final class EarlierBuild implements MemberBuild {
   }
 
   @Override
-  public MemberBuild.Driver start(NodeContext context, MemberSettings settings, MemberEnvironment environment) {
-    Object driver = create("runtime.MemberDriver", toEarlier.same(context), call("protocol.Protocol", "standard"),
-        constant("migration.ActorActions", "STANDARD"), toEarlier.same(settings), toEarlier.same(environment));
-    return toToday.as(MemberBuild.Driver.class, driver);
+  public Started start(Assembly assembly) {
+    NodeContext context = assembly.context();
+    Driver driver = open(Driver.class, "runtime.MemberDriver", toEarlier.same(context),
+        call("protocol.Protocol", "standard"), constant("migration.ActorActions", "STANDARD"),
+        toEarlier.same(assembly.settings()), toEarlier.same(assembly.environment()));
+    Platform platform = assembly.platform();
+    platform.timer().start(driver::runTimers, () -> {});
+    platform.loop().start(driver::run, () -> {
+      driver.close();
+      platform.timer().end();
+    });
+    return new Started((ClusterMember) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {ClusterMember.class}, (proxy, method, arguments) -> switch (method.getName()) {
+          case "join" -> woken(platform, driver.join());
+          case "leave" -> woken(platform, driver.leave());
+          case "state" -> driver.state();
+          case "health" -> driver.health();
+          case "view" -> driver.process().view();
+          case "isPrimary" -> driver.process().isPrimary(context.reading());
+          case "fence" -> Optional.of(driver.process()).filter(process -> process.isPrimary(context.reading()))
+              .map(process -> PrimaryFence.of(context, process));
+          case "actors" -> driver.actors();
+          case "election" -> driver.election((String) arguments[0]);
+          case "lock" -> driver.lock((String) arguments[0]);
+          case "hashCode" -> System.identityHashCode(proxy);
+          case "equals" -> proxy == arguments[0];
+          default -> throw new UnsupportedOperationException(method.getName());
+        }), driver::process);
+  }
+
+  private static <T> T woken(Platform platform, T result) {
+    platform.loop().wake();
+    return result;
+  }
+
+  /** The methods of an earlier {@code MemberDriver}. Its {@code RunningMember} needs real threads. */
+  public interface Driver {
+    long run();
+
+    /** Earlier releases that lack this method run their timers in {@link #run}. */
+    default long runTimers() {
+      return Long.MAX_VALUE;
+    }
+
+    CompletableFuture<MembershipView> join();
+
+    CompletableFuture<Void> leave();
+
+    ProcessState process();
+
+    NodeState state();
+
+    MemberHealth health();
+
+    Actors actors();
+
+    default Election election(String name) {
+      throw new UnsupportedOperationException("a build without elections");
+    }
+
+    default ClusterLock lock(String name) {
+      throw new UnsupportedOperationException("a build without locks");
+    }
+
+    void close();
   }
 
   /** Instantiates a class of the earlier release, and adapts it to an interface that uses the current types. */

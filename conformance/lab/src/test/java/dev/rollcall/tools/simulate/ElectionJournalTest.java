@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.Election;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.NodeId;
 import dev.rollcall.doctor.Doctor;
 import dev.rollcall.migration.ActorAction;
 import dev.rollcall.migration.ActorActions;
-import dev.rollcall.protocol.Protocol;
-import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.JournalEvent;
-import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.journal.JournalValidator;
 import dev.rollcall.tools.journal.JournalValidator.Result;
@@ -21,9 +17,7 @@ import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -35,7 +29,6 @@ class ElectionJournalTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final List<String> ELECTIONS = List.of("cleanup", "mails", "reports");
 
-  private final Map<NodeId, MemberDriver> drivers = new HashMap<>();
   private final Fleet fleet = new Fleet(Fleet.newStore(), CONFIG,
       MemberSettings.of(CONFIG).withForgetAfter(Duration.ofMinutes(2)), Fleet.Listener.SILENT, 1);
 
@@ -49,12 +42,12 @@ class ElectionJournalTest {
   }
 
   private void campaign(FleetMember member, String election) {
-    member.request(() -> drivers.get(member.node()).election(election).campaign());
+    member.request(() -> member.api().election(election).campaign());
   }
 
   private void resigns(FleetMember member, String name) {
     member.request(() -> {
-      Election election = drivers.get(member.node()).election(name);
+      Election election = member.api().election(name);
       election.resign();
       election.campaign();
     });
@@ -68,7 +61,7 @@ class ElectionJournalTest {
     campaign(member, job);
     fleet.time().pass(Duration.ofSeconds(1));
     if (resigns) {
-      member.request(() -> drivers.get(member.node()).election(job).resign());
+      member.request(() -> member.api().election(job).resign());
     }
   }
 
@@ -105,20 +98,14 @@ class ElectionJournalTest {
   private void atMostOneLeads() {
     for (String election : ELECTIONS) {
       assertThat(fleet.members().stream().filter(FleetMember::isRunning)
-          .filter(member -> drivers.get(member.node()).election(election).isLeader()).count()).isLessThanOrEqualTo(1);
+          .filter(member -> member.api().election(election).isLeader()).count()).isLessThanOrEqualTo(1);
     }
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void the_journal_of_elections_under_faults_is_a_behaviour_of_the_specification(long seed) {
-    fleet.useJournal(Journal.keeping(Duration.ofDays(1)));
-    fleet.useBuilds((node, time) -> (context, settings, environment) -> {
-      MemberDriver driver =
-          new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, settings, environment);
-      drivers.put(node, driver);
-      return MemberBuild.Driver.of(driver);
-    });
+    fleet.keepJournal();
     for (int i = 0; i < 4; i++) {
       start(fleet.add());
     }

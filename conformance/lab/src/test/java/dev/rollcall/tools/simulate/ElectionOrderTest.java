@@ -57,7 +57,7 @@ class ElectionOrderTest {
       fleet.add().start();
     }
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == MEMBERS), LONG)).isPresent();
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == MEMBERS), LONG)).isPresent();
     fleet.time().pass(LONG);
     elections.clear();
   }
@@ -92,7 +92,7 @@ class ElectionOrderTest {
     start(seed);
     FleetMember primary = fleet.primary().orElseThrow();
     FleetMember first = successors(primary).get(0);
-    primary.driver().leave();
+    primary.api().leave();
     awaitNext(primary);
     assertThat(fleet.primary()).contains(first);
     assertFewTried();
@@ -119,7 +119,7 @@ class ElectionOrderTest {
     for (int i = 0; i < 5; i++) {
       FleetMember primary = fleet.primary().orElseThrow();
       FleetMember first = successors(primary).get(0);
-      primary.driver().leave();
+      primary.api().leave();
       awaitNext(primary);
       assertThat(fleet.primary()).contains(first);
       primaries.add(first.node());
@@ -136,7 +136,7 @@ class ElectionOrderTest {
     int gone = 3;
     // Pause the first successors of the primary. The other members must still wait for the unused time slots.
     successors.subList(0, gone).forEach(FleetMember::pause);
-    primary.driver().leave();
+    primary.api().leave();
     assertThat(fleet.passUntil(this::isVacant, LONG)).isPresent();
     Duration waited = awaitNext(primary);
     assertThat(fleet.primary()).contains(successors.get(gone));

@@ -62,8 +62,8 @@ class FlappingTest {
       crashSoon(cluster, flapping);
     }
     cluster.await("the node reports its rejoin backoff",
-        () -> flapping.driver().health().complainsOf(Complaint.Code.JOIN_WAITING)
-            && flapping.driver().health().toString().contains("failed 5 times"),
+        () -> flapping.api().health().complainsOf(Complaint.Code.JOIN_WAITING)
+            && flapping.api().health().toString().contains("failed 5 times"),
         cluster.timeouts(2, 0));
     cluster.await("the node is a member again", () -> cluster.isMember(flapping), Duration.ofMinutes(5));
     cluster.pass(cluster.settings.rejoinDelay().multipliedBy(2));

@@ -50,7 +50,7 @@ class FleetActorsTest {
   }
 
   private static boolean runs(FleetMember member, ActorId actor) {
-    return member.isRunning() && member.driver().actors().runs(actor);
+    return member.isRunning() && member.api().actors().runs(actor);
   }
 
   private boolean runsAtOneOf(ActorId actor, FleetMember... members) {
@@ -59,20 +59,20 @@ class FleetActorsTest {
 
   private void activate(FleetMember member, int count) {
     for (int i = 0; i < count; i++) {
-      member.driver().actors().activate(ActorId.of("actor" + i)).join();
+      member.api().actors().activate(ActorId.of("actor" + i)).join();
     }
   }
 
   @Test
   void an_actor_runs_only_at_the_member_that_activated_it() {
-    n(2).driver().actors().activate(CART);
+    n(2).api().actors().activate(CART);
     assertThat(runsAtOneOf(CART, n(1), n(2), n(3))).isTrue();
-    assertThatThrownBy(() -> n(1).driver().actors().activate(CART).join()).cause()
+    assertThatThrownBy(() -> n(1).api().actors().activate(CART).join()).cause()
         .isInstanceOfSatisfying(ActorRefusedException.class,
             refused -> assertThat(refused.reason()).isEqualTo(Refusal.PLACED_ELSEWHERE));
-    assertThat(n(1).driver().actors().locate(CART).join().orElseThrow().host().node()).isEqualTo(n(2).node());
-    n(2).driver().actors().deactivate(CART);
-    assertThat(n(1).driver().actors().activate(CART).join()).isEqualTo(2);
+    assertThat(n(1).api().actors().locate(CART).join().orElseThrow().host().node()).isEqualTo(n(2).node());
+    n(2).api().actors().deactivate(CART);
+    assertThat(n(1).api().actors().activate(CART).join()).isEqualTo(2);
     assertThat(events).containsExactly(
         "n2: activated cart epoch 1", "n2: deactivated cart epoch 1", "n1: activated cart epoch 2");
   }
@@ -82,8 +82,8 @@ class FleetActorsTest {
     activate(n(3), 250);
     n(3).crash();
     assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
-    assertThat(n(1).driver().actors().running()).hasSize(125);
-    assertThat(n(2).driver().actors().running()).hasSize(125);
+    assertThat(n(1).api().actors().running()).hasSize(125);
+    assertThat(n(2).api().actors().running()).hasSize(125);
   }
 
   @Test
@@ -92,7 +92,7 @@ class FleetActorsTest {
     assertThat(n(1).isPrimary()).isTrue();
     n(1).crash();
     assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
-    assertThat(n(2).driver().actors().running()).hasSize(5);
+    assertThat(n(2).api().actors().running()).hasSize(5);
   }
 
   @Test
@@ -113,12 +113,12 @@ class FleetActorsTest {
   }
 
   private int runningAt(int number) {
-    return n(number).driver().actors().running().size();
+    return n(number).api().actors().running().size();
   }
 
   @Test
   void a_member_cut_off_from_the_store_loses_its_actors_and_is_notified_on_reconnecting() {
-    n(3).driver().actors().activate(CART);
+    n(3).api().actors().activate(CART);
     n(3).cut();
     fleet.time().pass(CONFIG.leaseDuration());
     assertThat(runs(n(3), CART)).isFalse();
@@ -131,7 +131,7 @@ class FleetActorsTest {
 
   @Test
   void a_leaving_member_stops_its_actors_first_and_they_restart_elsewhere_immediately() {
-    n(3).driver().actors().activate(CART);
+    n(3).api().actors().activate(CART);
     events.clear();
     CompletableFuture<Void> left = n(3).leave();
     assertThat(fleet.passUntil(left::isDone, MINUTE)).isPresent();
@@ -142,7 +142,7 @@ class FleetActorsTest {
 
   @Test
   void a_sole_survivor_can_eventually_leave_and_its_actors_restart_once_nodes_rejoin() {
-    n(1).driver().actors().activate(CART);
+    n(1).api().actors().activate(CART);
     // The crashed nodes stay Active in the store, because the sole survivor may not mark them as failed.
     n(2).crash();
     n(3).crash();
@@ -162,7 +162,7 @@ class FleetActorsTest {
     assertThat(fleet.passUntil(n(2).leave()::isDone, MINUTE)).isPresent();
     assertThat(fleet.passUntil(n(3).leave()::isDone, MINUTE)).isPresent();
     fleet.time().pass(MINUTE);
-    n(1).driver().actors().activate(CART);
+    n(1).api().actors().activate(CART);
     assertThat(fleet.passUntil(n(1).leave()::isDone, Duration.ofSeconds(1))).isPresent();
     n(2).rejoin();
     assertThat(fleet.passUntil(() -> runs(n(2), CART), MINUTE)).isPresent();
@@ -175,10 +175,10 @@ class FleetActorsTest {
     fleet.time().pass(CONFIG.leaseDuration().minusSeconds(1));
     n(3).resume();
     fleet.time().pass(Duration.ofMillis(1));
-    assertThat(n(3).driver().state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(n(3).driver().health().complaints()).singleElement().asString().startsWith("PAUSED: paused for");
-    assertThat(n(3).driver().health().isHealthy()).isFalse();
+    assertThat(n(3).api().state()).isEqualTo(NodeState.ACTIVE);
+    assertThat(n(3).api().health().complaints()).singleElement().asString().startsWith("PAUSED: paused for");
+    assertThat(n(3).api().health().isHealthy()).isFalse();
     fleet.time().pass(CONFIG.leaseDuration());
-    assertThat(n(3).driver().health().complaints()).isEmpty();
+    assertThat(n(3).api().health().complaints()).isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
@@ -14,13 +15,14 @@ import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.simulate.Schedule.Entry;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,10 +56,10 @@ class FleetApplicationsTest {
   @Test
   void the_simulation_detects_a_lease_expiry_that_is_not_reported_to_the_application() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
-    MemberBuild silent = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
-        new MemberEnvironment(MembershipListener.SILENT, all.actorListener(), all.metrics(), all.callbackExecutor(),
-            all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(),
-            all.random(), all.wake()));
+    MemberBuild silent = Builds.withEnvironment(all -> new MemberEnvironment(MembershipListener.SILENT,
+        all.actorListener(), all.metrics(), all.callbackExecutor(),
+        all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(),
+        all.random(), all.wake()));
     simulation.fleet().useBuilds((node, time) -> silent);
 
     assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
@@ -66,14 +68,12 @@ class FleetApplicationsTest {
   @Test
   void the_simulation_detects_a_lock_that_is_granted_to_a_member_other_than_the_requester() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
-    List<MemberBuild.Driver> drivers = new ArrayList<>();
-    simulation.fleet().useBuilds((node, time) -> (context, settings, all) -> {
-      MemberBuild.Driver driver = MemberActions.STANDARD.start(context, settings, all);
-      drivers.add(driver);
-      return (MemberBuild.Driver) Proxy.newProxyInstance(getClass().getClassLoader(),
-          new Class<?>[] {MemberBuild.Driver.class}, (proxy, method, arguments) -> method.invoke(
-              method.getName().equals("lock") ? drivers.get(0) : driver, arguments));
+    List<ClusterMember> members = new ArrayList<>();
+    MemberBuild borrowing = Builds.answering("lock", real -> {
+      members.add(real.api());
+      return arguments -> members.get(0).lock((String) arguments[0]);
     });
+    simulation.fleet().useBuilds((node, time) -> borrowing);
 
     assertThat(simulation.run().broken()).contains("WorksOnlyWhilePlaced");
   }
@@ -94,11 +94,13 @@ class FleetApplicationsTest {
 
   @Test
   void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
-    MemberBuild likeListener = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
-        all.actorFactory().map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
+    MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory()
+        .map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
             all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
             all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(),
-            all.drain(), all.random(), all.wake(), all.wakeTimer())).orElse(all));
+            all.drain(), all.random(), all.wake(), all.wakeTimer(), Optional.empty(), all.workers(),
+            all.electionExecutor(), all.electionExecutor(), new Supervisor(failure -> {}), List.of(), Optional.empty()))
+        .orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
     assertThat(brokenByAnOutage(likeListener)).containsOnly("StopsWithLease");

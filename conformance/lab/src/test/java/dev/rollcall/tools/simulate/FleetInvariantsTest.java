@@ -42,7 +42,7 @@ class FleetInvariantsTest {
     FleetInvariants invariants = new FleetInvariants(fleet);
     fleet.members().forEach(FleetMember::start);
     fleet.time().pass(Duration.ofSeconds(5));
-    fleet.members().get(0).driver().actors().activate(ActorId.of("cart"));
+    fleet.members().get(0).api().actors().activate(ActorId.of("cart"));
     fleet.time().pass(Duration.ofSeconds(5));
     return invariants;
   }

@@ -7,6 +7,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
+import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
@@ -23,6 +24,10 @@ import org.junit.jupiter.api.Test;
 class FleetTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
+  /** Gives up a request after its first attempt, so that the application sees an unknown outcome. */
+  private static final MemberBuild WITHOUT_RETRIES = Builds.withEnvironment(all -> new MemberEnvironment(all.listener(),
+      all.actorListener(), all.metrics(), all.callbackExecutor(), all.workers(), all.spare(), tries -> false,
+      all.probes(), all.placement(), all.balances(), all.drain(), all.random(), all.wake()));
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final List<String> events = new ArrayList<>();
@@ -37,7 +42,7 @@ class FleetTest {
       fleet.add().start();
     }
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == count), MINUTE)).isPresent();
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == count), MINUTE)).isPresent();
     return fleet.members();
   }
 
@@ -81,17 +86,18 @@ class FleetTest {
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
         CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
     faulty.disableProbes();
+    faulty.useBuilds((node, time) -> WITHOUT_RETRIES);
     FleetMember member = faulty.add();
     member.start();
     faulty.time().pass(MINUTE);
     ActorId actor = ActorId.of("actor");
     // The faults for the next three transactions: the activation, the poll for newly placed actors, and the retry.
     faults.addAll(List.of(Fault.UNKNOWN_COMMITTED, Fault.NONE, Fault.UNAVAILABLE));
-    assertThat(member.driver().actors().activate(actor)).isCompletedExceptionally()
+    assertThat(member.api().actors().activate(actor)).isCompletedExceptionally()
         .failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
     faulty.time().pass(MINUTE);
     assertThat(faults).isEmpty();
-    assertThat(member.driver().actors().runs(actor)).isTrue();
+    assertThat(member.api().actors().runs(actor)).isTrue();
   }
 
   @Test
@@ -100,15 +106,16 @@ class FleetTest {
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
         CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
+    faulty.useBuilds((node, time) -> WITHOUT_RETRIES);
     FleetMember member = faulty.add();
     member.start();
     faulty.time().pass(MINUTE);
     ActorId actor = ActorId.of("actor");
     faults.add(Fault.UNKNOWN_COMMITTED);
-    assertThat(member.driver().actors().activate(actor)).isCompletedExceptionally();
-    assertThat(member.driver().actors().deactivate(actor)).isCompleted();
+    assertThat(member.api().actors().activate(actor)).isCompletedExceptionally();
+    assertThat(member.api().actors().deactivate(actor)).isCompleted();
     faulty.time().pass(MINUTE);
-    assertThat(member.driver().actors().locate(actor).join()).isEmpty();
+    assertThat(member.api().actors().locate(actor).join()).isEmpty();
   }
 
   @Test

@@ -37,7 +37,7 @@ class HerdTest {
 
   private void awaitAll() {
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == fleet.members().size()), MINUTE))
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == fleet.members().size()), MINUTE))
         .isPresent();
   }
 

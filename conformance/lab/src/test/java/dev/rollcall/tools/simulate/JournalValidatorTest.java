@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.Heartbeat;
@@ -112,7 +113,8 @@ class JournalValidatorTest {
     NodeId other = NodeId.of("other");
     List<JournalEvent> forged = new ArrayList<>(journal);
     forged.add(new JournalEvent(0, "NodeJoin", other, 0, join.incarnation(), Optional.empty(), List.of(
-        new Change.OfRecord(other, Optional.of(new NodeRecord(NodeState.JOINING, join.incarnation(), "address"))),
+        new Change.OfRecord(other,
+            Optional.of(new NodeRecord(NodeState.JOINING, join.incarnation(), "address", Optional.empty(), Tags.NONE))),
         new Change.OfHeartbeat(other, Optional.of(new Heartbeat(join.incarnation(), 1))))));
     Result found = JournalValidator.validate(SPEC, Set.of(), VOTES, JournalSnapshot.EMPTY, forged.iterator());
     assertThat(found.accepted()).isEqualTo(journal.size());

@@ -24,7 +24,7 @@ class LeaveTest {
     cluster.steps.clear();
     CompletableFuture<Void> left = leaver.leave();
     cluster.await("its actors run at the last one",
-        () -> left.isDone() && stays.driver().actors().count() == ACTORS && cluster.allActorsRun(), cluster.polls(3));
+        () -> left.isDone() && stays.api().actors().count() == ACTORS && cluster.allActorsRun(), cluster.polls(3));
     cluster.pass(cluster.timeouts(4, 0));
     assertThat(stays.isPrimary()).isTrue();
     assertThat(cluster.steps.getOrDefault("MigrateActors", 0)).as("each is a line in the log")
@@ -42,7 +42,7 @@ class LeaveTest {
     cluster.members().forEach(FleetMember::crash);
     cluster.members().forEach(FleetMember::start);
     cluster.awaitRecovery();
-    assertThat(cluster.members().stream().mapToInt(member -> member.driver().actors().count()).sum())
+    assertThat(cluster.members().stream().mapToInt(member -> member.api().actors().count()).sum())
         .isEqualTo(nodes * ACTORS);
     cluster.assertNoViolations();
   }

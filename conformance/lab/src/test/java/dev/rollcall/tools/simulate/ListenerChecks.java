@@ -1,12 +1,11 @@
 package dev.rollcall.tools.simulate;
 
-import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -38,9 +37,9 @@ final class ListenerChecks implements MemberBuild {
   }
 
   @Override
-  public Driver start(
-      NodeContext context, MemberSettings settings, MemberEnvironment all) {
-    Checked checked = new Checked(context.self());
+  public Started start(Assembly assembly) {
+    MemberEnvironment all = assembly.environment();
+    Checked checked = new Checked(assembly.context().self());
     MembershipListener both = (MembershipListener) Proxy.newProxyInstance(
         MembershipListener.class.getClassLoader(), new Class<?>[] {MembershipListener.class},
         (proxy, method, arguments) -> {
@@ -51,10 +50,9 @@ final class ListenerChecks implements MemberBuild {
             throw e.getCause();
           }
         });
-    return build.start(context, settings, new MemberEnvironment(both, all.actorListener(), all.metrics(),
+    return build.start(Builds.with(assembly, new MemberEnvironment(both, all.actorListener(), all.metrics(),
         all.callbackExecutor(), all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false,
-        all.drain(),
-        all.random(), all.wake()));
+        all.drain(), all.random(), all.wake())));
   }
 
   private final class Checked implements MembershipListener {

@@ -43,7 +43,7 @@ class ManualRepairTest {
       fleet.add().start();
       pass();
     }
-    n(2).driver().actors().activate(CART);
+    n(2).api().actors().activate(CART);
     assertThat(world.store.snapshot().get(keys.actors().placed(AT_N2, CART))).isNotNull();
     awaitRecovery();
   }
@@ -102,7 +102,7 @@ class ManualRepairTest {
   private boolean hasRecovered() {
     List<FleetMember> running = fleet.members().stream().filter(FleetMember::isRunning).toList();
     return fleet.primary().isPresent() && fleet.arePlacedActorsRunning() && running.stream().allMatch(
-        member -> member.driver().state() == NodeState.ACTIVE && member.process().view().size() == running.size());
+        member -> member.api().state() == NodeState.ACTIVE && member.process().view().size() == running.size());
   }
 
   @ParameterizedTest
@@ -188,9 +188,9 @@ class ManualRepairTest {
     pass();
     assertThat(doctorRemoves()).as("the process's counter is not right any more").isEqualTo(1);
     assertThat(doctorRemoves()).isZero();
-    n(1).driver().actors().activate(CART);
+    n(1).api().actors().activate(CART);
     awaitRecovery();
-    assertThat(n(1).driver().actors().runs(CART)).isTrue();
+    assertThat(n(1).api().actors().runs(CART)).isTrue();
   }
 
   @Test

@@ -14,8 +14,8 @@ import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.tools.simulate.Schedule.Entry;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,32 +56,24 @@ class MisbehavingWorkersTest {
   }
 
   private static MemberBuild withWorkers(UnaryOperator<ActorWorker> wrapper) {
-    return (context, settings, all) -> MemberActions.STANDARD.start(context, settings, all.actorFactory()
-        .map(factory -> all.withFactory((actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence)),
+    return Builds.withEnvironment(all -> all.actorFactory()
+        .map(factory -> Environments.withFactory(all,
+            (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence)),
             all.actorExecutor().orElseThrow(), all.closingExecutor()))
         .orElse(all));
   }
 
   private static MemberBuild withLocks(Function<ClusterLock, CompletableFuture<Held>> acquire) {
-    return (context, settings, all) -> {
-      MemberBuild.Driver driver = MemberActions.STANDARD.start(context, settings, all);
-      return replacing(MemberBuild.Driver.class, driver, "lock", arguments -> {
-        ClusterLock lock = driver.lock((String) arguments[0]);
-        return replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
-      });
-    };
-  }
-
-  private static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-        (proxy, method, args) -> method.getName().equals(name)
-            ? replacement.apply(args) : method.invoke(target, args)));
+    return Builds.answering("lock", real -> arguments -> {
+      ClusterLock lock = real.api().lock((String) arguments[0]);
+      return Builds.replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
+    });
   }
 
   @Test
   void an_actor_whose_start_hangs_may_start_on_another_host_only_after_the_start_timeout() {
-    MemberBuild impatient = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
-        all.withActors(List.of(), all.startTimeout().map(timeout -> timeout.dividedBy(2))));
+    MemberBuild impatient = Builds.withEnvironment(
+        all -> Environments.withActors(all, List.of(), all.startTimeout().map(timeout -> timeout.dividedBy(2))));
     assertThat(violated(MemberActions.STANDARD, HANG)).isEmpty();
     assertThat(violated(impatient, HANG)).containsOnly("WorksOnlyWhilePlaced");
   }

@@ -57,9 +57,9 @@ final class MixedContention {
 
   private CompletableFuture<Grant> acquire(FleetMember member) {
     if (isLock) {
-      return member.driver().lock(NAME).acquireAsync().thenApply(held -> new Grant(member, held.term(), held::close));
+      return member.api().lock(NAME).acquireAsync().thenApply(held -> new Grant(member, held.term(), held::close));
     }
-    Election election = member.driver().election(NAME);
+    Election election = member.api().election(NAME);
     return election.campaign().thenApply(term -> new Grant(member, term, election::resign));
   }
 

@@ -13,12 +13,15 @@ import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Tags;
+import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -157,14 +160,17 @@ final class NetworkedCluster implements AutoCloseable {
       };
       Executor workers = pool(POOL_SIZE);
       Executor callbacks = pool(Integer.MAX_VALUE);
-      MemberEnvironment environment = new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
-          Optional.empty(), callbacks, workers, pool(POOL_SIZE), pool(POOL_SIZE), workers,
-          tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
-          random::nextDouble, () -> runIn(0), () -> runTimersIn(0)).withFactory((actor, fence) -> {
-            open.add(actor);
-            return () -> open.remove(actor);
-          }, callbacks, callbacks);
-      driver = new MemberDriver(context, Protocol.standard(), MemberSettings.of(config), environment);
+      MemberEnvironment environment =
+          Environments.withFactory(new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
+              Optional.empty(), callbacks, workers, pool(POOL_SIZE), pool(POOL_SIZE), workers,
+              tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
+              random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(), workers, callbacks, callbacks,
+              new Supervisor(failure -> {}), List.of(), Optional.empty()), (actor, fence) -> {
+                open.add(actor);
+                return () -> open.remove(actor);
+              }, callbacks, callbacks);
+      driver =
+          new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(config), environment);
     }
 
     private Executor pool(int threads) {

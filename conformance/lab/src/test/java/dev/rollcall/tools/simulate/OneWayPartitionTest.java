@@ -33,7 +33,7 @@ class OneWayPartitionTest {
       fleet.add().start();
     }
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == count), MINUTE)).isPresent();
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == count), MINUTE)).isPresent();
     fleet.time().pass(MINUTE);
     events.clear();
     return fleet.primary().orElseThrow();

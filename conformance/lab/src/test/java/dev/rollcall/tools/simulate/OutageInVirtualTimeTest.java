@@ -68,11 +68,11 @@ class OutageInVirtualTimeTest {
     down = true;
     fleet.time().pass(CONFIG.failureTimeout().multipliedBy(2));
     assertThat(fleet.primary()).isEmpty();
-    assertThat(fleet.members()).allMatch(member -> member.driver().health().leaseLeft().isZero());
+    assertThat(fleet.members()).allMatch(member -> member.api().health().leaseLeft().isZero());
     down = false;
     fleet.time().pass(MINUTE);
     assertThat(fleet.recoveryBlocker()).isEmpty();
-    assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
+    assertThat(fleet.members()).allMatch(member -> member.api().health().isHealthy());
     assertThat(fleet.primary().orElseThrow().process().primaryTerm()).isBetween(term, term + 1);
     assertThat(incarnations()).isEqualTo(before);
     for (String node : List.of("n1", "n2", "n3")) {
@@ -91,7 +91,7 @@ class OutageInVirtualTimeTest {
     unknown = true;
     assertThat(fleet.passUntil(() -> down, MINUTE)).isPresent();
     fleet.time().pass(CONFIG.leaseDuration());
-    assertThat(fleet.members().stream().filter(member -> !member.driver().health().settled())).isNotEmpty();
+    assertThat(fleet.members().stream().filter(member -> !member.api().health().settled())).isNotEmpty();
     assertThat(events).contains("n1: leaseLost", "n2: leaseLost", "n3: leaseLost");
   }
 

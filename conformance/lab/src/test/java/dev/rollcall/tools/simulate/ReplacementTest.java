@@ -113,13 +113,13 @@ class ReplacementTest {
     cluster.awaitRecovery();
     FleetMember host = cluster.other();
     cluster.placeActors(host, 1);
-    ActorId stays = host.driver().actors().running().keySet().iterator().next();
+    ActorId stays = host.api().actors().running().keySet().iterator().next();
     // A host writes its availability record after its first actor starts. Wait for that write.
     cluster.pass(BETWEEN);
     List<String> before = keys(cluster);
     cluster.placeActors(host, 1_000);
-    host.driver().actors().running().keySet().stream().filter(actor -> !actor.equals(stays))
-        .forEach(host.driver().actors()::deactivate);
+    host.api().actors().running().keySet().stream().filter(actor -> !actor.equals(stays))
+        .forEach(host.api().actors()::deactivate);
     cluster.pass(BETWEEN);
     assertThat(keys(cluster)).hasSizeGreaterThan(before.size() + 1_000);
     cluster.pass(Duration.ofMinutes(75));

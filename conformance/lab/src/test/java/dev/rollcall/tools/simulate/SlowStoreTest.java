@@ -36,7 +36,7 @@ class SlowStoreTest {
     fleet.time().at(LASTS.plusSeconds(39).toNanos(),
         () -> primaries[1] = fleet.primary().map(FleetMember::node).orElse(null));
 
-    SimulationResult result = simulation.run();
+    SimulationResult result = simulation.runWithoutShutdown();
     fleet.time().pass(Duration.ofSeconds(40));
 
     assertThat(primaries).as("the primaries before the crash and 40 s after it").doesNotContainNull();

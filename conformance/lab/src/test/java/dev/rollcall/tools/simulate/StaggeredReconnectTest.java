@@ -39,7 +39,7 @@ class StaggeredReconnectTest {
     FleetMember member = cluster.node(first);
     member.heal();
     cluster.await("the node is primary and runs all actors",
-        () -> member.isPrimary() && member.driver().actors().count() == NODES * ACTORS, cluster.timeouts(1, 4));
+        () -> member.isPrimary() && member.api().actors().count() == NODES * ACTORS, cluster.timeouts(1, 4));
     cluster.pass(Duration.ofSeconds(ahead).minus(cluster.timeouts(1, 4)));
     assertThat(member.isPrimary()).isTrue();
     othersComeBack(cluster);

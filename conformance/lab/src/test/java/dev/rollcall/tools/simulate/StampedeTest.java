@@ -49,7 +49,7 @@ class StampedeTest {
       fleet.add().start();
     }
     assertThat(fleet.passUntil(() -> fleet.members().stream().allMatch(
-        m -> m.driver().state() == NodeState.ACTIVE && m.process().view().size() == MEMBERS), LONG)).isPresent();
+        m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == MEMBERS), LONG)).isPresent();
     fleet.time().pass(CONFIG.leaseDuration());
   }
 

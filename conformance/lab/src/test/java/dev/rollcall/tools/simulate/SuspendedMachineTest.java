@@ -42,7 +42,7 @@ class SuspendedMachineTest {
   }
 
   private static long runningActors(List<FleetMember> members) {
-    return members.stream().mapToLong(member -> member.driver().actors().running().keySet().stream()
-        .filter(member.driver().actors()::runs).count()).sum();
+    return members.stream().mapToLong(member -> member.api().actors().running().keySet().stream()
+        .filter(member.api().actors()::runs).count()).sum();
   }
 }

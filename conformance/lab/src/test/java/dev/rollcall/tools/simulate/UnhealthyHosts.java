@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.history.Application;
 import java.time.Duration;
@@ -78,9 +79,10 @@ final class UnhealthyHosts implements AutoCloseable {
     Node node = new Node(kind);
     nodes.add(node);
     List<ActorId> required = Stream.concat(startable.stream(), poison.stream()).toList();
-    fleet.useBuilds((id, time) -> (context, settings, environment) -> MemberActions.STANDARD.start(context, settings,
-        mutation.apply(environment.withFactory((actor, fence) -> node.open(actor), node::submitStart, this::soon)
-            .withActors(required, Optional.of(START_TIMEOUT)))));
+    fleet.useBuilds((id,
+        time) -> Builds.withEnvironment(environment -> mutation.apply(Environments.withActors(
+            Environments.withFactory(environment, (actor, fence) -> node.open(actor), node::submitStart, this::soon),
+            required, Optional.of(START_TIMEOUT)))));
     fleet.add().start();
   }
 

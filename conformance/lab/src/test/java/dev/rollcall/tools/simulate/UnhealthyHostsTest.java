@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.simulate.UnhealthyHosts.Kind;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class UnhealthyHostsTest {
   @Test
   void without_a_start_timeout_a_hung_host_keeps_only_the_starts_that_have_begun() {
     try (UnhealthyHosts cluster =
-        new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.empty()))) {
+        new UnhealthyHosts(1, 0, all -> Environments.withActors(all, all.requiredActors(), Optional.empty()))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
 
       cluster.pass(20);
@@ -81,7 +82,8 @@ class UnhealthyHostsTest {
   @Test
   void the_test_harness_detects_actors_that_hang_during_startup_and_never_time_out() {
     try (UnhealthyHosts cluster =
-        new UnhealthyHosts(1, 0, all -> all.withActors(all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
+        new UnhealthyHosts(1, 0,
+            all -> Environments.withActors(all, all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
       assertThatThrownBy(() -> cluster.awaitBalance(LEASES_TO_READMIT)).hasMessageContaining("without exactly one");
       assertThat(cluster.longestDowntime()).isEqualTo(LEASES_TO_READMIT);
@@ -99,10 +101,13 @@ class UnhealthyHostsTest {
   }
 
   private static MemberEnvironment withoutRebalancing(MemberEnvironment all) {
-    return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
-        all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(), all.random(),
-        all.wake())
-        .withFactory(all.actorFactory().orElseThrow(), all.actorExecutor().orElseThrow(), all.closingExecutor())
-        .withActors(all.requiredActors(), all.startTimeout());
+    return Environments
+        .withActors(Environments.withFactory(
+            new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
+                all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(),
+                all.random(),
+                all.wake()),
+            all.actorFactory().orElseThrow(), all.actorExecutor().orElseThrow(), all.closingExecutor()),
+            all.requiredActors(), all.startTimeout());
   }
 }

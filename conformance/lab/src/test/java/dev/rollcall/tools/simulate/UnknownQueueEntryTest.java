@@ -21,17 +21,17 @@ class UnknownQueueEntryTest {
     VirtualCluster cluster = VirtualCluster.of(MEMBERS, false);
     FleetMember last = cluster.node(MEMBERS);
     List<CompletableFuture<ClusterLock.Held>> ahead = cluster.members().subList(0, MEMBERS - 1).stream()
-        .map(member -> member.driver().lock("a").acquireAsync()).toList();
+        .map(member -> member.api().lock("a").acquireAsync()).toList();
     // A member's first wait for a lock sets a store watch, which refreshes its read version. The retry under test needs
     // a stale read version, so make the last member wait for another lock first.
-    cluster.node(1).driver().lock("other").acquireAsync();
+    cluster.node(1).api().lock("other").acquireAsync();
     cluster.pass(cluster.polls(1));
-    last.driver().lock("other").acquireAsync();
+    last.api().lock("other").acquireAsync();
     last.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
     cluster.pass(cluster.polls(2));
 
     last.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
-    CompletableFuture<ClusterLock.Held> request = last.driver().lock("a").acquireAsync();
+    CompletableFuture<ClusterLock.Held> request = last.api().lock("a").acquireAsync();
     cluster.pass(Duration.ofMillis(10));
     last.storeFaults().heal();
     cluster.pass(cluster.polls(1));
@@ -40,7 +40,7 @@ class UnknownQueueEntryTest {
     ahead.forEach(each -> each.thenAccept(ClusterLock.Held::close));
     cluster.pass(cluster.timeouts(2, 0));
     CompletableFuture<Optional<ClusterLock.Held>> tried =
-        ((MemberLock) cluster.node(1).driver().lock("a")).tryAcquireAsync();
+        ((MemberLock) cluster.node(1).api().lock("a")).tryAcquireAsync();
     cluster.pass(cluster.polls(1));
 
     assertThat(cluster.fleet.injectedFaults()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);

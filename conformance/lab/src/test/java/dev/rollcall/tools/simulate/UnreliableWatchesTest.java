@@ -75,7 +75,7 @@ class UnreliableWatchesTest {
   @Test
   void watches_that_fail_immediately_are_retried_after_a_delay() {
     assertBoundedLoadWith(CompletableFuture.failedFuture(new StoreUnavailableException("too many watches")));
-    assertThat(fleet.members()).allMatch(member -> member.driver().health().complaints().stream()
+    assertThat(fleet.members()).allMatch(member -> member.api().health().complaints().stream()
         .anyMatch(complaint -> complaint.code() == Complaint.Code.WATCH_FAILED
             && complaint.text().endsWith("too many watches")));
   }
@@ -83,7 +83,7 @@ class UnreliableWatchesTest {
   @Test
   void watches_that_fire_spuriously_are_set_again_after_a_delay() {
     assertBoundedLoadWith(CompletableFuture.completedFuture(null));
-    assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
+    assertThat(fleet.members()).allMatch(member -> member.api().health().isHealthy());
   }
 
   @Test
@@ -93,12 +93,12 @@ class UnreliableWatchesTest {
     fleet.time().pass(MINUTE);
     FleetMember third = fleet.add();
     third.start();
-    assertThat(fleet.passUntil(() -> third.driver().state() == NodeState.ACTIVE
+    assertThat(fleet.passUntil(() -> third.api().state() == NodeState.ACTIVE
         && fleet.members().stream().allMatch(member -> member.process().view().size() == 3), CONFIG.leaseDuration()))
         .isPresent();
     useless = null;
     fleet.time().pass(CONFIG.leaseDuration());
-    assertThat(fleet.members()).allMatch(member -> member.driver().health().isHealthy());
+    assertThat(fleet.members()).allMatch(member -> member.api().health().isHealthy());
   }
 
   private final class Watchless extends ForwardingStore {

@@ -9,6 +9,7 @@ import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.SharedSettings;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
@@ -106,11 +107,14 @@ class UpgradeTest {
   /** A process of release e7b0a50f keeps acting as primary after a successor has been elected. */
   @Test
   void an_old_release_that_falsely_advertises_the_current_protocol_level_causes_two_primaries() {
-    MemberBuild posing = (context, settings, environment) -> FIRST.start(
-        new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
-            context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
-            context.config(), context.tokens(), context.journal()),
-        settings, environment);
+    MemberBuild posing = assembly -> {
+      NodeContext context = assembly.context();
+      return FIRST.start(new Assembly(
+          new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
+              context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
+              context.config(), context.tokens(), context.journal()),
+          assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));
+    };
     assertThat(LongStream.rangeClosed(1, SEEDS)
         .mapToObj(seed -> new RandomUpgrade(seed, posing, ScheduleGenerator.RATES).run().broken())
         .filter(broken -> !broken.isEmpty()).findFirst()).hasValueSatisfying(
@@ -139,7 +143,7 @@ class UpgradeTest {
         member.crash();
         member.start();
         cluster.awaitRecovery();
-        assertThat(cluster.members().stream().mapToInt(m -> m.driver().actors().count()).sum()).isEqualTo(30);
+        assertThat(cluster.members().stream().mapToInt(m -> m.api().actors().count()).sum()).isEqualTo(30);
       }
     }
     assertThat(cluster.steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");

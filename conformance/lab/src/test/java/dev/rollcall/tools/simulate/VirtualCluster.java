@@ -107,13 +107,13 @@ final class VirtualCluster {
   }
 
   boolean isMember(FleetMember member) {
-    return member.isRunning() && member.driver().state() == NodeState.ACTIVE && member.process().view().contains(
+    return member.isRunning() && member.api().state() == NodeState.ACTIVE && member.process().view().contains(
         member.node());
   }
 
   void placeActors(FleetMember at, int count) {
     IntStream.range(0, count).mapToObj(i -> ActorId.of(at.node() + "-actor" + i))
-        .forEach(actor -> at.driver().actors().activate(actor));
+        .forEach(actor -> at.api().actors().activate(actor));
   }
 
   boolean allActorsRun() {

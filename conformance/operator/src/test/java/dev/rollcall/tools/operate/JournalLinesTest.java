@@ -59,7 +59,8 @@ class JournalLinesTest {
   @Test
   void each_kind_of_store_change_in_a_journal_event_is_written_with_the_expected_json_fields() {
     assertChange(new Change.OfRecord(A, Optional.empty()), "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Left\"}");
-    assertChange(new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h"))),
+    assertChange(
+        new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h", Optional.empty(), Tags.NONE))),
         "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Active\",\"incarnation\":2,\"address\":\"h\",\"tags\":{}}");
     assertChange(new Change.OfHeartbeat(A, Optional.empty()), "{\"kind\":\"withdrawal\",\"node\":\"a\"}");
     assertChange(new Change.OfHeartbeat(A, Optional.of(new Heartbeat(2, 3))),
@@ -96,7 +97,8 @@ class JournalLinesTest {
 
   @Test
   void non_ascii_characters_and_line_breaks_are_escaped() {
-    String line = line(new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "höst\n\u2028"))));
+    String line = line(new Change.OfRecord(A,
+        Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "höst\n\u2028", Optional.empty(), Tags.NONE))));
     assertThat(line).matches("[ -~]*").contains("h\\u00F6st\\n\\u2028");
   }
 
@@ -120,7 +122,8 @@ class JournalLinesTest {
   void a_corrupted_line_is_either_parsed_or_rejected_with_a_message(
       @ForAll @IntRange(max = 200) int at, @ForAll @IntRange(max = 3) int lost, @ForAll char inserted) {
     StringBuilder line = new StringBuilder(line(
-        new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h"))), new Change.OfView(4)));
+        new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h", Optional.empty(), Tags.NONE))),
+        new Change.OfView(4)));
     line.replace(at, Math.min(at + lost, line.length()), String.valueOf(inserted));
     try {
       assertThat(JournalLines.entry(line.toString()).event().changes()).isNotNull();

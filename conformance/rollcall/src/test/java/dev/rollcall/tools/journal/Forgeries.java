@@ -4,6 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
@@ -124,7 +125,8 @@ public final class Forgeries {
         all.add(new Change.OfRecord(of.node(), Optional.of(new NodeRecord(record.state(), record.incarnation() + 1,
             record.address(), record.leaseDuration(), record.tags()))));
       } else {
-        all.add(new Change.OfRecord(of.node(), Optional.of(new NodeRecord(NodeState.FAILED, 2, "address"))));
+        all.add(new Change.OfRecord(of.node(),
+            Optional.of(new NodeRecord(NodeState.FAILED, 2, "address", Optional.empty(), Tags.NONE))));
       }
     } else if (change instanceof Change.OfHeartbeat of) {
       all.add(new Change.OfHeartbeat(other(of.node()), of.heartbeat()));

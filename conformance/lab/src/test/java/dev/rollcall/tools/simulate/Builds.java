@@ -1,0 +1,42 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.RunningMember.Assembly;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Variants of a build, for tests of the simulator's checks. */
+final class Builds {
+  private Builds() {}
+
+  static MemberBuild withEnvironment(UnaryOperator<MemberEnvironment> change) {
+    return assembly -> MemberActions.STANDARD.start(with(assembly, change.apply(assembly.environment())));
+  }
+
+  static Assembly with(Assembly assembly, MemberEnvironment environment) {
+    return new Assembly(
+        assembly.context(), assembly.settings(), environment, assembly.platform(), assembly.leaveOnClose());
+  }
+
+  /** Returns a build in which one method of the public API is replaced. */
+  static MemberBuild answering(String method, Function<MemberBuild.Started, Function<Object[], Object>> replacement) {
+    return assembly -> {
+      MemberBuild.Started real = MemberActions.STANDARD.start(assembly);
+      return new MemberBuild.Started(
+          replacing(ClusterMember.class, real.api(), method, replacement.apply(real)), real.state());
+    };
+  }
+
+  static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
+      try {
+        return method.getName().equals(name) ? replacement.apply(args) : method.invoke(target, args);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }));
+  }
+}
