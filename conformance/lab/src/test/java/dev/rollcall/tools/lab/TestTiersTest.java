@@ -14,6 +14,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.testkit.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,8 @@ class TestTiersTest {
   private static final Set<String> SHORT_LEASES = Set.of("TestCluster.<init>()", "TestCluster.DEFAULT_CONFIG",
       "TestMembers.SHORT_LEASE", "TestMembers.MEDIUM_LEASE", "Builder.leaseDuration",
       "MembershipConfig.withLeaseDuration", "MembershipConfig.<init>");
+  private static final Pattern LEASE_OPTION =
+      Pattern.compile("(?m)^(?!.*forget).*--lease[\", ]+(\\d{3,4}(ms)?|\\ds)\\b");
   private static final Set<String> REAL_MEMBERS =
       Set.of("ClusterMember.builder", "TestCluster.<init>", "TestCluster.<init>()");
   /** Polling is no sleep, and a shared configuration is judged by its name. */
@@ -63,6 +67,23 @@ class TestTiersTest {
     assertThat(classes.stream().filter(type -> !type.isInterface() && !type.getSimpleName().endsWith("Benchmark"))
         .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
         .flatMap(type -> violations(type).stream())).isEmpty();
+  }
+
+  /** Bytecode analysis does not see strings. {@code forget} takes a lease too, but starts no member. */
+  @Test
+  void a_test_that_gives_a_command_a_short_lease_runs_in_real_time() throws IOException {
+    List<String> sources = new ArrayList<>();
+    for (Path module : MODULES.subList(1, MODULES.size())) {
+      try (Stream<Path> files = Files.walk(module.resolve("../../src/test/java").normalize())) {
+        for (Path file : files.filter(each -> each.toString().endsWith("Test.java")).toList()) {
+          sources.add(file.getFileName() + "\n" + Files.readString(file));
+        }
+      }
+    }
+
+    assertThat(sources.stream().filter(source -> LEASE_OPTION.matcher(source).find())).isNotEmpty()
+        .filteredOn(source -> !source.contains("@Tag(\"realtime\")"))
+        .map(source -> source.lines().findFirst().orElseThrow()).isEmpty();
   }
 
   @Test
