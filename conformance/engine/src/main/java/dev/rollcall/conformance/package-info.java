@@ -29,8 +29,8 @@
  *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource,
  *       TraceState, TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
- *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, StageResult, Systems,
- *       Verification, VerifyOptions
+ *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, SimulationStage,
+ *       StageResult, Systems, Verification, VerifyOptions
  * </ul>
  */
 package dev.rollcall.conformance;

@@ -48,6 +48,8 @@ final class JUnitReport {
     add("replays", Stream.concat(
         verdict.suites().stream().map(row -> result(row.name(), row.seconds(), row.passed(), ".*suite '%s'")),
         verdict.notRun().stream().map(part -> new Case(part.name(), 0, List.of(), part.reason()))));
+    add("simulations", verdict.simulations().stream()
+        .map(row -> result(row.name(), row.seconds(), row.passed(), "%s: ")));
     add("spec-mutants", verdict.specMutants().stream()
         .map(row -> result(row.name(), 0, row.killed(), "spec mutant %s ")));
     add("production-mutants", verdict.productionMutants().stream()

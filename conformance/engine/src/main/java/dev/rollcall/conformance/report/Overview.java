@@ -32,6 +32,7 @@ final class Overview {
     overview.conformance();
     overview.traces();
     overview.mutants();
+    verdict.simulations().forEach(row -> overview.row(row.name(), true, row.evidence()));
     List<String> lines = new ArrayList<>(overview.table.lines());
     lines.addAll(overview.notes());
     return lines;

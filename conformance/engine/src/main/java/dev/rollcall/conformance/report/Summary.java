@@ -104,7 +104,7 @@ public final class Summary {
   }
 
   private List<TextTable> tables() {
-    return Stream.of(models(), properties(), proofs(), explorations(), replays(), coverage(), mutants())
+    return Stream.of(models(), properties(), proofs(), explorations(), replays(), simulations(), coverage(), mutants())
         .filter(table -> !table.isEmpty()).toList();
   }
 
@@ -198,6 +198,13 @@ public final class Summary {
       }
     }
     verdict.notRun().forEach(part -> table.row(notRun(part)));
+    return table;
+  }
+
+  private TextTable simulations() {
+    TextTable table = new TextTable().texts("Simulation").numbers("schedules", "states", "time").texts("");
+    verdict.simulations().forEach(row -> table.row(marked(row.passed(), row.name()), row.schedules(), row.states(),
+        time(row.name(), row.seconds()), row.note()));
     return table;
   }
 

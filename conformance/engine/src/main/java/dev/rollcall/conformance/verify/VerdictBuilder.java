@@ -20,6 +20,9 @@ final class VerdictBuilder {
   private final Verification.Advice advice;
   private final Problems problems;
   private final Checkout checkout;
+  private final List<Verdict.SimulationRow> simulations = new ArrayList<>();
+  private final List<String> cachedStages = new ArrayList<>();
+  private final List<Verdict.NotRun> skippedStages = new ArrayList<>();
 
   /** Records the start time and the Git commit, and so must be called before the first stage. */
   VerdictBuilder(VerifyOptions options, Verification.Advice advice, Problems problems) throws InterruptedException {
@@ -27,6 +30,17 @@ final class VerdictBuilder {
     this.advice = advice;
     this.problems = problems;
     this.checkout = Checkout.of(options.specDir());
+  }
+
+  void add(Verdict.SimulationRow row, boolean isCached) {
+    simulations.add(row);
+    if (isCached) {
+      cachedStages.add(row.name());
+    }
+  }
+
+  void skip(Verdict.NotRun stage) {
+    skippedStages.add(stage);
   }
 
   /** Returns the verdict. If the run stopped early, omits the incomplete results for coverage and code mutants. */
@@ -62,16 +76,18 @@ final class VerdictBuilder {
         completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),
         coverage.refusals().counts());
     return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems), ofCode,
-        all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer);
+        all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
+        .withSimulations(simulations);
   }
 
-  private static List<Verdict.NotRun> skipped(JobFindings found, Stream<Verdict.NotRun> pins, TraceReplays replays) {
+  private List<Verdict.NotRun> skipped(JobFindings found, Stream<Verdict.NotRun> pins, TraceReplays replays) {
     Stream<Verdict.NotRun> proofs = found.proofs().stream().filter(proof -> !proof.notRun().isEmpty())
         .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
-    return Stream.of(proofs, pins, replays.skippedStores().stream()).flatMap(rows -> rows).distinct().toList();
+    return Stream.of(proofs, pins, skippedStages.stream(), replays.skippedStores().stream()).flatMap(rows -> rows)
+        .distinct().toList();
   }
 
-  private static Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems) {
+  private Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems) {
     List<String> outdated = all.stream().filter(each -> each.kind() == Kind.OUTDATED).map(Problem::subject).toList();
     return new Verdict.OfSpec(
         found.models().stream().map(JobFindings.Model::row)
@@ -81,7 +97,8 @@ final class VerdictBuilder {
         found.walks().stream().map(JobFindings.Walk::row).toList(),
         found.mutants().stream().map(JobFindings.Mutant::row).toList(),
         completeSystems.isEmpty() ? Map.of() : found.taken(),
-        found.models().stream().anyMatch(JobFindings.Model::isSpecError), found.cached(),
+        found.models().stream().anyMatch(JobFindings.Model::isSpecError),
+        Stream.concat(found.cached().stream(), cachedStages.stream()).toList(),
         found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).map(JobFindings.Proof::row).toList());
   }
 }

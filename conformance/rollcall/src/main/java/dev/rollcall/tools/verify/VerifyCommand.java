@@ -6,6 +6,7 @@ import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -38,7 +40,8 @@ import picocli.CommandLine.Option;
         "Runs all proofs, models, conformance checks and mutants.",
         "",
         "Proves and model-checks the specification, checks the implementation against every transition, replays "
-            + "traces on it, and checks that every mutant of both is killed.",
+            + "traces on it, and checks that every mutant of both is killed. Then runs whole members under faults, in "
+            + "virtual time.",
         "",
         "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
             + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB."},
@@ -153,6 +156,8 @@ final class VerifyCommand implements Callable<Integer> {
           .reporting(stage -> print(stage, start))
           .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
               List.of("membership", "migration")));
+      // The simulator's module depends on this one, so its stage is loaded as a service.
+      ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
       verdict = accept ? verification.accept() : verification.run();
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());

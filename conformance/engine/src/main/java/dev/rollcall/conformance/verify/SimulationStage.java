@@ -1,0 +1,28 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * A stage that tests the whole implementation in a simulation, including the code that chooses the verified steps. It
+ * runs in every set. Its result may depend only on the class path, the spec, the witnesses and the set.
+ */
+public interface SimulationStage {
+  String name();
+
+  /**
+   * Runs the simulations.
+   *
+   * @param witnesses the current witness traces of all systems
+   * @param progress opens the progress display, given the number of jobs
+   */
+  Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException;
+
+  /** @param failure a one-line summary, followed by details; empty if the stage passed */
+  record Result(Verdict.SimulationRow row, Optional<String> failure) {}
+}

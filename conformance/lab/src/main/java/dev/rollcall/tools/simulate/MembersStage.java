@@ -1,0 +1,204 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.verify.SimulationStage;
+import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.protocol.journal.JournalEntry;
+import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.tools.journal.JournalValidator;
+import dev.rollcall.tools.operate.JournalLines;
+import dev.rollcall.tools.operate.JournalSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, and
+ * through fixed random schedules. Runs with the journal are validated against the specification. Runs without it cover
+ * group commit, which the journal disables.
+ */
+public final class MembersStage implements SimulationStage {
+  private static final int NODES = 4;
+  private static final Duration LASTS = Duration.ofMinutes(2);
+  /** One in this many random schedules runs with the journal. */
+  private static final int JOURNAL_INTERVAL = 8;
+  private static final int WIDTH = 120;
+  private static final String REJECTED = "JournalIsBehaviour";
+  /** The properties to report first if several are violated. */
+  private static final List<String> HEADLINE =
+      List.of("NoSplitBrain", "MembershipConsistency", "SingleActivation", "SingleHolder");
+
+  private final MemberBuild build;
+
+  public MembersStage() {
+    this(MemberActions.STANDARD);
+  }
+
+  MembersStage(MemberBuild build) {
+    this.build = build;
+  }
+
+  /**
+   * @param origin names the witness or seed that the schedule comes from
+   * @param journal the recorded events; empty if the run had no journal
+   * @param isReached whether the members took all steps of the witness
+   */
+  private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal, boolean isReached) {
+    Schedule schedule() {
+      return result.schedule();
+    }
+
+    List<JournalEvent> events() {
+      return journal.orElseThrow().stream().map(JournalEntry::event).toList();
+    }
+  }
+
+  @Override
+  public String name() {
+    return "members";
+  }
+
+  @Override
+  public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException {
+    int seeds = switch (options.set()) {
+      case QUICK -> 48;
+      case STANDARD -> 64;
+      case FULL, DEEP -> 2000;
+    };
+    List<Trace> traces = new ArrayList<>();
+    for (Path file : witnesses) {
+      Optional.of(ItfReader.readAll(file)).filter(WitnessSchedule::fits).ifPresent(traces::add);
+    }
+    return run(options, traces, seeds, progress);
+  }
+
+  Result run(VerifyOptions options, List<Trace> traces, int seeds, IntFunction<Progress> progress) throws IOException {
+    long began = System.nanoTime();
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
+    ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
+    ScheduleGenerator generator = new ScheduleGenerator(NODES, LASTS, rates);
+    List<Supplier<Run>> jobs = new ArrayList<>();
+    IntStream.rangeClosed(1, seeds).forEach(
+        seed -> jobs.add(() -> run("seed " + seed, generator.generate(seed), seed % JOURNAL_INTERVAL == 0)));
+    traces.forEach(trace -> jobs.add(() -> run(trace)));
+    List<Run> runs;
+    Optional<String> failure;
+    try (Progress shown = progress.apply(jobs.size())) {
+      runs = SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
+          run -> shown.done(run.origin()));
+      Optional<Run> failed = runs.stream().filter(run -> !run.result().passed()).min(
+          Comparator.<Run>comparingInt(run -> rank(first(run))).thenComparing(run -> run.schedule().entries().size()));
+      failure = failed.isPresent() ? Optional.of(explain(failed.get(), options)) : validate(runs, options);
+    }
+    String note = runs.stream().filter(Run::isReached).count() + " of " + traces.size() + " witnesses reached; "
+        + runs.stream().filter(run -> run.journal().isPresent()).count() + " journals";
+    return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
+        runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
+        failure);
+  }
+
+  private Run run(Trace witness) {
+    String name = witness.header().model();
+    WitnessSchedule derived = new WitnessSchedule(witness, Math.abs((long) name.hashCode()), build);
+    Simulation simulation = new Simulation(derived.schedule(), build, false);
+    BooleanSupplier isReached = derived.isReachedIn(simulation);
+    simulation.keepJournal();
+    return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()), isReached.getAsBoolean());
+  }
+
+  private Run run(String origin, Schedule schedule, boolean keepsJournal) {
+    Simulation simulation = new Simulation(schedule, build, false);
+    if (keepsJournal) {
+      simulation.keepJournal();
+    }
+    return new Run(origin, simulation.run(), keepsJournal ? Optional.of(simulation.journal()) : Optional.empty(),
+        false);
+  }
+
+  private static Violation first(Run run) {
+    return run.result().violations().stream()
+        .min(Comparator.comparingInt(MembersStage::rank).thenComparing(Violation::at)).orElseThrow();
+  }
+
+  private static int rank(Violation violation) {
+    return HEADLINE.contains(violation.promise()) ? HEADLINE.indexOf(violation.promise()) : HEADLINE.size();
+  }
+
+  private String explain(Run failed, VerifyOptions options) throws IOException {
+    String property = first(failed).promise();
+    Run smallest = shrink(failed, run -> run.result().broken().contains(property));
+    Violation violation =
+        smallest.result().violations().stream().filter(each -> each.promise().equals(property)).findFirst()
+            .orElseThrow();
+    return report(smallest, property, "at " + VirtualTime.seconds(violation.at()) + " s: " + violation, options);
+  }
+
+  /** Validates all journals, and explains the first that the specification rejects. */
+  private Optional<String> validate(List<Run> runs, VerifyOptions options) throws IOException {
+    // Loading the specification takes longer than validating a journal, so load it once for each number of votes.
+    Map<Integer, List<Run>> byVotes = runs.stream().filter(run -> run.journal().isPresent())
+        .collect(Collectors.groupingBy(run -> run.schedule().votes(), TreeMap::new, Collectors.toList()));
+    List<Supplier<Optional<Map.Entry<Run, String>>>> jobs = new ArrayList<>();
+    byVotes.forEach((votes, group) -> {
+      int highest = group.stream().mapToInt(run -> run.schedule().highestNode()).max().orElseThrow();
+      Set<NodeId> nodes =
+          IntStream.rangeClosed(1, highest).mapToObj(i -> NodeId.of("n" + i)).collect(Collectors.toSet());
+      jobs.add(() -> JournalValidator.load(options.specDir(), nodes, votes, JournalSnapshot.EMPTY, validator -> {
+        Predicate<Run> isRejected = run -> !validator.validate(run.events().iterator()).isAccepted();
+        return group.stream().filter(isRejected).findFirst().map(run -> shrink(run, isRejected))
+            .map(run -> Map.entry(run, validator.validate(run.events().iterator()).rejection().orElseThrow()));
+      }));
+    });
+    Optional<Map.Entry<Run, String>> rejected =
+        SimulationRuns.inParallel(options.threads(), jobs, any -> {}).stream().flatMap(Optional::stream).findFirst();
+    return rejected.isEmpty() ? Optional.empty()
+        : Optional.of(report(rejected.get().getKey(), REJECTED, rejected.get().getValue().strip(), options));
+  }
+
+  private Run shrink(Run failed, Predicate<Run> fails) {
+    boolean keepsJournal = failed.journal().isPresent();
+    return run(failed.origin(),
+        Shrinker.shrink(failed.schedule(), smaller -> fails.test(run(failed.origin(), smaller, keepsJournal))),
+        keepsJournal);
+  }
+
+  /** Saves a failed run, and describes it with the commands that repeat it. */
+  private static String report(Run run, String property, String why, VerifyOptions options) throws IOException {
+    Schedule schedule = run.schedule();
+    Path file = Files.createDirectories(options.failuresDir()).resolve("members.json");
+    Path journal = file.resolveSibling("members.jsonl");
+    Files.writeString(file, ScheduleFile.write(schedule));
+    List<String> lines = new ArrayList<>(List.of(property + " is violated by whole members.",
+        "The schedule of " + run.origin() + ", minimized, starts " + schedule.nodes() + " of them:"));
+    schedule.entries().forEach(entry -> lines.add("%8s s  %s".formatted(VirtualTime.seconds(entry.at()), entry)));
+    lines.add("%8s s  all faults end".formatted(VirtualTime.seconds(schedule.lasts())));
+    lines.addAll(why.lines().flatMap(line -> TextLayout.wrap(line, WIDTH).stream()).toList());
+    lines.add("Repeat with: " + options.command() + " simulate --schedule " + file
+        + (run.journal().isPresent() ? " --journal " + journal : ""));
+    if (property.equals(REJECTED)) {
+      Files.write(journal, run.journal().orElseThrow().stream().map(JournalLines::line).toList());
+      lines.add("and then: " + options.command() + " validate " + journal + " --votes " + schedule.votes());
+    }
+    return String.join("\n", lines);
+  }
+}

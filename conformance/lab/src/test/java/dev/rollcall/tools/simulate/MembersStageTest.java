@@ -1,0 +1,101 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.verify.SimulationStage;
+import dev.rollcall.conformance.verify.VerifyOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows that the stage "members" can fail, for bugs that no single step contains. */
+class MembersStageTest {
+  private static final Path TRACES = Path.of("../traces");
+
+  @TempDir
+  Path out;
+
+  private SimulationStage.Result run(MemberBuild build, String witness) throws IOException {
+    Trace trace = ItfReader.readAll(TRACES.resolve(witness + ".itf.json"));
+    VerifyOptions options =
+        new VerifyOptions(Path.of("../../tla"), TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
+    return new MembersStage(build).run(options, List.of(trace), 0, jobs -> Progress.NONE);
+  }
+
+  @Test
+  void verify_finds_the_stage() {
+    assertThat(ServiceLoader.load(SimulationStage.class)).map(SimulationStage::name).containsExactly("members");
+  }
+
+  @Test
+  void members_follow_a_witness_and_their_journal_is_a_behaviour_of_the_specification() throws IOException {
+    SimulationStage.Result result = run(MemberActions.STANDARD, "PrimaryCrashesAndSuccessorIsElected");
+
+    assertThat(result.failure()).isEmpty();
+    assertThat(result.row().note()).isEqualTo("1 of 1 witnesses reached; 1 journals");
+  }
+
+  @Test
+  void a_witness_that_members_cannot_follow_is_counted_but_does_not_fail() throws IOException {
+    SimulationStage.Result result = run(MemberActions.STANDARD, "FailedRecordIsForgotten");
+
+    assertThat(result.failure()).isEmpty();
+    assertThat(result.row().note()).startsWith("0 of 1 witnesses reached");
+  }
+
+  @Test
+  void a_primary_that_ignores_its_lease_is_reported_with_a_schedule_that_repeats_the_failure() throws IOException {
+    MemberBuild faulty = Builds.answering("isPrimary", real -> none -> real.state().get().believesPrimary());
+
+    SimulationStage.Result result = run(faulty, "FormerPrimaryLearnsOfSuccessor");
+
+    Path file = out.resolve("failures/members.json");
+    assertThat(result.row().passed()).isFalse();
+    assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated").contains("NodePause n1")
+        .contains("Repeat with: rollcall simulate --schedule " + file);
+    Simulation again = new Simulation(ScheduleFile.read("members.json", Files.readString(file)), faulty, false);
+    again.keepJournal();
+    assertThat(again.run().broken()).contains("NoSplitBrain");
+  }
+
+  @Test
+  void a_view_that_omits_the_member_itself_is_inconsistent() throws IOException {
+    MemberBuild faulty = Builds.answering("view", real -> none -> {
+      MembershipView view = real.api().view();
+      TreeSet<NodeId> others = new TreeSet<>(view.members());
+      others.remove(real.api().node());
+      return new MembershipView(view.number(), others);
+    });
+
+    assertThat(run(faulty, "SecondNodeJoins").failure().orElseThrow()).startsWith("MembershipConsistency is violated");
+  }
+
+  @Test
+  void a_member_that_never_comes_to_rest_fails_instead_of_hanging() {
+    MemberBuild spinning = assembly -> {
+      assembly.platform().listener().execute(new Runnable() {
+        @Override
+        public void run() {
+          assembly.platform().closer().execute(this);
+        }
+      });
+      return MemberActions.STANDARD.start(assembly);
+    };
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(1), List.of());
+
+    assertThat(new Simulation(idle, spinning, false).run().broken()).contains("ComesToRest");
+  }
+}
