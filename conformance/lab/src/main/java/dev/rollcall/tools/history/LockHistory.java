@@ -75,7 +75,10 @@ public final class LockHistory {
   public void checkHolders() {
     for (int i = 0; i < open.size(); i++) {
       Request first = open.get(i);
-      for (int j = first.isHeld() ? i + 1 : open.size(); j < open.size(); j++) {
+      if (!first.isHeld()) {
+        continue;
+      }
+      for (int j = i + 1; j < open.size(); j++) {
         Request second = open.get(j);
         if (second.name.equals(first.name) && second.isHeld()) {
           history.require(false, Property.SINGLE_HOLDER, () -> first + " and " + second + " are both held");
@@ -159,7 +162,7 @@ public final class LockHistory {
     }
 
     private boolean isHeld() {
-      return held != null && held.isHeld();
+      return isGranted() && held.isHeld();
     }
 
     /** Closes the lock if it was granted, and otherwise cancels the request. Idempotent. */

@@ -55,9 +55,11 @@ final class WitnessSchedule {
 
   WitnessSchedule(Trace trace, long seed, MemberBuild build) {
     this.isOfElections = trace.header().module().contains("Elections");
-    int votes = TraceConstants.of(trace.header(), Map.of()).positive("Votes");
+    TraceConstants constants = TraceConstants.of(trace.header(), Map.of());
+    int votes = constants.positive("Votes");
+    // These two entries are never taken. They give the trial run its applications and all its nodes.
     Entry calls = new Entry(Duration.ZERO, CALL_API, List.of(), CALLS);
-    int size = Math.max(votes, TraceConstants.of(trace.header(), Map.of()).names("Nodes").size());
+    int size = Math.max(votes, constants.names("Nodes").size());
     Entry allNodes = new Entry(Duration.ZERO, ScheduledAction.NODE_RESUME, List.of(NodeId.of("n" + size)), null);
     Schedule empty = new Schedule(seed, votes, MembershipConfig.DEFAULT.withVotes(votes), true, Duration.ZERO,
         List.of(calls, allNodes), LINKS);
