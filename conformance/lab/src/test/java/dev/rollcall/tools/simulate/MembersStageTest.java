@@ -11,6 +11,9 @@ import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.runtime.RunningMember.Assembly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +84,36 @@ class MembersStageTest {
     });
 
     assertThat(run(faulty, "SecondNodeJoins").failure().orElseThrow()).startsWith("MembershipConsistency is violated");
+  }
+
+  @Test
+  void a_journal_that_the_specification_rejects_is_saved_with_the_command_that_validates_it() throws IOException {
+    MemberBuild firstNodeOmitsEvents = assembly -> {
+      NodeContext real = assembly.context();
+      NodeContext silent = new NodeContext(real.self(), real.address(), real.tags(), real.hosting(), real.keys(),
+          real.store(), real.clock(), real.wallClock(), real.reachability(), real.config(), real.tokens(), Journal.OFF);
+      return MemberActions.STANDARD.start(new Assembly(real.self().equals(NodeId.of("n1")) ? silent : real,
+          assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));
+    };
+
+    SimulationStage.Result result = run(firstNodeOmitsEvents, "SecondNodeJoins");
+
+    Path journal = out.resolve("failures/members.jsonl");
+    assertThat(result.failure().orElseThrow()).startsWith("JournalIsBehaviour is violated")
+        .contains("NodeJoin", "rollcall validate " + journal);
+    assertThat(journal).content().contains("NodeJoin");
+  }
+
+  @Test
+  void an_observer_that_stops_following_the_store_is_reported() {
+    Schedule schedule =
+        new ScheduleGenerator(4, Duration.ofSeconds(60), ScheduleGenerator.WITH_APPLICATIONS).generate(3);
+    Simulation simulation = new Simulation(schedule, MemberActions.STANDARD, false);
+    Fleet fleet = simulation.fleet();
+    fleet.afterEachRun(() -> fleet.members().stream().filter(FleetMember::isRunning)
+        .flatMap(member -> member.simulated().observer().stream()).forEach(SimulatedObserver::close));
+
+    assertThat(simulation.run().broken()).containsExactly("ObserverCatchesUp");
   }
 
   @Test
