@@ -62,6 +62,7 @@ public final class LockHistory {
       } else {
         log.accept(request + " ends: " + (failure == null ? "busy" : failure));
         open.remove(request);
+        request.isRefused = failure instanceof IllegalStateException && !request.future.isCancelled();
         // This also allows CancellationException, which extends IllegalStateException.
         history.require(failure == null || failure instanceof IllegalStateException
             || (onlyTries && failure instanceof StoreUnavailableException), Property.FUTURES_TELL_THE_TRUTH,
@@ -122,6 +123,7 @@ public final class LockHistory {
     private final int number = history.nextNumber();
     private CompletableFuture<?> future;
     private Held held;
+    private boolean isRefused;
     private Runnable endWork = () -> {};
 
     private Request(Application application, Name name) {
@@ -154,7 +156,7 @@ public final class LockHistory {
     }
 
     public boolean isRefused() {
-      return future.isCompletedExceptionally() && !future.isCancelled();
+      return isRefused;
     }
 
     public boolean isGranted() {
@@ -163,6 +165,11 @@ public final class LockHistory {
 
     private boolean isHeld() {
       return isGranted() && held.isHeld();
+    }
+
+    /** Returns whether the lock is open but not held, and {@code lost()} has not completed. */
+    public boolean isLostSilently() {
+      return isGranted() && open.contains(this) && !held.isHeld() && !held.lost().toCompletableFuture().isDone();
     }
 
     /** Closes the lock if it was granted, and otherwise cancels the request. Idempotent. */

@@ -42,6 +42,8 @@ public enum Property {
    * handle per lock.
    */
   SINGLE_HOLDER,
+  /** An open lock stops being held only together with {@code lost()}, which a slow store does not delay. */
+  LOSS_IS_TOLD,
   /** Each callback begins with the thread's interrupt flag cleared, even if an earlier callback left it set. */
   CALLBACKS_BEGIN_UNINTERRUPTED,
   /** A worker that reports a failure is eventually closed. */
@@ -50,7 +52,7 @@ public enum Property {
   CLOSE_REASON_IS_TRUE,
   /**
    * A worker may still acquire locks while it closes to hand its actor over to another member. But if the whole member
-   * is draining, it refuses lock requests immediately.
+   * is draining, it refuses lock requests immediately. A member that stays never refuses them.
    */
   LOCKS_FOLLOW_LIFECYCLE;
 

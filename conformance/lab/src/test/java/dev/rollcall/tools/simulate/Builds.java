@@ -1,10 +1,12 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -28,6 +30,14 @@ final class Builds {
       return new MemberBuild.Started(
           replacing(ClusterMember.class, real.api(), method, replacement.apply(real)), real.state());
     };
+  }
+
+  /** Returns a build in which {@link ClusterLock#acquireAsync} is replaced. */
+  static MemberBuild acquiring(Function<ClusterLock, CompletableFuture<ClusterLock.Held>> acquire) {
+    return answering("lock", real -> arguments -> {
+      ClusterLock lock = real.api().lock((String) arguments[0]);
+      return replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
+    });
   }
 
   static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {

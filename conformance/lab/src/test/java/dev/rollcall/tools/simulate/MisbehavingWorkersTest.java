@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorWorker;
 import dev.rollcall.ActorWorker.CloseReason;
-import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -63,13 +61,6 @@ class MisbehavingWorkersTest {
         .orElse(all));
   }
 
-  private static MemberBuild withLocks(Function<ClusterLock, CompletableFuture<Held>> acquire) {
-    return Builds.answering("lock", real -> arguments -> {
-      ClusterLock lock = real.api().lock((String) arguments[0]);
-      return Builds.replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
-    });
-  }
-
   @Test
   void an_actor_whose_start_hangs_may_start_on_another_host_only_after_the_start_timeout() {
     MemberBuild impatient = Builds.withEnvironment(
@@ -102,7 +93,7 @@ class MisbehavingWorkersTest {
   @Test
   void a_leaving_member_accepts_lock_requests_during_worker_shutdown_but_not_from_its_drain_hook() {
     List<CompletableFuture<Held>> requests = new ArrayList<>();
-    MemberBuild recording = withLocks(lock -> {
+    MemberBuild recording = Builds.acquiring(lock -> {
       CompletableFuture<Held> request = lock.acquireAsync();
       requests.add(request);
       return request;
@@ -114,12 +105,13 @@ class MisbehavingWorkersTest {
 
   @Test
   void the_simulation_detects_a_lock_request_that_is_wrongly_refused_during_worker_shutdown() {
-    assertThat(violated(withLocks(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
+    assertThat(violated(Builds.acquiring(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
         .containsOnly("LocksFollowLifecycle");
   }
 
   @Test
   void the_simulation_detects_a_draining_member_that_leaves_a_lock_request_pending_instead_of_refusing_it() {
-    assertThat(violated(withLocks(lock -> new CompletableFuture<>()), LEAVE)).containsOnly("LocksFollowLifecycle");
+    assertThat(violated(Builds.acquiring(lock -> new CompletableFuture<>()), LEAVE))
+        .containsOnly("LocksFollowLifecycle");
   }
 }
