@@ -1,0 +1,196 @@
+package dev.rollcall.tools.queue;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.conformance.explore.ClosedSystem;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.trace.VariableMap;
+import dev.rollcall.runtime.election.Wait;
+import dev.rollcall.tools.membership.TraceConstants;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Maps {@code WaitQueue.tla} to {@link QueueMembers}. The implementation decides whether a {@code Visit} is due, and
+ * what every step does. The other guards describe its environment. Not thread-safe.
+ */
+final class QueueAdapter implements ClosedSystem {
+  static final VariableMap.Names NAMES = new VariableMap.Names(
+      List.of("holder", "queue", "signalled", "wanting", "listed", "due", "contended", "hung", "dead", "faults"));
+  static final List<String> ACTIONS = List.of("Visit", "Want", "StopWanting", "Conflict", "Unlock", "UnlockSilently",
+      "WakeUp", "PollName", "SkipFirst", "LoseWakeUp", "Die", "Hang", "OldLock", "OldUnlock");
+  private static final Set<String> FAULTS = Set.of("LoseWakeUp", "Die", "Hang", "OldLock");
+
+  /** The processes, and last the process of an earlier release. */
+  private final List<String> names;
+  private final int old;
+  private final long maxFaults;
+  private final QueueMembers members;
+  private int faults;
+
+  private record Snapshot(QueueMembers.Snapshot members, int faults) {}
+
+  QueueAdapter(TraceConstants constants, QueueMembers.Rules rules) {
+    this.names = Stream.concat(constants.names("Procs").stream(), Stream.of("Old")).toList();
+    this.old = names.size() - 1;
+    this.maxFaults = constants.bound("MaxFaults");
+    this.members = new QueueMembers(names, rules);
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params) {
+    int p = process(action, params);
+    if (!allows(action, p)) {
+      return StepResult.refused(action.equals("Visit") ? "NOT_DUE" : "ENVIRONMENT");
+    }
+    faults += isFault(action) ? 1 : 0;
+    switch (action) {
+      case "Want", "StopWanting" -> members.want(p, action.equals("Want"));
+      case "Visit", "Conflict" -> members.visit(p, action.equals("Conflict"), 0);
+      case "Unlock", "UnlockSilently" -> members.unlock(p, action.equals("UnlockSilently"));
+      case "WakeUp" -> {
+        members.clearWakeups(p);
+        members.notify(p);
+      }
+      case "PollName" -> members.notify(p);
+      case "SkipFirst" -> members.outwaitTurn(p);
+      case "LoseWakeUp" -> members.clearWakeups(p);
+      case "Die", "Hang" -> members.halt(p, action.equals("Die"));
+      default -> members.ignoreQueue(old, action.equals("OldLock"));
+    }
+    return StepResult.performed();
+  }
+
+  private int process(String action, Map<String, Value> params) {
+    int p = names.subList(0, old).indexOf(String.valueOf(params.get("p")));
+    if (!ACTIONS.contains(action)) {
+      throw new UnknownActionException(action, Set.copyOf(ACTIONS));
+    } else if (p < 0 && !action.startsWith("Old")) {
+      throw new BadParameterException(action, "p", "one of " + names.subList(0, old), String.valueOf(params.get("p")));
+    }
+    return p < 0 ? old : p;
+  }
+
+  private boolean isFault(String action) {
+    return FAULTS.contains(action) || (action.equals("SkipFirst") && runs(queue().get(0)));
+  }
+
+  private boolean allows(String action, int p) {
+    QueueMembers.Member member = members.get(p);
+    List<Integer> queue = queue();
+    int holder = members.holder().map(this::index).orElse(-1);
+    boolean isFree = holder < 0 || isDead(holder);
+    boolean isEnabled = switch (action) {
+      case "Visit" -> member.isDue();
+      case "Want" -> !member.wants() && holder != p;
+      case "StopWanting" -> member.wants();
+      case "Conflict" -> member.isDue() && member.wants() && !isContended(p) && isFree
+          && queue.stream().filter(waiter -> !isDead(waiter)).findFirst().orElse(p) == p;
+      case "Unlock", "UnlockSilently", "OldUnlock" -> holder == p;
+      case "WakeUp", "LoseWakeUp" -> members.isSignalled(p);
+      case "PollName" -> isListed(p) && !member.isDue();
+      case "SkipFirst" -> member.wants() && isFree && queue.indexOf(p) > 0 && queue.stream().noneMatch(this::isDead)
+          && (holder < 0 || members.isSignalled(queue.get(0)));
+      case "Hang" -> queue.contains(p);
+      case "OldLock" -> isFree;
+      default -> true;
+    };
+    return isEnabled && (runs(p) || action.equals("LoseWakeUp")) && (faults < maxFaults || !isFault(action));
+  }
+
+  private int index(NodeId node) {
+    return names.indexOf(node.value());
+  }
+
+  private List<Integer> queue() {
+    return members.queue().stream().map(this::index).toList();
+  }
+
+  private boolean isDead(int p) {
+    return !members.get(p).process().isRunning();
+  }
+
+  private boolean runs(int p) {
+    return !isDead(p) && !members.get(p).isHung();
+  }
+
+  private boolean isListed(int p) {
+    return members.get(p).waiting().entry() != null;
+  }
+
+  private boolean isContended(int p) {
+    return members.get(p).waiting().latest() == Wait.Latest.CONFLICT;
+  }
+
+  @Override
+  public VariableMap project() {
+    return new VariableMap(NAMES, new Value[] {Value.of(members.holder().map(NodeId::value).orElse("Nobody")),
+        Value.seqOf(members.queue().stream().<Value>map(node -> Value.of(node.value())).toList()),
+        those(members::isSignalled), those(p -> members.get(p).wants()), those(this::isListed),
+        those(p -> members.get(p).isDue()), those(this::isContended), those(p -> members.get(p).isHung()),
+        those(this::isDead), Value.of(faults)});
+  }
+
+  private Value those(IntPredicate test) {
+    return Value.setOf(IntStream.range(0, old).filter(test).<Value>mapToObj(p -> Value.of(names.get(p))).toList());
+  }
+
+  @Override
+  public List<InvariantViolation> violatedInvariants() {
+    return List.of();
+  }
+
+  @Override
+  public List<ActionInstance> instances() {
+    return instancesOf("Visit").toList();
+  }
+
+  @Override
+  public List<ActionInstance> environment() {
+    return ACTIONS.stream().skip(1).flatMap(this::instancesOf).toList();
+  }
+
+  private Stream<ActionInstance> instancesOf(String action) {
+    return action.startsWith("Old") ? Stream.of(new ActionInstance(action, Map.of()))
+        : names.stream().limit(old).map(name -> new ActionInstance(action, Map.of("p", Value.of(name))));
+  }
+
+  @Override
+  public boolean isPossible(ActionInstance ofEnvironment) {
+    return allows(ofEnvironment.action(), process(ofEnvironment.action(), ofEnvironment.params()));
+  }
+
+  @Override
+  public List<String> constraints() {
+    return List.of();
+  }
+
+  @Override
+  public boolean satisfies(String constraint) {
+    throw new IllegalArgumentException("the models of WaitQueue have no constraint, but got " + constraint);
+  }
+
+  /** Terms, versionstamps and what a member last saw depend on the path, so only the long walks vary them. */
+  @Override
+  public Object hiddenState() {
+    return List.of();
+  }
+
+  @Override
+  public Object snapshot() {
+    return new Snapshot(members.snapshot(), faults);
+  }
+
+  @Override
+  public void restore(Object snapshot) {
+    members.restore(((Snapshot) snapshot).members());
+    faults = ((Snapshot) snapshot).faults();
+  }
+}
