@@ -15,6 +15,11 @@ import java.util.function.IntFunction;
 public interface SimulationStage {
   String name();
 
+  /** Returns why the stage does not apply to this specification, if it does not. It is then reported as not run. */
+  default Optional<String> whyNot(VerifyOptions options) {
+    return Optional.empty();
+  }
+
   /**
    * Runs the simulations.
    *

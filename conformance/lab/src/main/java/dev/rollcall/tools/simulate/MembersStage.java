@@ -79,6 +79,12 @@ public final class MembersStage implements SimulationStage {
   }
 
   @Override
+  public Optional<String> whyNot(VerifyOptions options) {
+    return Files.exists(options.specDir().resolve("TraceElections.tla")) ? Optional.empty()
+        : Optional.of(options.specDir() + " has no TraceElections.tla, against which journals are validated");
+  }
+
+  @Override
   public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException {
     int seeds = switch (options.set()) {
       case QUICK -> 48;

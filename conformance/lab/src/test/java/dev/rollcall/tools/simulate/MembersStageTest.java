@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,15 @@ class MembersStageTest {
   @Test
   void verify_finds_the_stage() {
     assertThat(ServiceLoader.load(SimulationStage.class)).map(SimulationStage::name).containsExactly("members");
+  }
+
+  @Test
+  void the_stage_does_not_apply_to_a_specification_that_cannot_validate_journals() {
+    Function<Path, VerifyOptions> options =
+        spec -> new VerifyOptions(spec, TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
+
+    assertThat(new MembersStage().whyNot(options.apply(out))).get().asString().contains("TraceElections.tla");
+    assertThat(new MembersStage().whyNot(options.apply(Path.of("../../tla")))).isEmpty();
   }
 
   @Test
