@@ -163,7 +163,7 @@ class RollcallTest {
   void exploring_a_model_that_names_an_unknown_implementation_is_an_input_error() {
     assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
     assertThat(err).startsWith("error: no implementation is named \"door\"")
-        .contains("[membership, migration, elections, timing, ownership, locks]");
+        .contains("[membership, migration, elections, timing, ownership, locks, queue]");
   }
 
   @Test
