@@ -21,4 +21,10 @@ class ManifestConformanceTest {
           .isEqualTo(entry.path("conformance").asBoolean(true));
     }
   }
+
+  @Test
+  void no_pin_counts_more_duplicates_than_steps() {
+    assertThat(Manifest.read(SPECS).models()).allSatisfy(
+        model -> assertThat(model.pin().distinctTransitions().values()).as(model.name()).noneMatch(count -> count < 0));
+  }
 }

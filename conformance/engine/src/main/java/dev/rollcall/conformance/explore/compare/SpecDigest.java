@@ -43,10 +43,11 @@ public final class SpecDigest implements TransitionListener {
         long[] step = hash.step(transition.label().action(), transition.label().params());
         hash.state(transition.to().values());
         GraphDigest one = hash.transition(high, low, step, permutation, hash.high(), hash.low());
-        // TLC reports the same transition twice if both sides of a disjunction allow it.
+        // TLC reports the same transition twice if both sides of a disjunction allow it. It does not count a
+        // transition that a constraint excludes.
         if (ofState.add(one)) {
           digest = digest.plus(one);
-        } else {
+        } else if (!transition.isExcluded()) {
           duplicates.merge(transition.label().action(), 1L, Long::sum);
         }
       }
