@@ -77,7 +77,7 @@ public sealed interface ReplayResult {
     CRASHED("the implementation threw an exception"),
     STATE_DIFFERS("the implementation reaches a different state than the spec"),
     /** The variables match the spec, but the implementation's objects violate a property. */
-    INVARIANT_VIOLATED("the implementation violates a property of the spec"),
+    INVARIANT_VIOLATED("the implementation violates a property or rule"),
     PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids"),
     CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),
     HIDDEN_STATE_DIFFERS("the implementation reaches the spec's state, but its hidden state depends on the path taken"),

@@ -20,7 +20,10 @@ final class StoreDiff {
 
   enum EntryChange { INSERT, UPDATE, DELETE, NONE }
 
-  /** @param before the entry's value before the step, or null if the step inserted it */
+  /**
+   * @param stored the parsed key, or null if it has no declared kind
+   * @param before the entry's value before the step, or null if the step inserted it
+   */
   record Entry(Bytes key, StoredKey stored, Bytes before, EntryChange change) {
     StoredKey.Kind kind() {
       return stored.kind();
@@ -35,7 +38,7 @@ final class StoreDiff {
     this.keys = keys;
   }
 
-  /** Returns the entries of both snapshots in key order. Unrecognized keys are left to {@link HiddenState}. */
+  /** Returns the entries of both snapshots in key order. Omits unchanged keys that have no declared kind. */
   List<Entry> between(MemorySnapshot before, MemorySnapshot after) {
     List<Entry> entries = new ArrayList<>(after.size() + 4);
     Iterator<KeyValue> olds = before.iterator();
@@ -62,8 +65,8 @@ final class StoreDiff {
       stored = key.startsWith(keys.all().begin()) ? StoredKey.of(keys, key) : Optional.empty();
       parsed.put(key, stored);
     }
-    if (stored.isPresent()) {
-      entries.add(new Entry(key, stored.get(), before, change));
+    if (stored.isPresent() || change != EntryChange.NONE) {
+      entries.add(new Entry(key, stored.orElse(null), before, change));
     }
   }
 

@@ -27,9 +27,15 @@ final class StoreRules {
   static final String KEPT = "OtherDataIsKept";
   /** Rule: a step must make all required bookkeeping writes, such as a commit receipt or a change log entry. */
   static final String COMPLETE = "WritesAreComplete";
+  /** Rule: a step must write only declared kinds of key, because effect mutants and {@code doctor} know no others. */
+  static final String DECLARED = "KeysAreDeclared";
 
   private static final Set<Kind> ACTOR_KINDS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
   private static final Set<Kind> NEED_RECEIPT = EnumSet.of(Kind.NODE, Kind.PRIMARY, Kind.SUSPICION);
+  /** The kinds that no step may delete. The state comparison checks the deletion of modelled data. */
+  private static final Set<Kind> PERMANENT = EnumSet.of(Kind.FORMAT, Kind.RECEIPT, Kind.AVAILABILITY, Kind.VIEW_NUMBER,
+      Kind.PRIMARY, Kind.INCARNATION, Kind.HOST, Kind.ARRIVED, Kind.VACATED, Kind.EPOCH_FLOOR, Kind.VACANCIES,
+      Kind.GROUP_VACANCIES, Kind.WAITER, Kind.WAKEUP, Kind.WOKEN, Kind.JOURNAL);
 
   private final SimulatedCluster cluster;
   private final Registry registry;
@@ -52,6 +58,11 @@ final class StoreRules {
   static List<InvariantViolation> violatedBy(
       SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
     StoreRules rules = new StoreRules(cluster, action, entries);
+    entries.stream().filter(entry -> entry.stored() == null)
+        .forEach(entry -> rules.addViolation(DECLARED, entry, "which has no kind: declare one in StoredKey.Kind"));
+    if (!rules.violations.isEmpty()) {
+      return rules.violations;
+    }
     for (Entry entry : entries) {
       if (entry.change() == EntryChange.NONE) {
         continue;
@@ -71,11 +82,10 @@ final class StoreRules {
   private boolean mayDelete(Entry entry) {
     StoredKey key = entry.stored();
     return switch (entry.kind()) {
-      case NODE, SUSPICION, PLACEMENT, PLACED -> true; // Checked by the state comparison.
       case HEARTBEAT -> !registry.state(key.node()).isAlive();
       case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.MAX_ENTRIES;
       case ARRIVAL -> action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
-      default -> false;
+      default -> !PERMANENT.contains(entry.kind());
     };
   }
 
@@ -97,7 +107,8 @@ final class StoreRules {
           "each view must have an entry in the change log");
       case CHANGE -> requireKindOfChange(entry);
       case RECEIPT -> require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
-          "only a step that changes a record, the primary or a suspicion needs a receipt");
+          "only a step that changes a record, the primary or a suspicion needs a receipt. If the action may safely run "
+              + "twice, return true from its isRepeatable(); otherwise add its key to StoreRules.NEED_RECEIPT");
       case ARRIVAL -> require(
           entry.change() != EntryChange.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
@@ -137,7 +148,7 @@ final class StoreRules {
   private void requireReceipt(Entry entry) {
     require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
         entry,
-        "it must leave a receipt, or an unknown outcome cannot be settled");
+        "it must leave a receipt, or an unknown outcome cannot be settled. Return false from its isRepeatable()");
   }
 
   private void requireCompanionsOfPlacement(Entry entry) {

@@ -49,6 +49,16 @@ class StoreRulesTest {
         return receipt;
       }
     }));
-    assertThat(divergence(factory, "LateHeartbeatVoidsSuspicion")).contains(StoreRules.COMPLETE, "needs a receipt");
+    assertThat(divergence(factory, "LateHeartbeatVoidsSuspicion")).contains(StoreRules.COMPLETE, "needs a receipt",
+        "return true from its isRepeatable()");
+  }
+
+  @Test
+  void replay_detects_a_write_of_an_undeclared_kind_of_key() throws IOException {
+    SystemUnderTest.Factory factory = ChangeLogMutants.factory((store, transaction, key, value) -> {
+      transaction.set(key, value);
+      transaction.set(new Keys("replay").primary().concat(value), value);
+    });
+    assertThat(divergence(factory, "MemberLeaves")).contains(StoreRules.DECLARED, "declare one in StoredKey.Kind");
   }
 }
