@@ -114,9 +114,16 @@ record JobFindings(
     return taken;
   }
 
-  /** Returns the actions that fired in no model, and are therefore unchecked. */
+  /** Returns the system's own actions that fired in no model, and are therefore unchecked. */
   Collection<String> neverTaken() {
-    return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
+    return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey)
+        .filter(this::isOwn).toList();
+  }
+
+  /** Returns false if the action belongs to a lower protocol layer, whose own system must cover it. */
+  boolean isOwn(String action) {
+    List<String> goals = explorations.stream().flatMap(each -> each.effects().situations().keySet().stream()).toList();
+    return goals.isEmpty() || goals.contains(EffectCoverage.withAnotherNode(action));
   }
 
   /** Returns how often the implementation performed and refused each action during exploration. */

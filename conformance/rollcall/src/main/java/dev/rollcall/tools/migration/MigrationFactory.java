@@ -1,6 +1,5 @@
 package dev.rollcall.tools.migration;
 
-import dev.rollcall.Refusal;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.migration.ActorActions;
@@ -13,7 +12,6 @@ import dev.rollcall.tools.membership.SharedStore;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Starts one simulated cluster with actors per ActorMigration or Elections trace. Thread-safe. */
@@ -57,10 +55,9 @@ public final class MigrationFactory extends MembershipFactory {
 
   @Override
   public Map<String, Set<String>> refusalReasons() {
+    // The membership models cover the refusals of membership actions.
     Map<String, Set<String>> reasons = super.refusalReasons();
-    // The actor models never refuse a join because of different settings. The membership models cover that case.
-    reasons.computeIfPresent("NodeJoin", (join, all) -> all.stream()
-        .filter(reason -> !reason.equals(Refusal.OTHER_SETTINGS.name())).collect(Collectors.toUnmodifiableSet()));
+    super.actions().forEach(inherited -> reasons.remove(inherited.name()));
     return reasons;
   }
 }
