@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,11 @@ public interface SimulationStage {
   /** Returns why the stage does not apply to this specification, if it does not. It is then reported as not run. */
   default Optional<String> whyNot(VerifyOptions options) {
     return Optional.empty();
+  }
+
+  /** Returns the specifications that this stage loads besides those of the manifest, to list their errors early. */
+  default List<TlcRun> specifications(VerifyOptions options) throws IOException {
+    return List.of();
   }
 
   /**

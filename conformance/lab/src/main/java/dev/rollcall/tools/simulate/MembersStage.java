@@ -4,6 +4,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.verify.SimulationStage;
@@ -82,6 +83,11 @@ public final class MembersStage implements SimulationStage {
   public Optional<String> whyNot(VerifyOptions options) {
     return Files.exists(options.specDir().resolve("TraceElections.tla")) ? Optional.empty()
         : Optional.of(options.specDir() + " has no TraceElections.tla, against which journals are validated");
+  }
+
+  @Override
+  public List<TlcRun> specifications(VerifyOptions options) throws IOException {
+    return List.of(JournalValidator.specification(options.specDir(), Files.createDirectories(options.workDir())));
   }
 
   @Override

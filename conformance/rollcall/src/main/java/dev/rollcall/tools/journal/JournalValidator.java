@@ -1,12 +1,14 @@
 package dev.rollcall.tools.journal;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.validate.TraceValidator;
 import dev.rollcall.conformance.validate.Validation;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.tools.operate.JournalSnapshot;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -48,6 +50,12 @@ public final class JournalValidator {
       Path specDir, Collection<NodeId> nodes, int votes, JournalSnapshot start, Function<JournalValidator, T> body) {
     Set<NodeId> all = new TreeSet<>(nodes);
     return load(specDir, all, votes, () -> new JournalSteps(all, start), body);
+  }
+
+  /** Returns a run that loads the specification of journals for one node. Its files are written to {@code work}. */
+  public static TlcRun specification(Path specDir, Path work) throws IOException {
+    Set<NodeId> nodes = Set.of(NodeId.of("n1"));
+    return JournalSpec.write(specDir, work, nodes, 1, new JournalSteps(nodes, JournalSnapshot.EMPTY).variables());
   }
 
   private static <T> T load(Path specDir, Set<NodeId> nodes, int votes, Supplier<JournalSteps> begin,

@@ -1,0 +1,129 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.Expression.Apply;
+import dev.rollcall.conformance.tlc.Expression.Instance;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the variables that formulas mention, without evaluating them. The results only improve messages, because a
+ * formula can mention a variable without determining it. Not thread-safe.
+ */
+final class SpecVariables {
+  private static final Set<String> ANYWHERE = Set.of();
+  private static final Set<String> DETERMINED = Set.of("'", "UNCHANGED");
+  private static final Set<String> UNCHANGED = Set.of("UNCHANGED");
+
+  private final Map<Map.Entry<Symbol, Set<String>>, Set<Symbol>> ofDefinitions = new HashMap<>();
+
+  private SpecVariables() {}
+
+  /** Returns the names of the variables on which a configured property depends; empty if there is no such property. */
+  static Set<String> ofProperty(TlcRun run, String name) {
+    Expression.Spec spec = Tlc.read(run);
+    return Stream.concat(spec.invariants().stream(), spec.properties().stream())
+        .filter(property -> property.name().equals(name))
+        .flatMap(property -> new SpecVariables().mentioned(property.body(), ANYWHERE).stream()).map(Symbol::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Describes why a spec cannot be loaded, or else each place where its initial state or an action omits a variable. */
+  static Stream<String> omissions(TlcRun run) {
+    try {
+      return new SpecVariables().omissions(Tlc.read(run));
+    } catch (SpecErrorException e) {
+      return Stream.of(ModelCheck.describe(e.error())
+          .replaceFirst("(?s)Parsing or .*?Substitution missing for symbol (\\w+).*", "the INSTANCE does not set $1"));
+    }
+  }
+
+  private Stream<String> omissions(Expression.Spec spec) {
+    List<Expression> formulas = Stream.of(spec.behavior(), spec.init()).filter(Objects::nonNull)
+        .flatMap(formula -> conjuncts(formula.body())).toList();
+    List<Expression> initial = formulas.stream().filter(formula -> mentioned(formula, DETERMINED).isEmpty()).toList();
+    List<Expression> steps = spec.next() != null ? List.of(spec.next().body())
+        : formulas.stream().filter(formula -> is(formula, "[]")).flatMap(Expression::parts)
+            .filter(step -> is(step, "$SquareAct")).flatMap(step -> step.parts().limit(1)).toList();
+    return spec.variables().stream().flatMap(variable -> Stream.concat(
+        initial.stream().limit(1)
+            .filter(any -> initial.stream().noneMatch(formula -> mentioned(formula, ANYWHERE).contains(variable)))
+            .map(first -> first.at() + ": the initial state gives no value to " + variable),
+        steps.stream().flatMap(step -> omitting(step, variable, "the next-state action"))));
+  }
+
+  private static Stream<Expression> conjuncts(Expression formula) {
+    return formula instanceof Use use && use.symbol().body() != null ? conjuncts(use.symbol().body())
+        : is(formula, "\\land") ? formula.parts().flatMap(SpecVariables::conjuncts) : Stream.of(formula);
+  }
+
+  /** Describes each branch of an action that leaves the variable undetermined; {@code owner} is its definition. */
+  private Stream<String> omitting(Expression action, Symbol variable, String owner) {
+    List<Expression> parts = action.parts().filter(part -> !mentioned(part, DETERMINED).isEmpty()).toList();
+    if (action instanceof Use use && use.args().stream().noneMatch(arg -> mentioned(arg, ANYWHERE).contains(variable))
+        && use.symbol().body() != null) {
+      return omitting(use.symbol().body(), variable, use.symbol().name());
+    } else if (isBranching(action)) {
+      return parts.stream().flatMap(part -> omitting(part, variable, owner));
+    } else if (is(action, "\\land")) {
+      // If no conjunct determines the variable, blame one that does so in some branch, or else the longest UNCHANGED.
+      Comparator<Expression> blame = Comparator
+          .<Expression, Boolean>comparing(part -> mentioned(part, DETERMINED).contains(variable))
+          .thenComparing(part -> isBranching(part) ? 0 : mentioned(part, UNCHANGED).size())
+          .thenComparing(part -> mentioned(part, UNCHANGED).size());
+      return parts.stream().anyMatch(part -> omitting(part, variable, owner).findAny().isEmpty()) ? Stream.empty()
+          : parts.stream().max(blame).stream().flatMap(part -> omitting(part, variable, owner));
+    }
+    return mentioned(action, DETERMINED).contains(variable) ? Stream.empty()
+        : Stream.of(action.at() + ": " + owner + " neither sets " + variable + " nor lists it as UNCHANGED");
+  }
+
+  /** Returns the variables and parameters in a formula. If operators are given, only those in their operands. */
+  private Set<Symbol> mentioned(Expression formula, Set<String> under) {
+    Set<Symbol> found = new HashSet<>();
+    Map<Symbol, Expression> substitutes = new HashMap<>();
+    if (formula instanceof Use use && use.symbol().body() != null) {
+      Map.Entry<Symbol, Set<String>> key = Map.entry(use.symbol(), under);
+      if (!ofDefinitions.containsKey(key)) {
+        ofDefinitions.put(key, mentioned(use.symbol().body(), under));
+      }
+      found.addAll(ofDefinitions.get(key));
+      for (int i = 0; i < use.args().size(); i++) {
+        substitutes.put(use.symbol().params().get(i), use.args().get(i));
+        found.addAll(mentioned(use.args().get(i), under));
+      }
+    } else if (formula instanceof Instance instance) {
+      found.addAll(mentioned(instance.body(), under));
+      substitutes.putAll(instance.substitutes());
+    } else if (formula instanceof Use use && under.isEmpty()) {
+      found.add(use.symbol());
+    } else {
+      // The subscript of [A]_v lists all variables, and so says nothing about A.
+      formula.parts().limit(is(formula, "$SquareAct") ? 1 : Long.MAX_VALUE).forEach(
+          part -> found.addAll(mentioned(part, under.stream().anyMatch(each -> is(formula, each)) ? ANYWHERE : under)));
+    }
+    return found.stream().flatMap(symbol -> substitutes.containsKey(symbol)
+        ? mentioned(substitutes.get(symbol), ANYWHERE).stream() : Stream.of(symbol)).collect(Collectors.toSet());
+  }
+
+  private static boolean isBranching(Expression action) {
+    return Stream.of("\\lor", "$BoundedExists", "$IfThenElse", "$Case", "$Pair").anyMatch(each -> is(action, each));
+  }
+
+  private static boolean is(Expression formula, String operator) {
+    return formula instanceof Apply apply && apply.operator().equals(operator);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.model.BadSpecException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a verification lists every place at which a new variable is missing. */
+class OmittedVariablesTest extends DoorVerification {
+  private void addVariable() {
+    door.replacing("Door.tla", "  holder,\n", "  holder, light,\n");
+  }
+
+  /** Adds a module with a model. */
+  private void addModule(String name, String... lines) {
+    door.with(name + ".tla", "---- MODULE " + name + " ----", String.join("\n", lines), "====")
+        .with(name + ".cfg", "SPECIFICATION Whole", "CONSTANTS Clients = {c1} MaxUses = 1")
+        .replacing("models.json", "\"models\": [",
+            "\"models\": [{\"name\": \"" + name + "\", \"module\": \"" + name + "\", \"system\": \"door\"},");
+  }
+
+  private List<String> omissions(String model) {
+    return SpecVariables.omissions(door.manifest().model(model).orElseThrow().runIn(door.directory())).toList();
+  }
+
+  @Test
+  void all_omissions_of_all_modules_are_listed_with_their_lines() {
+    addVariable();
+    addModule("Mapped", "CONSTANTS Clients, MaxUses", "VARIABLES holder, uses", "D == INSTANCE Door",
+        "Whole == D!Spec");
+
+    assertThatThrownBy(this::verify).isInstanceOf(BadSpecException.class).hasMessage("""
+        Mapped.tla, line 4: the INSTANCE does not set light
+        Door.tla, line 13: the initial state gives no value to light
+        Door.tla, line 19: Acquire neither sets light nor lists it as UNCHANGED
+        Door.tla, line 25: Release neither sets light nor lists it as UNCHANGED""");
+  }
+
+  @Test
+  void an_omission_that_the_first_step_does_not_reach_has_its_line_too() {
+    door.replacing("Door.tla", "  /\\ UNCHANGED uses\n", "");
+
+    assertThatThrownBy(this::verify).isInstanceOf(BadSpecException.class)
+        .hasMessage("Door.tla, line 24: Release neither sets uses nor lists it as UNCHANGED");
+  }
+
+  @Test
+  void a_variable_that_is_set_through_a_parameter_or_in_every_branch_is_not_omitted() {
+    addModule("Lit", "EXTENDS Door", "VARIABLE light", "Set(variable, value) == variable' = value",
+        "Switch == IF light THEN Set(light, FALSE) ELSE UNCHANGED light",
+        "Whole == Init /\\ light = TRUE /\\ [][Next /\\ Switch]_<<vars, light>>");
+
+    assertThat(omissions("Lit")).isEmpty();
+  }
+
+  @Test
+  void an_omission_is_blamed_on_the_action_and_not_on_a_wrapper_with_its_own_variable() {
+    door.replacing("Door.tla", "UNCHANGED uses", "UNCHANGED <<>>");
+    addModule("Lit", "EXTENDS Door", "VARIABLE light",
+        "Whole == Init /\\ light = TRUE /\\ [][Next /\\ UNCHANGED light]_<<vars, light>>");
+
+    assertThat(omissions("Lit")).singleElement().asString().contains("Release neither sets uses");
+  }
+}
