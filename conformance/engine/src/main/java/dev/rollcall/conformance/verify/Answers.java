@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -74,12 +75,13 @@ final class Answers {
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + trace.get().header().notes().getOrDefault("divergence", text.get(0))));
-      body = steps(trace.get());
+      List<FalseConjunct> guards = brokenGuards(trace.get());
+      body = steps(trace.get(), variablesAtFault(trace.get(), guards));
       head.addAll(changedDefinitions());
       // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
       text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
-      tail.addAll(isCode ? divergence(trace.get(), Math.max(2, room)) : List.of());
+      tail.addAll(isCode ? divergence(trace.get(), guards, Math.max(2, room)) : List.of());
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
@@ -105,25 +107,39 @@ final class Answers {
         : abridged(wrapped("Changed definitions: " + joinFirst(changes.stream().map(Change::text).toList())), 3);
   }
 
-  /** Formats each step of the trace as one line, with the variables that it changes. */
-  private static List<String> steps(Trace trace) {
+  private List<FalseConjunct> brokenGuards(Trace trace) {
+    String tried = trace.header().notes().getOrDefault("tried", "");
+    return manifest.entry(trace.header().model()).filter(any -> !tried.isEmpty())
+        .map(model -> RunPage.falseConjuncts(model.runIn(options.specDir()), trace, tried)).orElse(List.of());
+  }
+
+  private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
+    String property = trace.header().notes().get("violates");
+    return manifest.entry(trace.header().model()).filter(any -> property != null)
+        .map(model -> SpecVariables.ofProperty(model.runIn(options.specDir()), property))
+        .orElseGet(() -> guards.stream().flatMap(guard -> guard.variables().stream()).collect(Collectors.toSet()));
+  }
+
+  /** Formats each step as one line with the variables that it changes. Lines may be cut off, so some come first. */
+  private static List<String> steps(Trace trace, Set<String> first) {
     List<String> lines = new ArrayList<>();
     for (TraceState state : trace.states().subList(1, trace.states().size())) {
       lines.add(cut(String.format(Locale.ROOT, "%5d  %-34s %s", state.index(), state.step(),
-          String.join(", ", Difference.changes(trace.states().get(state.index() - 1).vars(), state.vars())))));
+          Difference.changes(trace.states().get(state.index() - 1).vars(), state.vars()).stream()
+              .sorted(Comparator.comparing(change -> !first.contains(change.replaceFirst("(?s)\\W.*", ""))))
+              .collect(Collectors.joining(", ")))));
     }
     Optional.ofNullable(trace.header().notes().get("tried")).ifPresent(step -> lines.add(cut("  try  " + step)));
     return lines;
   }
 
   /** Describes the implementation's missing guard or other mismatch, and names the Java class to edit. */
-  private List<String> divergence(Trace trace, int room) {
+  private List<String> divergence(Trace trace, List<FalseConjunct> guards, int room) {
     Map<String, String> notes = trace.header().notes();
     String tried = notes.getOrDefault("tried", "");
     Optional<Manifest.Configured> entry = manifest.entry(trace.header().model());
     List<String> lines = new ArrayList<>();
-    for (FalseConjunct guard : entry.filter(any -> !tried.isEmpty())
-        .map(model -> RunPage.falseConjuncts(model.runIn(options.specDir()), trace, tried)).orElse(List.of())) {
+    for (FalseConjunct guard : guards) {
       lines.add(cut("Broken guard: " + RunPage.describe(guard)));
       guard.values().forEach((name, value) -> lines.add(cut("    " + name + " = " + value)));
     }

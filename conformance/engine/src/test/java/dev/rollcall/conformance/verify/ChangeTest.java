@@ -110,6 +110,28 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void the_steps_of_a_trace_show_the_variables_of_the_broken_property_first() throws Exception {
+    door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
+    assertThat(refused(CORRECT, true).text()).containsPattern("1  Acquire\\(c = c1\\) +uses\\W.*holder");
+  }
+
+  @Test
+  void the_steps_of_a_trace_show_the_variables_of_the_broken_guard_first() throws Exception {
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
+    assertThat(refused(CORRECT, true).text()).containsPattern("1  Acquire\\(c = c1\\) +uses\\W.*holder");
+  }
+
+  @Test
+  void traces_that_keep_their_steps_are_accepted_in_one_line() throws Exception {
+    for (String witness : List.of("EachWasInside", "SomeoneComesOut")) {
+      Path file = temp.resolve("traces/" + witness + ".itf.json");
+      Files.writeString(file, Files.readString(file).replace("\"story\"", "\"formerly\""));
+    }
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text())
+        .contains("traces: the same steps as before, with other values, in 2 traces").doesNotContain(".itf.json");
+  }
+
+  @Test
   void an_unimplemented_new_action_is_reported_as_a_divergence() throws Exception {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
         .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
