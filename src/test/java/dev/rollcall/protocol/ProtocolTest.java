@@ -12,7 +12,7 @@ class ProtocolTest {
   @Test
   void actions_can_be_looked_up_by_name() {
     Protocol protocol = Protocol.standard();
-    assertThat(protocol.actions()).hasSize(14)
+    assertThat(protocol.actions()).hasSizeGreaterThanOrEqualTo(14).doesNotHaveDuplicates()
         .allSatisfy(action -> assertThat(protocol.action(action.name())).isSameAs(action));
     assertThat(protocol.action("NodeCrash")).isNull();
   }

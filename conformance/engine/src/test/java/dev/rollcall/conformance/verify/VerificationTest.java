@@ -181,8 +181,10 @@ class VerificationTest extends DoorVerification {
     Verdict verdict = verify();
     assertThat(verdict.verified()).isFalse();
     assertThat(verdict.neverTaken()).containsExactly("Steal");
-    assertThat(verdict.problems()).containsExactly("action Steal never fires in any model of door in this set",
-        "action Steal was never replayed on the implementation of door");
+    assertThat(verdict.problems()).containsExactly(
+        "action Steal never fires in any model of door in this set\nAdd a model that enables it to models.json",
+        "action Steal was never replayed on the implementation of door\n"
+            + "Add a witness whose trace takes it to models.json");
   }
 
   @Test

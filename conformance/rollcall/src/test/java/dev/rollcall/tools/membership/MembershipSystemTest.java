@@ -85,7 +85,7 @@ class MembershipSystemTest {
     assertThat(diverged.kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(diverged.tried()).map(ActionInstance::step).contains("ElectPrimary(p = n1)");
     assertThat(diverged.details().differences()).extracting(difference -> difference.variable())
-        .containsExactly("term", "primaryTerm");
+        .containsExactly("primaryTerm", "term");
   }
 
   @Test

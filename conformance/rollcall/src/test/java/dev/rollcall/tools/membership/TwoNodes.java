@@ -1,9 +1,13 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,24 +33,14 @@ final class TwoNodes {
     return Value.funOf(Map.of(Value.of("n1"), n1, Value.of("n2"), n2));
   }
 
+  /** Returns the initial state of a witness with two nodes, so that a new variable needs no edit here. */
   private static Map<String, Value> init() {
-    Map<String, Value> vars = new LinkedHashMap<>();
-    vars.put("registry", of(Value.of("Left"), Value.of("Left")));
-    vars.put("owner", of(Value.of("None"), Value.of("None")));
-    vars.put("viewNumber", ZERO);
-    vars.put("primary", Value.of("None"));
-    vars.put("term", ZERO);
-    vars.put("suspicions", of(EMPTY, EMPTY));
-    vars.put("running", of(NO, NO));
-    vars.put("membershipView", of(EMPTY, EMPTY));
-    vars.put("viewNum", of(ZERO, ZERO));
-    vars.put("believesPrimary", of(NO, NO));
-    vars.put("primaryTerm", of(ZERO, ZERO));
-    vars.put("heartbeatReceived", of(NO, NO));
-    vars.put("silent", of(EMPTY, EMPTY));
-    vars.put("partitioned", EMPTY);
-    vars.put("cut", EMPTY);
-    return vars;
+    try {
+      return new LinkedHashMap<>(
+          ItfReader.readAll(Path.of("../traces/LateVoterMayNotFail.itf.json")).states().get(0).vars());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Map<String, Value> joined() {

@@ -10,6 +10,7 @@ import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.tools.membership.MembershipFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -150,9 +151,10 @@ class MigrationSystemTest {
   }
 
   @Test
-  void the_adapter_declares_refusal_reasons_for_both_membership_actions_and_actor_actions() {
-    assertThat(new MigrationFactory().refusalReasons())
-        .containsKeys("NodeJoin", "ActivateActor", "DeactivateActor", "MigrateActors");
+  void each_action_must_show_its_refusals_in_the_system_that_owns_it() {
+    assertThat(new MembershipFactory().refusalReasons()).containsKey("NodeJoin");
+    assertThat(new MigrationFactory().refusalReasons()).doesNotContainKey("NodeJoin")
+        .containsKeys("ActivateActor", "DeactivateActor", "MigrateActors");
   }
 
   @Test
