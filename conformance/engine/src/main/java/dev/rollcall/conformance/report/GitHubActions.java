@@ -24,13 +24,14 @@ public final class GitHubActions {
    * {@code GITHUB_STEP_SUMMARY} names. Does nothing outside GitHub Actions.
    *
    * @param specDir directory of the spec
+   * @param modules the files of a model without a manifest, its root module first; otherwise empty
    * @param environment the environment variables
    * @param out the stream from which GitHub reads workflow commands
    */
-  public static void report(Verdict verdict, Path specDir, Map<String, String> environment, PrintStream out)
-      throws IOException {
+  public static void report(Verdict verdict, Path specDir, Optional<List<Path>> modules,
+      Map<String, String> environment, PrintStream out) throws IOException {
     if ("true".equals(environment.get("GITHUB_ACTIONS"))) {
-      SourceLines sources = new SourceLines(specDir);
+      SourceLines sources = new SourceLines(specDir, modules);
       for (String problem : verdict.problems()) {
         out.println(
             "::error" + sources.of(problem).map(GitHubActions::properties).orElse("") + "::" + escaped(problem));
@@ -55,7 +56,7 @@ public final class GitHubActions {
 
   /**
    * Finds the source line of a problem. Prefers a line reported by TLC or the prover. Falls back to the first Java
-   * class or TLA+ definition in the message, and then to the manifest entry.
+   * class or TLA+ definition in the message, and then to the manifest entry or the root module.
    */
   private static final class SourceLines {
     private static final Pattern NAMED_BY_TLC =
@@ -74,14 +75,15 @@ public final class GitHubActions {
     private final List<Path> modules;
     private final List<Path> classes;
 
-    SourceLines(Path specDir) throws IOException {
+    SourceLines(Path specDir, Optional<List<Path>> own) throws IOException {
       this.specDir = specDir.toRealPath();
       Path above = this.specDir;
       while (above != null && !Files.exists(above.resolve(".git"))) {
         above = above.getParent();
       }
       this.root = above == null ? this.specDir : above;
-      this.modules = files(this.specDir, ".tla");
+      this.modules = own.isEmpty() ? files(this.specDir, ".tla")
+          : own.get().stream().map(file -> this.specDir.resolve(file.getFileName())).toList();
       this.classes = files(root, ".java");
     }
 
@@ -116,7 +118,7 @@ public final class GitHubActions {
           return found;
         }
       }
-      return manifest(headline);
+      return Files.exists(specDir.resolve("models.json")) ? manifest(headline) : find(modules, "\\bMODULE\\b");
     }
 
     private Optional<Place> manifest(String headline) throws IOException {

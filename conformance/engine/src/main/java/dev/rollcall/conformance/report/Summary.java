@@ -216,9 +216,9 @@ public final class Summary {
       long spec = verdict.specTaken().getOrDefault(action, 0L);
       long production = verdict.productionTaken().getOrDefault(action, 0L);
       Map<String, Long> refused = verdict.refusals().containsKey(action) ? verdict.refusals().get(action) : Map.of();
-      // An environment action may occur only in witness traces, and in no explored model. It gets no pass or fail mark.
-      boolean isExplored = verdict.specTaken().containsKey(action);
-      table.row(isExplored ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
+      // No mark for an environment action that occurs only in witness traces, or for one that a pass did not require.
+      boolean isMarked = verdict.specTaken().containsKey(action) && (!verdict.verified() || production > 0);
+      table.row(isMarked ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
           refused.isEmpty() ? "" : refused.values().stream().mapToLong(Long::longValue).sum(),
           refused.isEmpty() ? "" : refused.size());
     }
@@ -245,9 +245,10 @@ public final class Summary {
   }
 
   private String conclusion() {
-    String line = String.format(Locale.ROOT, verdict.verified()
-        ? "VERIFIED (%s) in %.1f s: within these bounds, every checked step of production is a step of the spec."
-        : "NOT VERIFIED (%s) in %.1f s:", verdict.set(), verdict.seconds());
+    boolean lacksProgram = verdict.notRun().stream().anyMatch(part -> part.name().equals("conformance"));
+    String claim = lacksProgram ? "TLC found no violation" : "every checked step of production is a step of the spec";
+    String line = String.format(Locale.ROOT, "%sVERIFIED (%s) in %.1f s:%s", verdict.verified() ? "" : "NOT ",
+        verdict.set(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
     return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()
         .map(proof -> " The proofs did not run: " + proof.reason() + ".").orElse("");
   }

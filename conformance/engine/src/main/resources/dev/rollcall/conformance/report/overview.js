@@ -35,8 +35,8 @@ function conclusion() {
   }
   const proved = provedProperties().size;
   return (proved ? `${counted(proved, "property is", "properties are")} proved for any size. ` : "")
-    + `TLC found no violation in ${counted(verdict.models.length, "model")}. Within their bounds, every checked step of `
-    + "the implementation is a step of the specification.";
+    + `TLC found no violation in ${counted(verdict.models.length, "model")}.` + (verdict.explorations.length
+    ? " Within their bounds, every checked step of the implementation is a step of the specification." : "");
 }
 
 function header() {

@@ -8,7 +8,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +37,8 @@ class GitHubActionsTest {
 
   private String report(String problem, Map<String, String> environment) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    GitHubActions.report(Verdict.unreadable("quick", 1, problem), root.resolve("spec, old"), environment,
-        new PrintStream(out, true, StandardCharsets.UTF_8));
+    GitHubActions.report(Verdict.unreadable("quick", 1, problem), root.resolve("spec, old"), Optional.empty(),
+        environment, new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8).strip();
   }
 
@@ -53,6 +55,19 @@ class GitHubActionsTest {
       throws IOException {
     assertThat(report(problem, Map.of("GITHUB_ACTIONS", "true")))
         .isEqualTo("::error file=spec%2C old/" + place + "::" + problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Safe is violated after 1 steps, line=3", "no step is possible after 2 steps, line=2"})
+  void the_annotation_for_a_model_without_a_manifest_points_into_its_own_modules(String problem, String line)
+      throws IOException {
+    write("team/Another.tla", "Safe == TRUE\n");
+    write("team/Ours.tla", "\n---- MODULE Ours ----\nSafe == FALSE\n====\n");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    GitHubActions.report(Verdict.unreadable("standard", 1, "model Ours: " + problem), root.resolve("team"),
+        Optional.of(List.of(root.resolve("team/Ours.tla"))), Map.of("GITHUB_ACTIONS", "true"),
+        new PrintStream(out, true, StandardCharsets.UTF_8));
+    assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("::error file=team/Ours.tla," + line + "::");
   }
 
   @Test

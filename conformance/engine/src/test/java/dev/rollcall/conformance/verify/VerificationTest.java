@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -156,7 +157,7 @@ class VerificationTest extends DoorVerification {
         .containsPattern(
             "classname=\"rollcall.replays\" name=\"witnesses of door\" time=\"[\\d.]+\"><failure message=\"2 of 2");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    GitHubActions.report(verdict, door.directory(), Map.of("GITHUB_ACTIONS", "true"),
+    GitHubActions.report(verdict, door.directory(), Optional.empty(), Map.of("GITHUB_ACTIONS", "true"),
         new PrintStream(out, true, UTF_8));
     assertThat(out.toString(UTF_8).lines()).hasSameSizeAs(verdict.problems())
         .anyMatch(

@@ -10,12 +10,10 @@ import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
-import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
-import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.verify.WitnessFiles;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
@@ -111,7 +109,7 @@ public final class ExportCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Optional<TlcRun> model = own.model(workspace.spec());
     if (kind == null) {
-      return covering(model.orElseThrow(() -> new ParameterException(command.commandLine(),
+      return covering(workspace, model.orElseThrow(() -> new ParameterException(command.commandLine(),
           "give one of --witnesses, --covering MODEL, --format FORMAT and --spec FILE.tla")));
     } else if (kind.diagrams != null) {
       return diagrams(kind.diagrams);
@@ -146,20 +144,22 @@ public final class ExportCommand implements Callable<Integer> {
 
   private int covering(Manifest manifest) throws IOException {
     Manifest.Model model = Workspace.model(manifest, kind.covering);
-    return covering(model.name(), shown -> ModelCheck.runOf(workspace.specDir(), model, shown), model::header);
+    return covering(workspace, model, shown -> ModelCheck.runOf(workspace.specDir(), model, shown));
   }
 
-  private int covering(TlcRun model) throws IOException {
-    return covering(model.model(), model::withProgress, spec -> TraceHeader
-        .of(model.rootModule(), model.model(), "TLC", spec.variables()).withConstants(spec.constants()));
+  /** Writes traces that cover every transition of a user's own model, and returns the exit code. */
+  public static int covering(Workspace workspace, TlcRun model) throws IOException {
+    return covering(workspace, OwnSpec.entry(model), model::withProgress);
   }
 
-  private int covering(String name, Function<ProgressListener, TlcRun> run, Function<SpecInfo, TraceHeader> header)
+  private static int covering(Workspace workspace, Manifest.Configured entry, Function<ProgressListener, TlcRun> run)
       throws IOException {
+    String name = entry.name();
+    boolean isOwn = OwnSpec.isModule(workspace.spec());
     CoveringTraces traces = new CoveringTraces();
     CheckResult result = BadInputException.parsed(reason -> reason,
         () -> Workspace.show("export", name, shown -> traces.explore(run.apply(shown))));
-    if (kind == null && result.outcome() instanceof Outcome.SpecError) {
+    if (isOwn && result.outcome() instanceof Outcome.SpecError) {
       throw new BadInputException(ModelCheck.describe(result.outcome()));
     } else if (!result.passed()) {
       System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome()));
@@ -170,9 +170,9 @@ public final class ExportCommand implements Callable<Integer> {
     }
     CoveringSuite suite = traces.suite();
     Path directory = workspace.outDir().resolve("traces").resolve("covering-" + name);
-    traces.write(suite, suite.walks(), header.apply(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+    traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
     System.out.println(directory + ": " + suite);
-    if (kind == null && !result.neverTaken().isEmpty()) {
+    if (isOwn && !result.neverTaken().isEmpty()) {
       System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
     }
     return Rollcall.VERIFIED;

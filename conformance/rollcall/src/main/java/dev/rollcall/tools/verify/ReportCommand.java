@@ -105,7 +105,7 @@ final class ReportCommand implements Callable<Integer> {
       throw new BadInputException("there is no verdict in " + workspace.outDir() + "; run scripts/verify first");
     }
     if (files.isEmpty()) {
-      write(workspace, true);
+      write(workspace, own, true);
     } else {
       System.out.println("Report: " + play());
     }
@@ -141,11 +141,13 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   /** Writes the HTML report of the run in the output directory, and prints its path. */
-  static void write(Workspace workspace, boolean namesGuard) throws IOException {
-    RunPage page = newPage(workspace);
+  static void write(Workspace workspace, OwnSpec own, boolean namesGuard) throws IOException {
+    RunPage page = newPage(workspace, own);
     page.addRun(workspace.tracesDir(), workspace.outDir());
-    page.addGuarantees(GUARANTEES);
-    page.addCode(Production.actions().map(ReportCommand::code).toList());
+    if (!OwnSpec.isModule(workspace.spec())) {
+      page.addGuarantees(GUARANTEES);
+      page.addCode(Production.actions().map(ReportCommand::code).toList());
+    }
     Path written = page.write(page(workspace));
     if (namesGuard && !page.brokenGuard().isEmpty()) {
       System.out.println("Broken guard: " + page.brokenGuard());

@@ -1,14 +1,16 @@
 package dev.rollcall.tools.verify;
 
+import dev.rollcall.conformance.exec.ChildProcessException;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.StageResult;
-import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.cli.BadInputException;
@@ -44,7 +46,10 @@ import picocli.CommandLine.Option;
             + "virtual time.",
         "",
         "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
-            + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB."},
+            + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB.",
+        "",
+        "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
+            + "the program given with --exec. See docs/guides/own-ci.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES,
@@ -112,9 +117,18 @@ final class VerifyCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private ModuleVerification module;
+
   @Override
   public Integer call() throws Exception {
-    if (watch && accept) {
+    Optional<TlcRun> own = module.own.model(workspace.spec(),
+        set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
+        "--quick, --full, --deep, --accept, --watch or --store fdb");
+    module.exec.refuse("--rare", false);
+    if (own.isEmpty() && module.exec.isGiven()) {
+      throw new BadInputException("--exec needs the specification of the program: add --spec FILE.tla");
+    } else if (watch && accept) {
       throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
     } else if (watch) {
       throw new BadInputException(
@@ -127,42 +141,24 @@ final class VerifyCommand implements Callable<Integer> {
     }
     FileChannel lock = workspace.lockOutput();
     try {
-      return verify();
+      return verify(own);
     } finally {
       lock.close();
     }
   }
 
-  private int verify() throws IOException, InterruptedException {
+  private int verify(Optional<TlcRun> own) throws IOException, InterruptedException {
     ModelSet models = set.quick ? ModelSet.QUICK : set.full ? ModelSet.FULL : ModelSet.STANDARD;
-    VerifyOptions options = new VerifyOptions(
-        workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
-        Rollcall.COMMAND, failFast == null ? Operator.REAL.isInteractive() : failFast,
-        fresh || System.getenv("CI") != null, everyTransition);
     Path file = workspace.outDir().resolve("verdict.json");
     // An interrupted run must not leave the previous run's verdict or report behind.
     Verdict.unfinished(models.toString(), random.seed).write(file);
     Files.deleteIfExists(ReportCommand.page(workspace));
     Verdict verdict;
-    long start = System.nanoTime();
     Optional<FdbStores> stores = store.connect();
     try {
-      System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, workspace.specDir(),
-          random.seed);
-      ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
-      Systems systems = Production.systems(stores);
-      Verification verification = new Verification(options, systems,
-          (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
-          .reporting(stage -> print(stage, start))
-          .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
-              List.of("membership", "migration")));
-      // The simulator's module depends on this one, so its stage is loaded as a service.
-      ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
-      verdict = accept ? verification.accept() : verification.run();
-    } catch (BadSpecException e) {
-      Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
-      unreadable.write(file);
-      GitHubActions.report(unreadable, workspace.specDir(), System.getenv(), System.out);
+      verdict = own.isPresent() ? module.run(own.get(), workspace, random.seed) : verify(models, stores);
+    } catch (BadSpecException | BadInputException | ChildProcessException e) {
+      publish(Verdict.unreadable(models.toString(), random.seed, e.getMessage()), file, own);
       throw e;
     } finally {
       stores.ifPresent(FdbStores::close);
@@ -171,13 +167,36 @@ final class VerifyCommand implements Callable<Integer> {
     if (details) {
       summary.print();
     } else {
-      summary.printBrief(HEADLINE);
+      summary.printBrief(own.isPresent() ? List.of() : HEADLINE);
     }
-    verdict.write(file);
-    GitHubActions.report(verdict, workspace.specDir(), System.getenv(), System.out);
+    publish(verdict, file, own);
     System.out.println("Details: " + file);
-    ReportCommand.write(workspace, details);
+    ReportCommand.write(workspace, module.own, details && own.isEmpty());
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
+  }
+
+  private Verdict verify(ModelSet models, Optional<FdbStores> stores) throws IOException, InterruptedException {
+    VerifyOptions options = new VerifyOptions(
+        workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
+        Rollcall.COMMAND, failFast == null ? Operator.REAL.isInteractive() : failFast,
+        fresh || System.getenv("CI") != null, everyTransition);
+    long start = System.nanoTime();
+    System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, options.specDir(), random.seed);
+    ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
+    Verification verification = new Verification(options, Production.systems(stores),
+        (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
+        .reporting(stage -> print(stage, start))
+        .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
+            List.of("membership", "migration")));
+    // The simulator's module depends on this one, so its stage is loaded as a service.
+    ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
+    return accept ? verification.accept() : verification.run();
+  }
+
+  private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {
+    verdict.write(file);
+    GitHubActions.report(verdict, own.map(TlcRun::specDir).orElseGet(workspace::specDir),
+        own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), System.getenv(), System.out);
   }
 
   private void print(StageResult stage, long start) {

@@ -26,6 +26,9 @@ public final class SpecErrors {
   private static final Pattern NOISE =
       Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing"
           + "|tla2sany\\.semantic\\.AbortException|\\*\\*\\* Abort messages).*");
+  private static final Pattern COMMUNITY_MODULE = Pattern.compile("(BagsExt|Bitwise|CBOR|Combinatorics|CSV"
+      + "|DifferentialEquations|DyadicRationals|FiniteSetsExt|Folds|Functions|Graphs|GraphViz|HTML|IOUtils|Json|Quorum"
+      + "|Relation|SequencesExt|ShiViz|Statistics|SVG|UndirectedGraphs|VectorClocks)(Theorems)?");
 
   private SpecErrors() {}
 
@@ -69,10 +72,15 @@ public final class SpecErrors {
     if (syntax.isPresent()) {
       return syntax.get();
     }
-    String remedy =
-        last(NO_MODULE, text).map(module -> "\nPut " + module + ".tla beside the spec, or name the directory or "
-            + "jar that has it with --library or TlcRun.withLibrary.").orElse("");
-    return located(text + remedy, file, List.of());
+    return located(text + last(NO_MODULE, text).map(SpecErrors::remedy).orElse(""), file, List.of());
+  }
+
+  private static String remedy(String module) {
+    String origin = "\n" + module + " is one of the TLA+ Community Modules, which are not bundled. Download "
+        + "https://github.com/tlaplus/CommunityModules/releases/latest/download/CommunityModules-deps.jar. It needs "
+        + "tla2tools.jar 1.8.0: set JAVA_TOOL_OPTIONS=-Dtla2tools.jar=PATH.";
+    return (COMMUNITY_MODULE.matcher(module).matches() ? origin : "") + "\nPut " + module + ".tla beside the spec, or "
+        + "name the directory or jar that has it with --library or TlcRun.withLibrary.";
   }
 
   /** Describes an evaluation error, located at the innermost expression of TLC's call stack. */

@@ -1,0 +1,124 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.report.Checkout;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.verify.RunPage;
+import dev.rollcall.tools.spec.CheckCommand;
+import dev.rollcall.tools.spec.ExportCommand;
+import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and stages of {@code verify --spec FILE.tla}: check, export and explore, with one verdict. Runs once. */
+final class ModuleVerification {
+  /** An export keeps the state graph in memory, and its traces can fill a CI runner's disk. */
+  private static final long MAX_EXPORTED_TRANSITIONS = 100_000;
+
+  @Mixin
+  OwnSpec own;
+
+  @Mixin
+  ExecOptions exec;
+
+  @Mixin
+  private CheckCommand.StateLimit limit;
+
+  @Option(names = "--rare", paramLabel = "ACTION", split = ",",
+      description = "With --exec: pass even if these actions are never taken.")
+  private List<String> rare = List.of();
+
+  private final List<String> problems = new ArrayList<>();
+  private final List<Verdict.NotRun> notRun = new ArrayList<>();
+  private final List<Verdict.ExplorationRow> explorations = new ArrayList<>();
+  private ActionCoverage coverage = new ActionCoverage();
+  private Verdict.Answer answer = Verdict.Answer.NONE;
+
+  Verdict run(TlcRun model, Workspace workspace, long seed) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    Checkout checkout = Checkout.of(model.specDir());
+    CheckResult checked = limit.check(model.withDeadlockCheck(true), Tlc::check);
+    if (checked.outcome() instanceof Outcome.Violated violated) {
+      refute(model, checked, violated, workspace.outDir().resolve("counterexamples"));
+    } else {
+      export(model, checked, workspace);
+      explore(model, new ProgramCheck(exec, workspace, own));
+    }
+    Verdict.OfProduction ofProgram = new Verdict.OfProduction(explorations, List.of(), notRun, List.of(),
+        coverage.counts(), coverage.refusals().counts());
+    return new Verdict(ModelSet.STANDARD.toString(), seed, ofSpec(model, checked), ofProgram, problems,
+        (System.nanoTime() - start) / 1e9).with(checkout, answer);
+  }
+
+  private void refute(TlcRun model, CheckResult checked, Outcome.Violated violated, Path directory) throws IOException {
+    var entry = OwnSpec.entry(model);
+    Optional<String> trace = Counterexamples.write(entry, checked.spec(), violated, directory, "");
+    String text = ModelCheck.describe(violated) + trace.map(steps -> "\n" + steps).orElse("")
+        + (violated.kind() == Outcome.Kind.DEADLOCK
+            ? "\nIf this deadlock is intended, add CHECK_DEADLOCK FALSE to " + model.configFile() : "");
+    problems.add("model " + model.model() + ": " + text);
+    answer = new Verdict.Answer("specification", "The specification is wrong: " + text,
+        trace.isEmpty() ? "" : Counterexamples.file(entry, violated, directory).toString());
+    notRun.add(new Verdict.NotRun("export and conformance", "they build on the check that failed"));
+  }
+
+  private void export(TlcRun model, CheckResult checked, Workspace workspace) throws IOException {
+    long transitions = checked.stats().transitions();
+    if (checked.spec().lacksStates() || transitions == 0 || transitions > MAX_EXPORTED_TRANSITIONS) {
+      notRun.add(new Verdict.NotRun("export", checked.spec().lacksStates() ? "the model has a SYMMETRY or a VIEW"
+          : transitions == 0 ? "the model has no step" : "the model is large; " + own.command("export", workspace)));
+    } else if (ExportCommand.covering(workspace, model) != 0) {
+      problems.add("the export of model " + model.model() + " failed, although its check passed");
+    }
+  }
+
+  private void explore(TlcRun model, ProgramCheck program) throws IOException {
+    if (!exec.isGiven()) {
+      notRun.add(new Verdict.NotRun("conformance", "give your program with --exec COMMAND"));
+      return;
+    }
+    ProgramCheck.Result result = program.explore(model, Optional.empty(), List.of(), Set.copyOf(rare));
+    var found = result.found();
+    coverage = found.coverage();
+    explorations.add(new Verdict.ExplorationRow(model.model(), result.problem().isEmpty(), found.performed(),
+        found.excluded(), coverage.refusals().total(), 0, 0, found.audited(), found.hiddenStates(),
+        found.reachedAgain()));
+    notRun.add(new Verdict.NotRun("some conformance checks", String.join("; ", result.notChecked())));
+    if (found.divergence().isPresent()) {
+      Path file = found.divergence().get().file(program.failures());
+      problems.add("the implementation diverges from model " + model.model() + ":\n\n" + result.problem().get());
+      answer = new Verdict.Answer("implementation", "The implementation differs: "
+          + RunPage.read(file).header().notes().get("divergence") + "\nTrace: " + file, file.toString());
+    } else {
+      result.problem().ifPresent(problems::add);
+    }
+  }
+
+  private static Verdict.OfSpec ofSpec(TlcRun model, CheckResult checked) {
+    Map<String, Long> taken = new TreeMap<>();
+    checked.coverage().stream().filter(action -> checked.passed())
+        .forEach(action -> taken.merge(action.action(), action.taken(), Long::sum));
+    var stats = checked.stats();
+    Verdict.ModelRow row = new Verdict.ModelRow(model.model(), "", checked.passed(), checked.passed(),
+        checked.outcome() instanceof Outcome.Violated violated ? violated.property() : "", checked.spec().properties(),
+        stats.distinct(), stats.transitions(), stats.depth(), stats.seconds(), checked.warnings());
+    return new Verdict.OfSpec(List.of(row), checked.passed() ? checked.neverTaken() : List.of(), List.of(), List.of(),
+        List.of(), taken, false, List.of(), List.of());
+  }
+}

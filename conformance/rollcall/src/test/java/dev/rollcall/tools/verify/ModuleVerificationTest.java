@@ -1,0 +1,160 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.tools.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code verify --spec FILE.tla}, and what {@code check} says about deadlocks and missing modules. */
+@Tag("slow")
+class ModuleVerificationTest {
+  @TempDir
+  Path temp;
+  private Path spec;
+  private Path out;
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    spec = CounterFiles.write(temp.resolve("spec"));
+    out = temp.resolve("out");
+  }
+
+  /** With a maximum of 1, no counter can be cleared, so the model has a deadlock. */
+  private void configure(int max, String more) throws IOException {
+    Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(max) + more);
+  }
+
+  private void edit(String text, String replacement) throws IOException {
+    Files.writeString(spec, Files.readString(spec).replace(text, replacement));
+  }
+
+  private String program(String fault) {
+    return "\"%s\" -XX:TieredStopAtLevel=1 -cp \"%s\" %s %s \"%s\"".formatted(
+        Path.of(System.getProperty("java.home"), "bin", "java"), System.getProperty("java.class.path"),
+        CounterProgram.class.getName(), fault, temp.resolve("pid"));
+  }
+
+  private String run(int exit, String... arguments) {
+    CommandRun run = CommandRun.of(Stream
+        .concat(Stream.of(arguments), Stream.of("--spec", spec.toString(), "--out", out.toString()))
+        .toArray(String[]::new));
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(exit);
+    return run.out() + run.err();
+  }
+
+  private Verdict verdict() throws IOException {
+    return new JsonMapper().readValue(out.resolve("verdict.json").toFile(), Verdict.class);
+  }
+
+  @Test
+  void a_conforming_program_gets_a_verdict_traces_and_a_report() throws IOException {
+    assertThat(run(0, "verify", "--exec", program("none"))).contains("ok   conformance  18 transitions",
+        "every checked step of production is a step of the spec");
+
+    assertThat(verdict().verified()).isTrue();
+    assertThat(verdict().productionTaken()).isEqualTo(verdict().specTaken()).containsOnlyKeys("Up", "Clear");
+    assertThat(TraceFiles.in(out.resolve("traces/covering-Counter"))).isNotEmpty();
+    assertThat(out.resolve("junit.xml")).content().contains("rollcall.explorations").doesNotContain("<failure");
+    assertThat(out.resolve("report.html")).content().doesNotContain("NoSplitBrain");
+  }
+
+  @Test
+  void without_a_program_nothing_is_claimed_about_one() {
+    assertThat(run(0, "verify", "--details")).contains("TLC found no violation", "conformance not run")
+        .doesNotContain("production", "FAIL");
+  }
+
+  @Test
+  void a_divergence_is_in_the_verdict_the_junit_report_and_the_page() throws IOException {
+    assertThat(run(1, "verify", "--exec", program("unguarded"))).contains("Broken guard: count[n] < Max",
+        "the implementation differs.");
+
+    assertThat(verdict().answer().kind()).isEqualTo("implementation");
+    assertThat(Path.of(verdict().answer().trace())).isRegularFile();
+    assertThat(out.resolve("junit.xml")).content().contains("<failure message=\"the implementation diverges");
+    assertThat(out.resolve("report.html")).content().contains("explored-Counter");
+  }
+
+  @Test
+  void a_violated_invariant_ends_the_run_before_the_program_starts() throws IOException {
+    edit("====", "Low == count[\"a\"] < 2\n====");
+    configure(2, "INVARIANT Low");
+
+    assertThat(run(1, "verify", "--exec", program("none"))).contains("Low is violated after 2 steps");
+    assertThat(verdict().models().get(0).violated()).isEqualTo("Low");
+    assertThat(temp.resolve("pid")).doesNotExist();
+  }
+
+  @Test
+  void a_deadlock_fails_the_verification_unless_the_configuration_allows_it() throws IOException {
+    configure(1, "");
+    assertThat(run(1, "verify")).contains("no step is possible after 2 steps", "add CHECK_DEADLOCK FALSE");
+    assertThat(verdict().answer().kind()).isEqualTo("specification");
+    assertThat(out.resolve("junit.xml")).content().contains("<failure message=\"model Counter: no step");
+    assertThat(out.resolve("report.html")).content().contains("Counter.Deadlock");
+
+    configure(1, "CHECK_DEADLOCK FALSE");
+    run(0, "verify");
+  }
+
+  @Test
+  void check_warns_of_a_deadlock_that_the_configuration_does_not_mention() throws IOException {
+    assertThat(run(0, "check")).doesNotContain("deadlock");
+    configure(1, "");
+    assertThat(run(0, "check")).contains("ok   Counter: 4 distinct states", "warning: deadlock: no step is possible");
+    configure(1, "CHECK_DEADLOCK FALSE");
+    assertThat(run(0, "check")).doesNotContain("warning");
+    configure(1, "CHECK_DEADLOCK TRUE");
+    assertThat(run(1, "check")).doesNotContain("warning");
+  }
+
+  @Test
+  void an_action_that_the_program_never_takes_fails_unless_it_is_rare() throws IOException {
+    configure(1, "CHECK_DEADLOCK FALSE");
+    run(1, "verify", "--exec", program("none"));
+    assertThat(verdict().problems()).singleElement().asString().contains("never takes Clear");
+    run(0, "verify", "--exec", program("none"), "--rare", "Clear");
+  }
+
+  @Test
+  void a_model_with_a_view_is_verified_without_an_export() throws IOException {
+    edit("====", "Seen == count\n====");
+    configure(2, "VIEW Seen");
+    assertThat(run(0, "verify")).contains("export not run: the model has a SYMMETRY or a VIEW");
+  }
+
+  @Test
+  void a_crashed_program_or_an_unreadable_module_leaves_a_verdict_of_bad_input() throws IOException {
+    run(2, "verify", "--exec", program("crashes"));
+    assertThat(verdict().badInput()).isTrue();
+    assertThat(verdict().problems()).singleElement().asString().contains("out of counters");
+
+    edit("Naturals", "Naturals, Limits");
+    assertThat(run(2, "verify")).doesNotContain("Community");
+    assertThat(verdict().problems()).singleElement().asString().contains("Limits");
+  }
+
+  @Test
+  void a_missing_community_module_is_named_with_its_download() throws IOException {
+    edit("Naturals", "Naturals, SequencesExt");
+    assertThat(run(2, "check")).contains("SequencesExt is one of the TLA+ Community Modules",
+        "CommunityModules-deps.jar", "--library");
+  }
+
+  @Test
+  void options_for_the_other_kind_of_specification_are_refused() {
+    assertThat(run(2, "verify", "--accept")).contains("with --spec FILE.tla, give no --quick");
+    assertThat(run(2, "verify", "--rare", "Up")).contains("--rare needs --exec");
+    assertThat(CommandRun.of("verify", "--exec", "program").err()).contains("add --spec FILE.tla");
+  }
+}
