@@ -2,6 +2,7 @@ name: CI
 
 on:
   push:
+    branches: [main] # Other branches run once, as their pull request.
   pull_request:
   schedule:
     - cron: "17 2 * * *"
@@ -52,6 +53,9 @@ jobs:
           path: |
             target/rollcall/verdict.json
             target/rollcall/report.html
+            target/rollcall/junit.xml
+            target/rollcall/counterexamples
+            target/rollcall/failures
           if-no-files-found: error
 
   foundationdb:
@@ -86,6 +90,16 @@ jobs:
           fdbcli --exec status
       - run: mvn -B verify -T1 -Pfdb
       - run: scripts/verify --quick --store fdb --every-transition
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: verdict-foundationdb
+          path: |
+            target/rollcall/verdict.json
+            target/rollcall/report.html
+            target/rollcall/counterexamples
+            target/rollcall/failures
+          if-no-files-found: ignore
 
   full:
     name: All faults at once
@@ -108,6 +122,9 @@ jobs:
           path: |
             target/rollcall/verdict.json
             target/rollcall/report.html
+            target/rollcall/junit.xml
+            target/rollcall/counterexamples
+            target/rollcall/failures
           if-no-files-found: error
 
   nightly:

@@ -1,8 +1,9 @@
-# Checks the class against its specification at each push, and keeps the report, which says where they differ.
+# Checks the class against its specification at each change, and keeps the report, which says where they differ.
 name: Conformance
 
 on:
   push:
+    branches: [main] # Other branches run once, as their pull request.
   pull_request:
 
 permissions:

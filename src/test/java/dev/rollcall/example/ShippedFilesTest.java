@@ -15,9 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShippedFilesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String WORKFLOW_TO_COPY = "src/it/own-class/.github/workflows/conformance.yml";
+  private static final String PAGE_WITH_WORKFLOW = "docs/guides/own-ci.md";
   /** For each GitHub Action, the first major version that runs on Node.js 24. */
   private static final Map<String, Integer> ON_NODE_24 =
-      Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6);
+      Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6,
+          "actions/cache/restore", 5, "actions/cache/save", 5);
 
   /** Anyone could register an unowned domain or GitHub account, and so control what users clone and build. */
   @Test
@@ -28,11 +30,24 @@ class ShippedFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {".github/workflows/ci.yml", WORKFLOW_TO_COPY})
+  @ValueSource(strings = {".github/workflows/ci.yml", WORKFLOW_TO_COPY, PAGE_WITH_WORKFLOW})
   void github_workflows_use_only_action_versions_that_run_on_nodejs_24(String workflow) throws IOException {
     assertThat(Pattern.compile("uses: (\\S+)@v(\\d+)").matcher(Files.readString(ROOT.resolve(workflow))).results())
         .isNotEmpty().allSatisfy(use -> assertThat(Integer.parseInt(use.group(2))).as(use.group())
             .isGreaterThanOrEqualTo(ON_NODE_24.getOrDefault(use.group(1), Integer.MAX_VALUE)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".github/workflows/ci.yml", WORKFLOW_TO_COPY, PAGE_WITH_WORKFLOW})
+  void a_workflow_runs_once_for_a_push_to_a_pull_request(String workflow) {
+    assertThat(ROOT.resolve(workflow)).content().containsPattern("  push:\\s+branches: \\[main]");
+  }
+
+  @Test
+  void each_uploaded_verdict_comes_with_its_counterexamples() throws IOException {
+    assertThat(Files.readString(ROOT.resolve(".github/workflows/ci.yml")).split("actions/upload-artifact"))
+        .filteredOn(step -> step.contains("verdict.json")).isNotEmpty()
+        .allSatisfy(step -> assertThat(step).contains("rollcall/counterexamples", "rollcall/failures"));
   }
 
   @Test
