@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -166,7 +165,7 @@ public final class ClosedExplorer implements AutoCloseable {
         }
       }));
     }
-    running.forEach(ClosedExplorer::finish);
+    running.forEach(TaskFailures::await);
     return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
   }
 
@@ -186,17 +185,6 @@ public final class ClosedExplorer implements AutoCloseable {
 
   private double seconds() {
     return (System.nanoTime() - begin) / 1e9;
-  }
-
-  private static void finish(Future<?> worker) {
-    try {
-      worker.get();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while exploring", e);
-    } catch (ExecutionException e) {
-      throw TaskFailures.unchecked(e.getCause());
-    }
   }
 
   private Exploration result(Outcome outcome, int depth, StateHandle initial) {

@@ -1,14 +1,13 @@
 package dev.rollcall.tools.bench;
 
+import dev.rollcall.conformance.replay.TaskFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** Runs an action on all members, divided among several threads. Only one thread uses a member at a time. */
@@ -60,12 +59,8 @@ final class LoadThreads {
     ExecutorService threads = Executors.newFixedThreadPool(batches.size());
     try {
       // Wait for all threads even after a failure, because the caller then clears and closes the store.
-      for (Future<?> batch : threads.invokeAll(
-          batches.stream().map(batch -> Executors.callable(() -> takeTurns(work, batch))).toList())) {
-        batch.get();
-      }
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+      threads.invokeAll(batches.stream().map(batch -> Executors.callable(() -> takeTurns(work, batch))).toList())
+          .forEach(TaskFailures::await);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while generating load", e);

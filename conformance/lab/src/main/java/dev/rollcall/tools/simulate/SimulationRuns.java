@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.conformance.replay.TaskFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -66,17 +66,9 @@ public final class SimulationRuns {
   static <T> List<T> inParallel(int threads, List<Supplier<T>> jobs, Consumer<T> each) {
     ExecutorService workers = Executors.newFixedThreadPool(threads);
     try {
-      List<T> results = new ArrayList<>();
-      for (Future<T> job : jobs.stream().map(job -> workers.submit(job::get)).toList()) {
-        results.add(job.get());
-        each.accept(job.get());
-      }
-      return results;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a schedule could not be run", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
+      List<Future<T>> running = jobs.stream().map(job -> workers.submit(job::get)).toList();
+      running.forEach(job -> each.accept(TaskFailures.await(job)));
+      return running.stream().map(TaskFailures::await).toList();
     } finally {
       workers.shutdownNow();
     }
