@@ -49,7 +49,8 @@ public final class CodeMutants {
       }
       ModelExploration explored = ModelExploration.run(specDir, model,
           ModelExploration.KnownSpec.pinned(specDir, model, implementation.factory()), threads,
-          implementation.factory(), VerificationJobs.checksOf(model, ModelSet.QUICK), alive, progress.tlc(system));
+          implementation.factory(), VerificationJobs.SetPolicy.of(ModelSet.QUICK).checksOf(model), alive,
+          progress.tlc(system));
       if (explored.verdict().isSpecError()) {
         throw new BadSpecException(String.join("\n", explored.verdict().problems()));
       }

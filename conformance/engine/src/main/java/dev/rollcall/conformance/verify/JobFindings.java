@@ -54,11 +54,8 @@ record JobFindings(
       EffectCoverage effects, List<Problem> problems)
       implements Finding {}
 
-  /** The result of comparing a model's verdict and counts with those of an unpatched TLC. */
-  record Comparison(List<Problem> problems) implements Finding {}
-
-  /** The result of replaying a spec mutant's stored counterexample on the unmutated spec. */
-  record Unmutated(List<Problem> problems) implements Finding {}
+  /** The result of checking a model on an unpatched TLC, or a mutant's counterexample on the unmutated spec. */
+  record Recheck(List<Problem> problems) implements Finding {}
 
   /** @param renewed the hash of the regenerated witness trace if the checked-in one is outdated; otherwise empty */
   record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {

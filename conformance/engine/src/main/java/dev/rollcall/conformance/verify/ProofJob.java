@@ -2,10 +2,8 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
-import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.prove.CrossCheck;
-import dev.rollcall.conformance.prove.CrossCheck.Effort;
 import dev.rollcall.conformance.prove.Inference;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Gap;
@@ -39,10 +37,6 @@ final class ProofJob {
     return String.valueOf(ProofJob.class.getResource("/com/microsoft/z3/Context.class"));
   }
 
-  static Effort effort(ModelSet set) {
-    return set.includes(ModelSet.FULL) ? Effort.FULL : set.includes(ModelSet.STANDARD) ? Effort.STANDARD : Effort.QUICK;
-  }
-
   /** Runs one proof. The worker count is capped, because more workers only add setup time. */
   JobFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
     TlcRun run = entry.runIn(options.specDir());
@@ -54,7 +48,7 @@ final class ProofJob {
           throw new CancellationException(entry.name());
         }
       });
-      return finding(entry, CrossCheck.of(proof, run, effort(options.set())));
+      return finding(entry, CrossCheck.of(proof, run, VerificationJobs.SetPolicy.of(options.set()).effort()));
     } catch (UnprovableException e) {
       return unproved(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {

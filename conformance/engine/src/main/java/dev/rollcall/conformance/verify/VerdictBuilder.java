@@ -69,7 +69,7 @@ final class VerdictBuilder {
     completeSystems.forEach(system -> replays.of(system).forEach(store -> coverage.add(store.coverage())));
     List<Verdict.NotRun> notRun = isComplete
         ? Stream.concat(skipped(found, accepts ? Stream.empty() : generated.notCompared(), replays).stream(),
-            VerificationJobs.unsampled(manifest, options.set())).toList()
+            VerificationJobs.SetPolicy.of(options.set()).unsampled(manifest.modelsOf(options.set()))).toList()
         : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfProduction ofCode = new Verdict.OfProduction(
         found.explorations().stream().map(JobFindings.Explored::row).toList(), replays.suites(), notRun,

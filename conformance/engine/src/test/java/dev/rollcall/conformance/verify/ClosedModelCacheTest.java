@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.explore.ClosedModel;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.verify.VerificationJobs.ClosedModelCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,8 +19,7 @@ class ClosedModelCacheTest {
   private Optional<ClosedModel> read(DoorSpec door) throws IOException {
     VerifyOptions options =
         new VerifyOptions(door.directory(), temp, temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, false);
-    return new ClosedModelCache(options, new CacheKeys(door.directory()), new ResultCache(options.keptDir()))
-        .read(door.small(), Set.of("1..MaxUses"));
+    return VerificationJobs.read(options, door.small(), Set.of("1..MaxUses"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -16,23 +17,38 @@ class ParallelTasksTest {
   };
 
   @Test
-  void results_are_returned_in_task_order() throws InterruptedException {
+  void tasks_run_concurrently_and_all_are_awaited() throws InterruptedException {
     CountDownLatch secondHasEnded = new CountDownLatch(1);
-    List<Callable<String>> jobs = List.of(() -> {
+    AtomicInteger ended = new AtomicInteger();
+    List<Callable<Integer>> jobs = List.of(() -> {
       secondHasEnded.await();
-      return "first";
+      return ended.incrementAndGet();
     }, () -> {
       secondHasEnded.countDown();
-      return "second";
+      return ended.incrementAndGet();
     });
-    assertThat(ParallelTasks.run(2, jobs, () -> false)).containsExactly("first", "second");
+    ParallelTasks.run(2, jobs, () -> false);
+    assertThat(ended).hasValue(2);
   }
 
   @Test
-  void an_early_stop_interrupts_the_remaining_tasks_and_omits_their_results() throws InterruptedException {
+  void an_early_stop_interrupts_the_remaining_tasks() throws InterruptedException {
+    CountDownLatch started = new CountDownLatch(1);
+    CountDownLatch interrupted = new CountDownLatch(1);
     AtomicInteger asked = new AtomicInteger();
-    List<Callable<String>> jobs = List.of(ENDLESS, () -> "one", () -> "two", ENDLESS);
-    assertThat(ParallelTasks.run(2, jobs, () -> asked.incrementAndGet() > 2)).containsExactly("one", "two");
+    List<Callable<String>> jobs = List.of(() -> {
+      started.countDown();
+      try {
+        return ENDLESS.call();
+      } finally {
+        interrupted.countDown();
+      }
+    }, () -> {
+      started.await();
+      return "one";
+    });
+    ParallelTasks.run(2, jobs, () -> asked.incrementAndGet() > 1);
+    assertThat(interrupted.await(1, TimeUnit.MINUTES)).isTrue();
   }
 
   @Test

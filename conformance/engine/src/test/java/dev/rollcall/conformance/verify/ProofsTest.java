@@ -10,6 +10,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
+import dev.rollcall.conformance.verify.JobScheduler.JobStage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -94,12 +95,9 @@ class ProofsTest {
               Manifest.read(options.specDir()), (title, count) -> Progress.NONE, new Problems(false, problem -> {}),
               stage -> {});
       jobs.checkSpecEdits();
-      jobs.prove();
-      jobs.explore();
-      jobs.modelCheck();
-      jobs.compareWithUnpatchedTlc();
-      jobs.injectFailuresAndMutateCode();
-      jobs.exportTracesAndMutateSpec();
+      for (JobStage stage : JobStage.values()) {
+        jobs.run(stage);
+      }
       return jobs.findings();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);

@@ -26,7 +26,7 @@ class UnpatchedComparisonTest extends DoorVerification {
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
     new JobScheduler(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems, stage -> {})
-        .compareWithUnpatchedTlc();
+        .run(JobScheduler.JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();
   }
 
