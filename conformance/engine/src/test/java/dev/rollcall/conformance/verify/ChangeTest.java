@@ -240,7 +240,7 @@ class ChangeTest extends DoorVerification {
   void an_action_that_leaves_a_variable_unassigned_is_reported_with_that_variable() {
     door.replacing("Door.tla", "  /\\ uses' = [uses EXCEPT ![c] = @ + 1]\n", "");
     assertThatThrownBy(() -> verification(CORRECT, ModelSet.QUICK, true).run()).isInstanceOf(BadSpecException.class)
-        .hasMessageContaining("action Acquire gives no next value to [uses]");
+        .hasMessage("Door.tla, line 19: Acquire neither sets uses nor lists it as UNCHANGED");
   }
 
   @Test

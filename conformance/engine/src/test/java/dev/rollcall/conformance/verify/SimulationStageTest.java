@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a verification reports and caches a stage that simulates. */
@@ -20,6 +23,11 @@ class SimulationStageTest extends DoorVerification {
 
   /** The tests share cached results, so each names its own stage. */
   private Verdict simulate(String stageName, Optional<String> failure) throws IOException, InterruptedException {
+    return simulate(stageName, () -> failure);
+  }
+
+  private Verdict simulate(String stageName, Supplier<Optional<String>> simulation)
+      throws IOException, InterruptedException {
     SimulationStage stage = new SimulationStage() {
       @Override
       public String name() {
@@ -29,6 +37,7 @@ class SimulationStageTest extends DoorVerification {
       @Override
       public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) {
         runs++;
+        Optional<String> failure = simulation.get();
         return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), 1, 1, 0, "a note"), failure);
       }
     };
@@ -48,6 +57,17 @@ class SimulationStageTest extends DoorVerification {
     assertThat(out.resolve("verdict.json")).content().contains(FAILURE);
     assertThat(out.resolve("junit.xml")).content().containsPattern("name=\"members\"[^>]*><failure[^>]*" + FAILURE);
     assertThat(page.write(out.resolve("report.html"))).content().contains(FAILURE);
+  }
+
+  @Test
+  void a_specification_that_cannot_be_evaluated_on_a_run_is_at_fault() throws IOException, InterruptedException {
+    Verdict verdict = simulate("unevaluated", () -> {
+      throw new SpecErrorException(
+          new Outcome.SpecError("an assumption is false", Optional.of("Door.tla"), 7, 1, List.of()));
+    });
+
+    assertOnlyProblem(verdict, "Door.tla, line 7: an assumption is false");
+    assertThat(verdict.answer().kind()).isEqualTo("specification");
   }
 
   @Test
