@@ -3,7 +3,6 @@ package dev.rollcall.conformance.diff;
 import dev.rollcall.conformance.diff.SpecDiff.DefinitionChange;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Definition;
-import dev.rollcall.conformance.tlc.SpecInfo;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,16 +24,10 @@ final class DefinitionComparison {
   private final Set<String> actions = new HashSet<>();
   private final Set<String> properties = new HashSet<>();
 
-  void add(List<Definition> old, List<Definition> now) {
-    old.forEach(each -> before.put(each.module() + "!" + each.name(), each));
-    now.forEach(each -> after.put(each.module() + "!" + each.name(), each));
-  }
-
-  void addActions(SpecInfo... specs) {
-    Stream.of(specs).flatMap(spec -> spec.actions().stream()).forEach(action -> actions.add(action.name()));
-  }
-
-  void addProperties(ConfigFile... configs) {
+  void add(SpecComparison.Module old, SpecComparison.Module now, ConfigFile... configs) {
+    old.definitions().forEach(each -> before.put(each.module() + "!" + each.name(), each));
+    now.definitions().forEach(each -> after.put(each.module() + "!" + each.name(), each));
+    Stream.of(old, now).flatMap(each -> each.spec().actions().stream()).forEach(action -> actions.add(action.name()));
     Stream.of(configs).forEach(config -> properties.addAll(config.properties()));
   }
 

@@ -6,12 +6,14 @@ import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.TraceState;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Counts, by action, how many of the spec's nondeterministic outcomes a system produced. Not thread-safe. */
 public final class ChoiceCounts {
   private final SortedMap<String, Choice> counts = new TreeMap<>();
+  private final SortedMap<String, Long> ignored = new TreeMap<>();
 
   /**
    * The coverage of one action's nondeterministic steps.
@@ -46,6 +48,18 @@ public final class ChoiceCounts {
 
   public void add(ChoiceCounts other) {
     other.counts.forEach(this::add);
+    other.ignored.forEach((request, times) -> ignored.merge(request, times, Long::sum));
+  }
+
+  /** Records that the system performed a step, but not with the choice that the request named. */
+  public void countIgnored(ActionInstance request) {
+    ignored.merge(request.step(), 1L, Long::sum);
+  }
+
+  /** Says how often the system ignored a requested choice, with an example. Empty if it never did. */
+  public Optional<String> ignored() {
+    long times = ignored.values().stream().mapToLong(Long::longValue).sum();
+    return ignored.keySet().stream().findFirst().map(first -> times + ", such as " + first);
   }
 
   /** Returns whether the system produced every outcome that the spec allows for its nondeterministic steps. */

@@ -23,13 +23,20 @@ final class ConfigSections {
   private static final List<String> ORDER = List.of("SPECIFICATION", "INIT", "NEXT", CONSTANTS, "CONSTRAINT",
       "ACTION_CONSTRAINT", "SYMMETRY", "VIEW", "INVARIANTS", "PROPERTIES");
   private static final Pattern STRING_OR_ASSIGNMENT =
-      Pattern.compile("\"[^\"]*+\"|(\\w++ ?\\([^()]*+\\)|\\w++) ?(?:=|<-)");
+      Pattern.compile("\"[^\"]*+\"|([\\w!]++ ?\\([^()]*+\\)|[\\w!\\\\]++|[^\\w\\s]++(?= <-)) ?(?:=|<-)");
 
   /** The text of each entry, keyed by section keyword and then by the name of the constant or definition. */
   private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
 
   ConfigSections() {
     ORDER.forEach(keyword -> sections.put(keyword, new LinkedHashMap<>()));
+  }
+
+  /** Returns the entries of a plain configuration, by section keyword and name. */
+  static Map<String, Map<String, String>> of(String text) {
+    ConfigSections parsed = new ConfigSections();
+    parsed.apply(text);
+    return parsed.sections;
   }
 
   /**
@@ -95,11 +102,6 @@ final class ConfigSections {
       sections.computeIfAbsent(CONSTANTS, any -> new LinkedHashMap<>())
           .put(names.get(i).group(1), text.substring(names.get(i).start(), end).strip());
     }
-  }
-
-  /** Returns whether both configurations have the same entries, ignoring order. */
-  boolean isSame(ConfigSections other) {
-    return sections.equals(other.sections);
   }
 
   /** Returns a plain configuration for TLC. */

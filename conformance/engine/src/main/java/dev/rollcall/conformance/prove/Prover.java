@@ -13,6 +13,7 @@ import dev.rollcall.conformance.prove.translate.StepSolver;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
@@ -117,7 +118,7 @@ public final class Prover {
       Set<ProofGoal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
       // If the proof still fails after goals were left to TLC, report the first attempt, which shows the root cause.
-      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
+      return proof(run, last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
           start);
     });
   }
@@ -260,8 +261,8 @@ public final class Prover {
     return results;
   }
 
-  private Proof proof(
-      List<Result> results, List<Gap> gaps, Set<ProofGoal> optional, List<Property> otherChecks, long start) {
+  private Proof proof(TlcRun run, List<Result> results, List<Gap> gaps, Set<ProofGoal> optional,
+      List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
     for (Result result : results) {
       String name = result.goal.property();
@@ -282,7 +283,8 @@ public final class Prover {
     return new Proof(hypotheses.constants(spec), Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
         fails ? gaps : List.of(), proved, (System.nanoTime() - start) / 1e9, CrossCheck.NOT_RUN,
         optional.stream().map(ProofGoal::property).collect(Collectors.toSet()), fails ? List.of() : gaps,
-        hypotheses.clauses(spec));
+        Stream.concat(hypotheses.clauses(spec).stream(),
+            Tlc.evaluate(run, Evaluator::meaning).assumptions().keySet().stream()).toList());
   }
 
   private List<Gap> gaps(TlcRun run, List<Result> results) {

@@ -1,12 +1,15 @@
 package dev.rollcall.conformance.report;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+import static dev.rollcall.conformance.report.TextLayout.sum;
+
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +22,7 @@ final class Overview {
 
   private final Verdict verdict;
   private final TextTable table = new TextTable().texts("", "");
+  private final Set<String> assumed = new LinkedHashSet<>();
 
   private Overview(Verdict verdict) {
     this.verdict = verdict;
@@ -34,6 +38,7 @@ final class Overview {
     overview.mutants();
     verdict.simulations().forEach(row -> overview.row(row.name(), true, row.evidence()));
     List<String> lines = new ArrayList<>(overview.table.lines());
+    lines.addAll(overview.assumed);
     lines.addAll(overview.notes());
     return lines;
   }
@@ -41,6 +46,9 @@ final class Overview {
   private void property(String name) {
     List<Verdict.ModelRow> models = verdict.models().stream().filter(row -> row.properties().contains(name)).toList();
     boolean isProved = verdict.proofs().stream().anyMatch(row -> row.proved().contains(name));
+    verdict.proofs().stream().filter(row -> row.proved().contains(name)).limit(1)
+        .flatMap(row -> row.hypotheses().stream()).filter(text -> text.startsWith("ASSUME "))
+        .forEach(text -> assumed.add(NOTE + "for any size only under " + text));
     long kills = verdict.specMutants().stream().filter(row -> row.killed() && row.by().equals(name)).count();
     row(name, isProved || !models.isEmpty(), (isProved ? "proved for any size" : "not proved") + "; holds in "
         + states(models) + "; kills " + count(kills, "mutant"));
@@ -51,7 +59,7 @@ final class Overview {
     Set<String> proved = proofs.stream().flatMap(row -> row.proved().stream()).collect(Collectors.toSet());
     long left = proofs.stream().flatMap(row -> row.properties().stream()).filter(Verdict.ProvedProperty::isLeft)
         .map(Verdict.ProvedProperty::name).filter(name -> !proved.contains(name)).distinct().count();
-    row("proofs", !proofs.isEmpty(), properties(proved.size()) + " of " + count(proofs.size(), "specification")
+    row("proofs", !proofs.isEmpty(), count(proved.size(), "property") + " of " + count(proofs.size(), "specification")
         + " proved by Z3" + (left == 0 ? "" : "; " + left + " left to TLC")
         + (proofs.stream().allMatch(row -> row.hypotheses().isEmpty()) ? "" : "; --details lists the hypotheses"));
   }
@@ -59,7 +67,7 @@ final class Overview {
   private void models() {
     long properties = verdict.models().stream().flatMap(row -> row.properties().stream()).distinct().count();
     row("models", !verdict.models().isEmpty(),
-        properties(properties) + " checked by TLC in " + states(verdict.models()));
+        count(properties, "property") + " checked by TLC in " + states(verdict.models()));
   }
 
   private void conformance() {
@@ -99,8 +107,8 @@ final class Overview {
           .map(each -> each.getValue() + " " + each.getKey()).collect(Collectors.joining(", ")));
     }
     verdict.notRun().stream().collect(Collectors.groupingBy(Verdict.NotRun::reason, TreeMap::new,
-        Collectors.mapping(Verdict.NotRun::name, Collectors.joining(", "))))
-        .forEach((reason, names) -> notes.add(names + " not run: " + reason));
+        Collectors.mapping(Verdict.NotRun::name, Collectors.toList())))
+        .forEach((reason, names) -> notes.add(TextLayout.joinFirst(names, 5) + " not run: " + reason));
     if (!verdict.kept().isEmpty()) {
       notes.add(count(verdict.kept().size(), "cached result") + " reused; --fresh checks everything again");
     }
@@ -114,17 +122,5 @@ final class Overview {
   private static String killed(List<Verdict.MutantRow> mutants) {
     return String.format(Locale.ROOT, "%,d of %,d", mutants.stream().filter(Verdict.MutantRow::killed).count(),
         mutants.size());
-  }
-
-  private static <T> long sum(List<T> rows, ToLongFunction<T> number) {
-    return rows.stream().mapToLong(number).sum();
-  }
-
-  private static String properties(long number) {
-    return number == 1 ? "1 property" : number + " properties";
-  }
-
-  private static String count(long number, String noun) {
-    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 }

@@ -121,7 +121,7 @@ public final class Summary {
       row.crossCheck().details().forEach(line -> table.row(NOTE + line));
     }
     if (!verdict.proofs().isEmpty()) {
-      table.row(NOTE + "What is proved holds for any values of the constants, so for systems of any size.");
+      table.row(NOTE + "What is proved holds for systems of any size that satisfy the \"where\" lines.");
     }
     return table;
   }
@@ -169,8 +169,8 @@ public final class Summary {
       verdict.specMutants().stream().filter(m -> m.killed() && m.by().equals(name))
           .forEach(m -> killers.add(m.name().substring(0, m.name().indexOf('.'))));
       table.row(refuted || holds ? marked(!refuted, name) : "  ?    " + name, rows.size(),
-          rows.stream().mapToLong(Verdict.ModelRow::distinct).sum(),
-          rows.stream().mapToLong(Verdict.ModelRow::transitions).sum(), shortened(killers));
+          TextLayout.sum(rows, Verdict.ModelRow::distinct), TextLayout.sum(rows, Verdict.ModelRow::transitions),
+          TextLayout.joinFirst(List.copyOf(killers), 3));
     }
     return table;
   }
@@ -251,12 +251,6 @@ public final class Summary {
         verdict.set(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
     return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()
         .map(proof -> " The proofs did not run: " + proof.reason() + ".").orElse("");
-  }
-
-  private static String shortened(Set<String> names) {
-    List<String> list = List.copyOf(names);
-    return list.size() <= 3 ? String.join(", ", list)
-        : String.join(", ", list.subList(0, 3)) + " and " + (list.size() - 3) + " more";
   }
 
   private static String marked(boolean good, String name) {

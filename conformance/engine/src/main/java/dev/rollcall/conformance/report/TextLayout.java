@@ -2,6 +2,8 @@ package dev.rollcall.conformance.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
 
 /** Builds plain text that is wrapped to a fixed width. Not thread-safe. */
 public final class TextLayout {
@@ -64,6 +66,22 @@ public final class TextLayout {
       lines.add(indent + rest);
     }
     return lines.isEmpty() ? List.of("") : lines;
+  }
+
+  /** Joins the first few names and says how many were omitted. */
+  public static String joinFirst(List<String> names, int max) {
+    return names.size() <= max ? String.join(", ", names)
+        : String.join(", ", names.subList(0, max)) + " and " + (names.size() - max) + " more";
+  }
+
+  public static <T> long sum(List<T> rows, ToLongFunction<T> number) {
+    return rows.stream().mapToLong(number).sum();
+  }
+
+  /** Formats a number with its noun, in the plural if needed. */
+  public static String count(long number, String noun) {
+    String plural = noun.endsWith("y") ? noun.replaceFirst("y$", "ies") : noun + (noun.endsWith("s") ? "es" : "s");
+    return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? noun : plural);
   }
 
   @Override

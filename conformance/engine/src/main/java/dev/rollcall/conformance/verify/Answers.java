@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Pin;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Immutable. */
 final class Answers {
@@ -50,7 +50,8 @@ final class Answers {
   Answer of(List<Problem> problems, JobFindings found) throws IOException {
     Kind kind = problems.get(0).kind();
     if (kind == Kind.OUTDATED) {
-      List<String> lines = new ArrayList<>(List.of("Everything holds, and the behaviour changed."));
+      List<String> lines = new ArrayList<>(List.of(problems.stream().map(Problem::subject).anyMatch(Claims.FILE::equals)
+          ? "Everything holds, but what is claimed changed." : "Everything holds, and the behaviour changed."));
       lines.addAll(behaviour(problems, found));
       lines.add("To accept it: " + advice.accept());
       return new Answer("changed", String.join("\n", lines), "");
@@ -157,12 +158,15 @@ final class Answers {
   }
 
   /**
-   * Describes how the results differ from the baseline. Compares the total state and transition counts of the changed
-   * models, and lists the changed witness traces.
+   * Describes how the results differ from the baseline. Lists the changed claims in full, compares the total state and
+   * transition counts of the changed models, and lists the changed witness traces.
    */
   List<String> behaviour(List<Problem> outdated, JobFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
-    List<String> lines = new ArrayList<>(changedDefinitions());
+    List<String> lines = new ArrayList<>();
+    outdated.stream().filter(each -> each.subject().equals(Claims.FILE))
+        .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), "    ")));
+    lines.addAll(changedDefinitions());
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
     long[] transitions = new long[2];
@@ -195,7 +199,8 @@ final class Answers {
         lines.add("      and " + (rows.size() - MAX_NAMES) + " more actions");
       }
     }
-    List<String> witnesses = names.stream().filter(name -> manifest.model(name).isEmpty()).toList();
+    List<String> witnesses =
+        names.stream().filter(name -> !name.equals(Claims.FILE) && manifest.model(name).isEmpty()).toList();
     if (!witnesses.isEmpty()) {
       lines.addAll(wrapped("Witness traces: " + joinFirst(witnesses)));
     }
@@ -206,10 +211,8 @@ final class Answers {
     return String.format(Locale.ROOT, "    %-32s %,10d -> %,d", what, both[0], both[1]);
   }
 
-  /** Joins the first few names and says how many were omitted. */
   static String joinFirst(List<String> names) {
-    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
-        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    return TextLayout.joinFirst(names, MAX_NAMES);
   }
 
   /** Shortens a text to {@code max} lines: one third from its start, and the rest from its end. */

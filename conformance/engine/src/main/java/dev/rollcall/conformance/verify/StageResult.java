@@ -1,11 +1,12 @@
 package dev.rollcall.conformance.verify;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+import static dev.rollcall.conformance.report.TextLayout.sum;
+
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +27,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
       case CHECK_EDITS -> throw new IllegalArgumentException("these jobs are reported with their own stages");
       case PROVE -> {
         List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
-        yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",
+        yield new StageResult("proofs", count(run.size(), "specification") + ", by induction",
             names(run, proof -> proof.row().proved()));
       }
       case EXPLORE -> new StageResult("conformance", "the implementation took all "
@@ -48,16 +49,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
     };
   }
 
-  private static <T> long sum(List<T> rows, ToLongFunction<T> number) {
-    return rows.stream().mapToLong(number).sum();
-  }
-
   private static <T> Set<String> names(List<T> rows, Function<T, Collection<String>> names) {
     return rows.stream().map(names).flatMap(Collection::stream).collect(Collectors.toSet());
-  }
-
-  private static String count(long number, String noun) {
-    String plural = noun.endsWith("s") ? "es" : "s";
-    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : plural);
   }
 }

@@ -46,12 +46,15 @@ final class VerdictBuilder {
   /** Returns the verdict. If the run stopped early, omits the incomplete results for coverage and code mutants. */
   Verdict build(Manifest manifest, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
       throws IOException {
+    GeneratedFiles generated = new GeneratedFiles(options, manifest);
+    if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
+      problems.add(generated.compareClaims(this::skip));
+    }
     boolean isComplete = !problems.shouldStop();
     if (isComplete) {
       jobs.requireUnchangedInputs();
     }
     JobFindings found = jobs.findings();
-    GeneratedFiles generated = new GeneratedFiles(options, manifest);
     Answers answers = new Answers(options, manifest, jobs.changes(), advice);
     List<Problem> all = problems.all();
     Answer answer = Answer.NONE;

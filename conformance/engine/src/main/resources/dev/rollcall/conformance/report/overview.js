@@ -34,7 +34,8 @@ function conclusion() {
       + (verdict.problems.length > 1 ? " They may have the same cause." : "");
   }
   const proved = provedProperties().size;
-  return (proved ? `${counted(proved, "property is", "properties are")} proved for any size. ` : "")
+  return (proved ? `${counted(proved, "property is", "properties are")} proved for any size `
+    + "that the assumptions under Proofs allow. " : "")
     + `TLC found no violation in ${counted(verdict.models.length, "model")}.` + (verdict.explorations.length
     ? " Within their bounds, every checked step of the implementation is a step of the specification." : "");
 }
@@ -65,7 +66,8 @@ function guarantee({property, statement}, found) {
     // A failed run may have skipped checks, so a property without a violation is shown as undecided.
     [element("strong", {}, marked(hasFailed ? false : verdict.verified || undefined, property)),
       element("span", {class: "statement"}, statement)],
-    isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`)
+    isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`
+      + (provedIn.some(proof => proof.hypotheses?.length) ? ", under assumptions" : ""))
       : cell("quiet", "No proof in this run"),
     violatedIn.length ? cell("bad", "Violated", `in ${violatedIn.map(model => model.name).join(", ")}`)
       : checked.length ? cell("", counted(checked.length, "model"), `with ${counted(sum(checked, "distinct"), "state")}`)

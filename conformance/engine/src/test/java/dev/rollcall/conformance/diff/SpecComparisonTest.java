@@ -56,6 +56,7 @@ class SpecComparisonTest {
           depth             9      6   -3
           Acquire          12     30  +18
           Release          12     20   +8
+          check: passes -> MutualExclusion is violated after 2 steps
 
         newly allowed: Acquire(c = c1) in Small
             uses[c1]: 1 -> 2
@@ -148,7 +149,7 @@ class SpecComparisonTest {
         .replacing("Door.tla", "  /\\ holder' = ", "  /\\ UNCHANGED mood\n  /\\ holder' = ");
     SpecDiff diff = compare();
     assertThat(diff.steps()).isEmpty();
-    assertThat(diff.text()).contains("  variable + mood\n  Steps are not compared, as the variables differ.");
+    assertThat(diff.text()).contains("  variable + mood\n", "  Steps are not compared, as the variables differ.");
     assertThat(diff.changesBehaviour()).isTrue();
   }
 
@@ -209,5 +210,29 @@ class SpecComparisonTest {
   void a_changed_module_that_no_model_uses_is_reported() throws IOException {
     after.with("Gate.tla", "---- MODULE Gate ----", "====");
     assertThat(compare().text()).startsWith("changed, but used by none of these models: Gate.tla\n");
+  }
+
+  @Test
+  void a_changed_substitution_of_an_instance_changes_behaviour() throws IOException {
+    for (DoorSpec door : List.of(before, after)) {
+      door.with("Limit.tla", "---- MODULE Limit ----", "CONSTANT N", "Value == N", "====")
+          .replacing("Door.tla", "Init ==", "L == INSTANCE Limit WITH N <- 2\nInit ==")
+          .replacing("Door.tla", "uses[c] < MaxUses", "uses[c] < L!Value");
+    }
+    after.replacing("Door.tla", "N <- 2", "N <- 1");
+    assertThat(compare().changesBehaviour()).isTrue();
+  }
+
+  @Test
+  void a_property_that_only_one_version_violates_is_a_difference() throws IOException {
+    after.replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] < MaxUses");
+    assertThat(compare().text()).contains("  claim: changed INVARIANT UsesAreLimited\n",
+        "  check: passes -> UsesAreLimited is violated after 3 steps\n", "Behaviour differs");
+  }
+
+  @Test
+  void versions_with_different_fairness_are_not_called_equal_even_if_no_property_depends_on_it() throws IOException {
+    before.replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ WF_vars(Next)");
+    assertThat(compare().text()).contains("  claim: dropped fairness WF_vars(Next)\n", "1 could not be compared");
   }
 }

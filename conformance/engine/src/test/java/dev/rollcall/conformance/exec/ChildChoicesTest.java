@@ -85,6 +85,7 @@ class ChildChoicesTest {
 
     assertThat(found.divergence()).isEmpty();
     assertThat(found.reached()).isEqualTo(7);
+    assertThat(found.choices().ignored()).isEmpty();
     assertThat(found.neverTaken()).isEmpty();
     assertThat(found.untriedGuards()).noneMatch(guard -> guard.startsWith("Terminating"));
     assertThat(directory.resolve("others")).doesNotExist();
@@ -97,6 +98,7 @@ class ChildChoicesTest {
     Exploration found = explore(AT_THE_END, hides, "[ $n -lt 4 ]", "3");
 
     assertThat(found.divergence()).isEmpty();
+    assertThat(found.choices().ignored()).as("k = 1 and k = 2, in two states").hasValue("4, such as Add(k = 1)");
     assertThat(found.reached()).isEqualTo(3);
   }
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.diff.SpecComparison;
+import dev.rollcall.conformance.diff.SpecDiff;
 import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
@@ -18,7 +21,10 @@ import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -26,6 +32,8 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.validate.Rejection;
 import dev.rollcall.conformance.validate.TraceValidator;
+import dev.rollcall.conformance.verify.Implementation;
+import dev.rollcall.conformance.verify.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +90,11 @@ class GeneratedFaultsTest {
   void the_prover_does_not_prove_a_property_that_is_violated_for_some_model_size(TestInfo test) {
     forEachModel(test, 6, this::checkProofs,
         Stream.concat(cases("proof", FalseClaim.Fault.values()), Stream.of("proof, NONE")));
+  }
+
+  @Test
+  void diff_never_calls_two_versions_equal_if_check_gives_them_different_verdicts(TestInfo test) {
+    forEachModel(test, 2, this::checkEdits, cases("diff", SpecEdit.values()));
   }
 
   private static Stream<String> cases(String route, Enum<?>[] faults) {
@@ -205,6 +218,23 @@ class GeneratedFaultsTest {
     assertThatThrownBy(() -> TraceValidator.load(run, Set.of(), validator -> validator.validate(log.iterator())),
         "false pass: a log is validated under ASSUME %s", assumption).hasMessageFindingMatch("(?i)assum");
     exercised.merge("log, ASSUME", 1, Integer::sum);
+  }
+
+  private void checkEdits(Model model) throws IOException {
+    Path before = Files.createDirectories(directory.resolve("before"));
+    Path after = Files.createDirectories(directory.resolve("after"));
+    assertThat(Tlc.check(SpecEdit.NONE.write(model, before)).outcome()).isInstanceOf(Outcome.Passed.class);
+    Systems unused = new Systems(Map.of("door", new Implementation(Door.factory(), List.of())));
+    for (SpecEdit edit : SpecEdit.values()) {
+      TlcRun run = edit.write(model, after);
+      boolean passes = Tlc.check(run).passed();
+      if (edit == SpecEdit.NONE || !passes) {
+        SpecDiff diff = new SpecComparison(before, after, unused, directory, "", Progress.NONE)
+            .compareWithoutManifest(run);
+        expect("diff", edit, diff.text(),
+            () -> Optional.of(diff.text()).filter(text -> !text.endsWith("No behaviour differs in 1 model.\n")));
+      }
+    }
   }
 
   private void checkProofs(Model model) throws IOException {

@@ -48,17 +48,6 @@ class ConfigurationsTest {
     assertThat(all.file("sub/Two.cfg")).hasFileName("Two.cfg").hasContent(all.text("sub/Two.cfg"));
   }
 
-  @Test
-  void a_generated_tlc_configuration_equals_a_cfg_file_that_differs_only_in_layout() throws IOException {
-    DoorSpec earlier = DoorSpec.in(Files.createDirectory(temp.resolve("earlier")))
-        .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
-    Configurations plain = Configurations.in(earlier.directory());
-    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isTrue();
-    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 3").hasSame("Mine.cfg", plain))
-        .isFalse();
-    assertThat(with("CONFIG Mine", "CONSTRAINT Low", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isFalse();
-  }
-
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "CONFIG Mine EXTENDS Tiny | line 1: CONFIG Mine: its base Tiny.cfg is neither a file nor in configs/*.cfgs",

@@ -144,7 +144,7 @@ class UnstatedHypothesesTest {
           Nat <- Few Step = 2
         INVARIANT Positive""").text()).startsWith("1 of 1 properties proved for any Drift, Max, Nodes, where "
         + "Floor and Max are in Nat, Nil and Standby are distinct model values outside Nodes, "
-        + "Nodes is a finite set of model values, None equals Nil, Nat <- Few, Step = 2; ");
+        + "Nodes is a finite set of model values, None equals Nil, Nat <- Few, Step = 2, ASSUME ");
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -102,5 +103,18 @@ class LoggedChoicesTest {
     });
 
     assertThat(choices).containsExactlyInAnyOrder("Nested.k", "Nested.m", "Arm.m");
+  }
+
+  @Test
+  void a_choice_is_rejected_if_only_a_disabled_use_of_the_action_allows_it() throws IOException {
+    TlcRun run = run();
+    Files.writeString(directory.resolve("Pick.tla"), SPEC.replaceFirst("Next == .*", Matcher.quoteReplacement("""
+        Run(allowed(_)) == \\E m \\in 1..2 : allowed(m) /\\ UNCHANGED <<x, y>>
+        Next == (x = 1 /\\ Run(LAMBDA m : TRUE)) \\/ (x = 0 /\\ Run(LAMBDA m : m = 1))""")));
+    TraceValidator.load(run, Set.of(), validator -> {
+      assertThat(verdict(validator, "Run", Map.of("m", 1), Map.of())).isEmpty();
+      assertThat(verdict(validator, "Run", Map.of("m", 2), Map.of())).contains("REJECTED");
+      return true;
+    });
   }
 }

@@ -193,11 +193,12 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_spec_edit_may_change_the_state_counts_of_a_model_outside_the_quick_set_without_failing_the_run()
+  void a_spec_edit_may_change_the_state_counts_of_a_model_outside_the_quick_set_but_not_its_bounds()
       throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
-    assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems()).isEmpty();
+    assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems())
+        .containsExactly("new CONSTRAINT Few, in Larger");
   }
 
   @Test
@@ -289,5 +290,47 @@ class ChangeTest extends DoorVerification {
     Verdict verdict = verification(CORRECT, ModelSet.QUICK, false).accept();
     assertThat(verdict.answer().kind()).isEqualTo("implementation");
     assertThat(verdict.explorations()).singleElement().matches(row -> !row.passed());
+  }
+
+  @Test
+  void a_weakened_property_is_named_first_with_every_model_until_it_is_accepted() throws Exception {
+    door.replacing("Door.tla", "uses'[c] >= uses[c]", "uses'[c] >= 0");
+    Verdict.Answer answer = verification(CORRECT, ModelSet.QUICK, true).run().answer();
+    assertThat(answer.kind()).isEqualTo("changed");
+    String claim = "Claim: changed PROPERTY UsesNeverFall, in Larger, Small";
+    assertThat(answer.text()).startsWith("Everything holds, but what is claimed changed.\n" + claim)
+        .doesNotContain("Witness traces").endsWith("To accept it: ACCEPT");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text()).startsWith(claim)
+        .contains("claims.json");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void a_smaller_bound_or_a_dropped_property_outside_the_set_must_be_accepted() throws Exception {
+    door.replacing("Larger.cfg", "{c1, c2}", "{c1}").replacing("Larger.cfg", "  MutualExclusion\n", "");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems())
+        .containsExactly("changed CONSTANT Clients; dropped INVARIANT MutualExclusion, in Larger");
+  }
+
+  @Test
+  void a_directory_without_pinned_claims_still_verifies() throws Exception {
+    door.without("claims.json").replacing("Larger.cfg", "{c1, c2}", "{c1}");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void a_model_outside_the_set_that_does_not_load_does_not_fail_the_run() throws Exception {
+    door.with("Broken.tla", "---- MODULE Broken ----", "EXTENDS Door, Absent", "====")
+        .replacing("models.json", "\"Larger\", \"module\": \"Door\"",
+            "\"Larger\", \"system\": \"door\", \"module\": \"Broken\"");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void a_pass_lists_the_theorems_and_undeclared_constants_that_it_ignored() throws Exception {
+    door.replacing("Door.tla", "\\* Situations", "THEOREM Wrong == Spec => []FALSE\n\\* Situations")
+        .replacing("Larger.cfg", "MaxUses = 2", "MaxUses = 2 MaxUse = 9");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().notRun()).extracting(Verdict.NotRun::name)
+        .contains("THEOREM Wrong (Door.tla, line 34)", "the undeclared CONSTANT MaxUse");
   }
 }

@@ -25,6 +25,10 @@ final class ExecOptions {
   @Range("100ms..24h")
   private Duration timeout;
 
+  @Option(names = "--strict-choices",
+      description = "When exploring: fail if the program ignores a choice inside an action and makes another one.")
+  boolean strictChoices;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec mixee;
 

@@ -206,4 +206,45 @@ class SingleModuleTest {
     spec = CounterFiles.write(temp.resolve("spec"));
     expect(run("diff", "HEAD"), 2, "the revision 'HEAD' has no Counter.tla");
   }
+
+  @Test
+  void a_pass_says_what_it_checked_and_what_it_ignored() throws IOException {
+    configure("INVARIANT NotFive CONSTANT Mxa = 1");
+    for (String command : List.of("check", "prove")) {
+      expect(run(command), 0, "checked: NotFive\n", "ignored: THEOREM (Ring.tla, line 12)\n",
+          "ignored: the undeclared CONSTANT Mxa\n");
+    }
+    configure("");
+    expect(run("check"), 0, "checked: no property");
+  }
+
+  @Test
+  void a_proof_is_stated_with_the_assumptions_that_limit_it() throws IOException {
+    write("spec/Ring.tla", RING.replace("Max == 3", "CONSTANT Max ASSUME Max \\in 1..4"));
+    configure("INVARIANT NotFive CONSTANT Max = 3");
+    write("spec/Ring.tla", Files.readString(spec).replace("x # 5", "x \\in 0..Max /\\ x # 5"));
+    assertThat(run("prove").out()).containsPattern("ok .* for any Max.*ASSUME Max .in 1\\.\\.4");
+  }
+
+  @Test
+  void an_ignored_choice_is_counted_and_fails_only_with_strict_choices() throws IOException {
+    write("spec/Ring.tla", """
+        ---- MODULE Ring ----
+        VARIABLE x
+        Pick == x = 0 /\\ \\E k \\in {1, 2} : x' = k
+        Back == x # 0 /\\ x' = 0
+        Next == Pick \\/ Back
+        Spec == x = 0 /\\ [][Next]_x
+        ====
+        """);
+    configure("");
+    String child = "sh " + write("child.sh", """
+        while read -r r; do a=; case $r$x in
+          *reset*) x=0 ;; *Pick*0) x=1 ;; *Back*1) x=0 ;; *perform*) a='"refused":"no",' ;;
+        esac; echo "{$a\\"state\\":{\\"x\\":$x}}"; done
+        """);
+    String note = "choices that the program ignored: 1, such as Pick(k = 2)";
+    expect(run("explore", "--exec", child), 0, note);
+    expect(run("explore", "--exec", child, "--strict-choices"), 1, "FAIL Ring", note);
+  }
 }

@@ -192,6 +192,10 @@ public final class UnobservedExplorer {
         }
       } else {
         counts.coverage.count(step.action());
+        if (!move.request().equals(step) && tracker.moves(system, node.possible.states().values(), step).stream()
+            .noneMatch(other -> other.request().equals(move.request()) && next.states().containsKey(other.wanted()))) {
+          counts.choices.countIgnored(move.request());
+        }
         counts.excluded += next.isInModel() ? 0 : 1;
       }
       if (next.length() > node.possible.length() && next.isInModel()) {

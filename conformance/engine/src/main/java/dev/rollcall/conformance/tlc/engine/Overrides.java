@@ -168,9 +168,13 @@ final class Overrides {
     } else if (node instanceof OpDefNode definition) {
       return definition.getLevel() > LevelConstants.ConstantLevel || dependsOnState(definition.getBody(), seen);
     }
-    SemanticNode operator = node instanceof OpApplNode use ? use.getOperator()
-        : node instanceof OpArgNode argument ? argument.getOp() : null;
-    return dependsOnState(operator, seen)
-        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).anyMatch(part -> dependsOnState(part, seen));
+    return parts(node).anyMatch(part -> dependsOnState(part, seen));
+  }
+
+  /** Returns the operator that a node applies or passes, if any, and then its children. A child may be null. */
+  static Stream<SemanticNode> parts(SemanticNode node) {
+    return Stream.concat(Stream.ofNullable(node instanceof OpApplNode use ? use.getOperator()
+        : node instanceof OpArgNode argument ? argument.getOp() : null),
+        Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream));
   }
 }

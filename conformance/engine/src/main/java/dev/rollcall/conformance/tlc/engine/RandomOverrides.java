@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.tlc.engine;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.impl.FastTool;
@@ -41,14 +39,11 @@ final class RandomOverrides {
     } else if (node instanceof OpDefNode definition) {
       return isStandard(definition, "Random") || isRandom(definition.getBody(), seen);
     }
-    SemanticNode operator = node instanceof OpApplNode use ? use.getOperator()
-        : node instanceof OpArgNode argument ? argument.getOp() : null;
     // Some TLC versions, such as 1.8.0, have a separate TLCEval class. They evaluate a constant argument of TLCEval
     // only once, so that argument does not count as random.
-    boolean isCached = operator instanceof OpDefNode definition && isStandard(definition, "TLCEval")
-        && FastTool.class.getResource("/tlc2/module/TLCEval.class") != null;
-    return !isCached && (isRandom(operator, seen)
-        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).anyMatch(part -> isRandom(part, seen)));
+    boolean isCached = node instanceof OpApplNode use && use.getOperator() instanceof OpDefNode definition
+        && isStandard(definition, "TLCEval") && FastTool.class.getResource("/tlc2/module/TLCEval.class") != null;
+    return !isCached && Overrides.parts(node).anyMatch(part -> isRandom(part, seen));
   }
 
   private static boolean isStandard(OpDefNode definition, String prefix) {

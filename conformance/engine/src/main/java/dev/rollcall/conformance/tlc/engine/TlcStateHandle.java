@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
@@ -94,9 +96,13 @@ final class TlcStateHandle implements StateHandle {
   @Override
   public List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     TLCState next = to.map(handle -> ((TlcStateHandle) handle).state).orElse(TLCState.Empty);
-    List<Map<String, Value>> found = offers().offers().entrySet().stream()
-        .filter(each -> each.getKey().action().equals(step.action()) && each.getKey().params().equals(step.params()))
-        .flatMap(each -> each.getValue().stream()).map(offer -> new Scoped(offer.action().pred, offer.action().con))
+    Predicate<ActionLabel> isStep = each -> each.action().equals(step.action()) && each.params().equals(step.params());
+    // Next may use an action several times. A use whose guard is false is offered, but explains no transition.
+    Stream<Action> uses = to.isPresent() && !step.anonymous()
+        ? actions.in(state).stream().filter(each -> isStep.test(each.label())).map(ActionTable.LabelledAction::action)
+        : offers().offers().entrySet().stream().filter(each -> isStep.test(each.getKey()))
+            .flatMap(each -> each.getValue().stream()).map(ActionSplitter.Offer::action);
+    List<Map<String, Value>> found = uses.map(use -> new Scoped(use.pred, use.con))
         .flatMap(action -> actions.offered().choices(action, step.params(), state, next, 0)).distinct().toList();
     return found.isEmpty() ? List.of(step.params()) : found;
   }

@@ -1,0 +1,145 @@
+package dev.rollcall.conformance.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.Evaluator.Meaning;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClaimsTest {
+  private static final String POOL = """
+      ---- MODULE Pool ----
+      EXTENDS Naturals
+      CONSTANT Seats
+      VARIABLE used
+      Fits == used <= Seats
+      ====
+      """;
+  private static final String MODULE = """
+      ---- MODULE M ----
+      EXTENDS Naturals, Sequences
+      CONSTANTS Max, Limit(_)
+      ASSUME Max < 9
+      VARIABLE used
+      P == INSTANCE Pool WITH Seats <- 3
+      RECURSIVE Even(_), Odd(_)
+      Even(n) == n = 0 \\/ Odd(n - 1)
+      Odd(n) == n # 0 /\\ Even(n - 1)
+      Holds(F(_)) == F(used)
+      Small(n) == n < 7
+      Twice(n) == 2 * n
+      Take == used < Max /\\ used' = used + 1
+      Give == used > 0 /\\ used' = used - 1
+      Fair == WF_used(Give)
+      Spec == used = 0 /\\ [][Take \\/ Give]_used /\\ Fair
+      Safe == P!Fits
+      Parity == Odd(used) \\/ used % 2 = 0
+      Passed == Holds(Small)
+      Ordered == \\A a \\in {1}, b \\in {2} : a < b /\\ "x" # "y"
+      Listed ==
+        \\/ /\\ used = 0
+           /\\ used = 1
+        \\/ TRUE
+      Bound == used < 5
+      THEOREM Main == Spec => []Safe
+      ====
+      """;
+  private static final String CONFIG = """
+      SPECIFICATION Spec
+      CONSTANTS Max = 2 Limit <- Twice
+      CONSTRAINT Bound
+      INVARIANTS Safe Parity Passed Ordered Listed
+      PROPERTY Safe
+      """;
+
+  @TempDir
+  Path directory;
+
+  private Meaning meaning(UnaryOperator<String> edit) throws IOException {
+    Files.writeString(directory.resolve("Pool.tla"), edit.apply(POOL));
+    return Tlc.evaluate(TlcRun.of(Files.writeString(directory.resolve("M.tla"), edit.apply(MODULE)),
+        Files.writeString(directory.resolve("M.cfg"), edit.apply(CONFIG))), Evaluator::meaning);
+  }
+
+  private Claims claims(UnaryOperator<String> edit) throws IOException {
+    return Claims.of(meaning(edit), edit.apply(CONFIG));
+  }
+
+  private List<String> changes(String old, String now) throws IOException {
+    assertThat(POOL + MODULE + CONFIG).contains(old);
+    return claims(text -> text.replace(old, now)).since(claims(text -> text));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      Seats <- 3        | Seats <- 4        | changed INVARIANT Safe, changed PROPERTY Safe
+      used <= Seats     | used < Seats      | changed INVARIANT Safe, changed PROPERTY Safe
+      INVARIANTS Safe   | INVARIANTS        | dropped INVARIANT Safe
+      n = 0             | n = 1             | changed INVARIANT Parity
+      n < 7             | n < 8             | changed INVARIANT Passed
+      a \\in {1}, b     | b \\in {1}, a     | changed INVARIANT Ordered
+      "y"               | "z"               | changed INVARIANT Ordered
+      Max < 9           | Max < 3           | dropped ASSUME Max < 9, new ASSUME Max < 3
+      _used /\\ Fair    | _used             | dropped fairness WF_used(Give)
+      used > 0          | used > 1          | changed fairness WF_used(Give)
+      Max = 2           | Max = 1           | changed CONSTANT Max
+      2 * n             | 3 * n             | changed CONSTANT Limit
+      used < 5          | used < 1          | changed CONSTRAINT Bound
+      """)
+  void an_edit_changes_exactly_the_claims_that_reach_it(String old, String now, String expected) throws IOException {
+    assertThat(String.join(", ", changes(old, now))).isEqualTo(expected);
+  }
+
+  @Test
+  void indentation_that_regroups_a_list_changes_the_claim() throws IOException {
+    assertThat(changes("\n  \\/ TRUE", "\n        \\/ TRUE")).containsExactly("changed INVARIANT Listed");
+  }
+
+  @Test
+  void comments_layout_and_actions_without_fairness_change_no_claim() throws IOException {
+    assertThat(changes("Small(n) == n < 7", "\\* Few.\nSmall(n) ==\n  (n (* only *) < 7)")).isEmpty();
+    assertThat(changes("used < Max", "used + 1 < Max")).isEmpty();
+    assertThat(changes("Max = 2", "Max=2")).isEmpty();
+  }
+
+  @Test
+  void an_override_of_an_infix_operator_is_a_claim() throws IOException {
+    assertThat(Claims.of(meaning(text -> text), "CONSTANTS \\o <- Twice ++ <- Small").hashes())
+        .containsKeys("CONSTANT \\o", "CONSTANT ++");
+  }
+
+  @Test
+  void theorems_and_undeclared_constants_are_listed_as_ignored() throws IOException {
+    assertThat(Claims.ignored(meaning(text -> text), CONFIG + "CONSTANTS Mxa = 3 a = a Nat <- [Pool] Twice"))
+        .containsExactly("THEOREM Main (M.tla, line 26)", "the undeclared CONSTANT Mxa");
+  }
+
+  @Test
+  void pinned_claims_are_read_back_and_a_change_names_every_model() throws IOException {
+    Claims old = claims(text -> text);
+    Claims now = claims(text -> text.replace("Seats <- 3", "Seats <- 4"));
+    Map<String, Claims> pinned = Map.of("A", old, "B", old, "C", now, "Gone", old);
+    Claims.write(directory, pinned);
+    assertThat(Claims.read(directory)).isEqualTo(pinned);
+    assertThat(Claims.changes(pinned, Map.of("A", now, "B", now, "C", now, "New", now))).containsExactly(
+        "changed INVARIANT Safe; changed PROPERTY Safe, in A, B", "dropped all claims, in Gone", "new claims, in New");
+  }
+
+  @Test
+  void a_name_that_is_also_listed_as_a_property_stays_an_invariant_in_derived_configurations() {
+    assertThat(ConfigFile.of(CONFIG).without(Set.of())).contains("INVARIANT Safe\n");
+  }
+}
