@@ -24,10 +24,14 @@ public interface ClosedSystem extends ExplorableSystem {
   boolean isPossible(ActionInstance ofEnvironment);
 
   /** Returns the names of the CONSTRAINTs that {@link #satisfies} can evaluate. */
-  List<String> constraints();
+  default List<String> constraints() {
+    return List.of();
+  }
 
   /** Returns whether the current state satisfies the named CONSTRAINT. */
-  boolean satisfies(String constraint);
+  default boolean satisfies(String constraint) {
+    throw new IllegalArgumentException("this system has no constraint named " + constraint);
+  }
 
   /** Returns the names of the properties that {@link #violatedInvariants} and {@link #violatedByStep} check. */
   default Set<String> properties() {

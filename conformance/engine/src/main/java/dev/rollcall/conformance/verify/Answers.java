@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Immutable. */
 final class Answers {

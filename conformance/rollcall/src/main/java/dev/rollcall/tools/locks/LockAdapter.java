@@ -1,17 +1,14 @@
 package dev.rollcall.tools.locks;
 
-import dev.rollcall.conformance.explore.ClosedSystem;
 import dev.rollcall.conformance.explore.ExplorableSystem;
-import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
-import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
-import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.runtime.election.LockMachine;
 import dev.rollcall.runtime.election.LockMachine.Effect;
+import dev.rollcall.tools.membership.SpecAdapter;
 import dev.rollcall.tools.membership.TraceConstants;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +24,7 @@ import java.util.stream.Stream;
  * derived from the effects that the machine emits; {@code claim} and {@code stopped} model the machine's environment. A
  * state is restored by replaying the steps that led to it. Not thread-safe.
  */
-final class LockAdapter implements ClosedSystem {
+final class LockAdapter extends SpecAdapter {
   private static final VariableMap.Names NAMES = new VariableMap.Names(
       List.of("pc", "queue", "trying", "asked", "holder", "told", "candidate", "claim", "fences", "stopped"));
   private static final List<String> ENVIRONMENT = List.of("Elected", "Lose", "Vacate", "Stop", "Resume");
@@ -36,7 +33,6 @@ final class LockAdapter implements ClosedSystem {
   private static final Value WAITING = Value.of("waiting");
   private static final Value HOLDING = Value.of("holding");
 
-  private final Map<String, LockAction> actions = new LinkedHashMap<>();
   private final List<Value> threads;
   private LockRun run;
 
@@ -59,10 +55,20 @@ final class LockAdapter implements ClosedSystem {
       List<InvariantViolation> violations) {}
 
   LockAdapter(List<LockAction> mutated, List<String> threads) {
-    ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));
-    Stream.concat(LockAction.ALL.stream(), mutated.stream()).forEach(action -> actions.put(action.name(), action));
     this.threads = threads.stream().map(Value::of).toList();
     this.run = new LockRun(this.threads);
+    Map<String, LockAction> actions = new LinkedHashMap<>();
+    ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));
+    Stream.concat(LockAction.ALL.stream(), mutated.stream()).forEach(action -> actions.put(action.name(), action));
+    actions.forEach((name, used) -> {
+      if (ENVIRONMENT.contains(name)) {
+        environment(name, () -> run.allows(name), () -> take(used, null));
+      } else if (THREAD_ACTIONS.contains(name)) {
+        action(name, Parameter.of("t", "threads", this.threads, Value::toString), thread -> take(used, thread));
+      } else {
+        action(name, () -> take(used, null));
+      }
+    });
   }
 
   /** The state of the lock machine and its environment, with the steps that led to it. */
@@ -146,17 +152,9 @@ final class LockAdapter implements ClosedSystem {
     }
   }
 
-  @Override
-  public StepResult perform(String action, Map<String, Value> params) {
-    Value thread = params.get("t");
-    if (!actions.containsKey(action)) {
-      throw new UnknownActionException(action, actions.keySet());
-    } else if (THREAD_ACTIONS.contains(action) && !run.pc.containsKey(thread)) {
-      throw new BadParameterException(action, "t", "one of " + threads, thread == null ? "nothing" : thread);
-    } else if (!run.allows(action)) {
-      return StepResult.refused("ENVIRONMENT");
-    }
-    return run.take(new LockStep(actions.get(action), thread)) ? StepResult.performed() : StepResult.refused("MACHINE");
+  private StepResult take(LockAction action, Value thread) {
+    return !run.allows(action.name()) ? StepResult.refused("ENVIRONMENT")
+        : run.take(new LockStep(action, thread)) ? StepResult.performed() : StepResult.refused("MACHINE");
   }
 
   @Override
@@ -171,36 +169,6 @@ final class LockAdapter implements ClosedSystem {
   @Override
   public List<InvariantViolation> violatedInvariants() {
     return List.copyOf(run.violations);
-  }
-
-  @Override
-  public List<ActionInstance> instances() {
-    return actions.keySet().stream().filter(name -> !ENVIRONMENT.contains(name)).flatMap(this::instancesOf).toList();
-  }
-
-  @Override
-  public List<ActionInstance> environment() {
-    return ENVIRONMENT.stream().flatMap(this::instancesOf).toList();
-  }
-
-  private Stream<ActionInstance> instancesOf(String action) {
-    return THREAD_ACTIONS.contains(action) ? threads.stream().map(t -> new ActionInstance(action, Map.of("t", t)))
-        : Stream.of(new ActionInstance(action, Map.of()));
-  }
-
-  @Override
-  public boolean isPossible(ActionInstance ofEnvironment) {
-    return run.allows(ofEnvironment.action());
-  }
-
-  @Override
-  public List<String> constraints() {
-    return List.of();
-  }
-
-  @Override
-  public boolean satisfies(String constraint) {
-    throw new IllegalArgumentException("the models of Locks have no constraint, but got " + constraint);
   }
 
   @Override

@@ -77,6 +77,10 @@ public abstract class SpecAdapter implements ClosedSystem {
     action(name, parameter, NONE, (value, none) -> true, (value, none) -> take.apply(value));
   }
 
+  protected final void action(String name, Supplier<StepResult> take) {
+    action(name, NONE, none -> take.get());
+  }
+
   /**
    * Declares an action that the implementation may refuse.
    *

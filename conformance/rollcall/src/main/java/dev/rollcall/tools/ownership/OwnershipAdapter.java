@@ -165,16 +165,6 @@ final class OwnershipAdapter implements ClosedSystem {
   }
 
   @Override
-  public List<String> constraints() {
-    return List.of();
-  }
-
-  @Override
-  public boolean satisfies(String constraint) {
-    throw new IllegalArgumentException("the single-member models have no constraint, but got " + constraint);
-  }
-
-  @Override
   public Object snapshot() {
     return now;
   }

@@ -1,17 +1,13 @@
 package dev.rollcall.tools.queue;
 
 import dev.rollcall.NodeId;
-import dev.rollcall.conformance.explore.ClosedSystem;
-import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
-import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
-import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.runtime.election.Wait;
+import dev.rollcall.tools.membership.SpecAdapter;
 import dev.rollcall.tools.membership.TraceConstants;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -21,7 +17,7 @@ import java.util.stream.Stream;
  * Maps {@code WaitQueue.tla} to {@link QueueMembers}. The implementation decides whether a {@code Visit} is due, and
  * what every step does. The other guards describe its environment. Not thread-safe.
  */
-final class QueueAdapter implements ClosedSystem {
+final class QueueAdapter extends SpecAdapter {
   static final VariableMap.Names NAMES = new VariableMap.Names(
       List.of("holder", "queue", "signalled", "wanting", "listed", "due", "contended", "hung", "dead", "faults"));
   static final List<String> ACTIONS = List.of("Visit", "Want", "StopWanting", "Conflict", "Unlock", "UnlockSilently",
@@ -42,11 +38,19 @@ final class QueueAdapter implements ClosedSystem {
     this.old = names.size() - 1;
     this.maxFaults = constants.bound("MaxFaults");
     this.members = new QueueMembers(names, rules);
+    Parameter<Integer> process = Parameter.of("p", "processes", IntStream.range(0, old).boxed().toList(), names::get);
+    for (String name : ACTIONS) {
+      if (name.equals("Visit")) {
+        action(name, process, p -> take(name, p));
+      } else if (name.startsWith("Old")) {
+        environment(name, () -> allows(name, old), () -> take(name, old));
+      } else {
+        environment(name, process, p -> allows(name, p), p -> take(name, p));
+      }
+    }
   }
 
-  @Override
-  public StepResult perform(String action, Map<String, Value> params) {
-    int p = process(action, params);
+  private StepResult take(String action, int p) {
     if (!allows(action, p)) {
       return StepResult.refused(action.equals("Visit") ? "NOT_DUE" : "ENVIRONMENT");
     }
@@ -66,16 +70,6 @@ final class QueueAdapter implements ClosedSystem {
       default -> members.ignoreQueue(old, action.equals("OldLock"));
     }
     return StepResult.performed();
-  }
-
-  private int process(String action, Map<String, Value> params) {
-    int p = names.subList(0, old).indexOf(String.valueOf(params.get("p")));
-    if (!ACTIONS.contains(action)) {
-      throw new UnknownActionException(action, Set.copyOf(ACTIONS));
-    } else if (p < 0 && !action.startsWith("Old")) {
-      throw new BadParameterException(action, "p", "one of " + names.subList(0, old), String.valueOf(params.get("p")));
-    }
-    return p < 0 ? old : p;
   }
 
   private boolean isFault(String action) {
@@ -145,36 +139,6 @@ final class QueueAdapter implements ClosedSystem {
   @Override
   public List<InvariantViolation> violatedInvariants() {
     return List.of();
-  }
-
-  @Override
-  public List<ActionInstance> instances() {
-    return instancesOf("Visit").toList();
-  }
-
-  @Override
-  public List<ActionInstance> environment() {
-    return ACTIONS.stream().skip(1).flatMap(this::instancesOf).toList();
-  }
-
-  private Stream<ActionInstance> instancesOf(String action) {
-    return action.startsWith("Old") ? Stream.of(new ActionInstance(action, Map.of()))
-        : names.stream().limit(old).map(name -> new ActionInstance(action, Map.of("p", Value.of(name))));
-  }
-
-  @Override
-  public boolean isPossible(ActionInstance ofEnvironment) {
-    return allows(ofEnvironment.action(), process(ofEnvironment.action(), ofEnvironment.params()));
-  }
-
-  @Override
-  public List<String> constraints() {
-    return List.of();
-  }
-
-  @Override
-  public boolean satisfies(String constraint) {
-    throw new IllegalArgumentException("the models of WaitQueue have no constraint, but got " + constraint);
   }
 
   /** Terms, versionstamps and what a member last saw depend on the path, so only the long walks vary them. */

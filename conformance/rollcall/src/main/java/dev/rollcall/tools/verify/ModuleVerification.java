@@ -58,7 +58,7 @@ final class ModuleVerification {
       refute(model, checked, violated, workspace.outDir().resolve("counterexamples"));
     } else {
       export(model, checked, workspace);
-      explore(model, new ProgramCheck(exec, workspace, own));
+      explore(model, checked.spec().properties(), new ProgramCheck(exec, workspace, own));
     }
     Verdict.OfProduction ofProgram = new Verdict.OfProduction(explorations, List.of(), notRun, List.of(),
         coverage.counts(), coverage.refusals().counts());
@@ -88,8 +88,9 @@ final class ModuleVerification {
     }
   }
 
-  private void explore(TlcRun model, ProgramCheck program) throws IOException {
+  private void explore(TlcRun model, List<String> properties, ProgramCheck program) throws IOException {
     if (!exec.isGiven()) {
+      Workspace.printScope(model, properties);
       notRun.add(new Verdict.NotRun("conformance", "give your program with --exec COMMAND"));
       return;
     }

@@ -126,6 +126,7 @@ final class VerifyCommand implements Callable<Integer> {
         set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
         "--quick, --full, --deep, --accept, --watch or --store fdb");
     module.exec.refuse("--rare", false);
+    module.exec.refuse("--strict-choices", false);
     if (own.isEmpty() && module.exec.isGiven()) {
       throw new BadInputException("--exec needs the specification of the program: add --spec FILE.tla");
     } else if (watch && accept) {

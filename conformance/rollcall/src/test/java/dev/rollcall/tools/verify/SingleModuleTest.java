@@ -245,6 +245,6 @@ class SingleModuleTest {
         """);
     String note = "choices that the program ignored: 1, such as Pick(k = 2)";
     expect(run("explore", "--exec", child), 0, note);
-    expect(run("explore", "--exec", child, "--strict-choices"), 1, "FAIL Ring", note);
+    expect(run("explore", "--exec", child, "--strict-choices"), 1, "FAIL Ring", note, "--strict-choices forbids");
   }
 }
