@@ -108,7 +108,8 @@ final class Overview {
     }
     verdict.notRun().stream().collect(Collectors.groupingBy(Verdict.NotRun::reason, TreeMap::new,
         Collectors.mapping(Verdict.NotRun::name, Collectors.toList())))
-        .forEach((reason, names) -> notes.add(TextLayout.joinFirst(names, 5) + " not run: " + reason));
+        .forEach((reason, names) -> notes.add(
+            TextLayout.joinFirst(names, names.toString().length() > 80 ? 1 : names.size()) + " not run: " + reason));
     if (!verdict.kept().isEmpty()) {
       notes.add(count(verdict.kept().size(), "cached result") + " reused; --fresh checks everything again");
     }
