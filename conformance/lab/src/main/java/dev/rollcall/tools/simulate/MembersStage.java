@@ -201,7 +201,7 @@ public final class MembersStage implements SimulationStage {
     Path journal = file.resolveSibling("members.jsonl");
     Files.writeString(file, ScheduleFile.write(schedule));
     List<String> lines = new ArrayList<>(List.of(property + " is violated by whole members.",
-        "The schedule of " + run.origin() + ", minimized, starts " + schedule.nodes() + " of them:"));
+        "The schedule of " + run.origin() + ", minimized; initial members: " + schedule.nodes()));
     schedule.entries().forEach(entry -> lines.add("%8s s  %s".formatted(VirtualTime.seconds(entry.at()), entry)));
     lines.add("%8s s  all faults end".formatted(VirtualTime.seconds(schedule.lasts())));
     lines.addAll(why.lines().flatMap(line -> TextLayout.wrap(line, WIDTH).stream()).toList());

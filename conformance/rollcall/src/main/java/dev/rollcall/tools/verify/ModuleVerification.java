@@ -90,7 +90,7 @@ final class ModuleVerification {
 
   private void explore(TlcRun model, List<String> properties, ProgramCheck program) throws IOException {
     if (!exec.isGiven()) {
-      Workspace.printScope(model, properties);
+      Workspace.printScope(model, properties).forEach(what -> notRun.add(new Verdict.NotRun(what, "TLC ignores it")));
       notRun.add(new Verdict.NotRun("conformance", "give your program with --exec COMMAND"));
       return;
     }

@@ -9,6 +9,7 @@ import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +67,16 @@ class ModuleVerificationTest {
     assertThat(TraceFiles.in(out.resolve("traces/covering-Counter"))).isNotEmpty();
     assertThat(out.resolve("junit.xml")).content().contains("rollcall.explorations").doesNotContain("<failure");
     assertThat(out.resolve("report.html")).content().doesNotContain("NoSplitBrain");
+  }
+
+  @Test
+  void an_undeclared_constant_is_in_the_verdict_with_and_without_a_program() throws IOException {
+    Files.writeString(spec.resolveSibling("Counter.cfg"), "\nCONSTANT Maxx = 2\n", StandardOpenOption.APPEND);
+
+    run(0, "verify");
+    assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
+    run(0, "verify", "--exec", program("none"));
+    assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
   }
 
   @Test
