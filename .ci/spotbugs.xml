@@ -134,4 +134,8 @@
     <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/>
     <Class name="~dev\.rollcall\.tools\.cli\.(Rollcall|Launcher)"/>
   </Match>
+  <!-- The compared hashes are cache keys, not secrets. -->
+  <Match>
+    <Bug pattern="UNSAFE_HASH_EQUALS"/><Class name="dev.rollcall.conformance.verify.GeneratedFiles"/><Method name="meaning"/>
+  </Match>
 </FindBugsFilter>
