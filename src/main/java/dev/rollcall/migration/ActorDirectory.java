@@ -6,10 +6,10 @@ import dev.rollcall.DamagedValueException;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
-import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.Placements;
-import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.EligibleHosts;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class ActorDirectory {
 
   /** Returns the actor's placement, or empty if it has no host. The host may have failed or left. */
   public Optional<Placement> locate(ActorId actor) {
-    return read(placements -> placements.placement(actor).placement());
+    return read(Damage::raise, view -> view.placements.placement(actor).placement());
   }
 
   /**
@@ -49,40 +49,32 @@ public final class ActorDirectory {
    * @param damage called for each damaged placement, which is skipped
    */
   public Map<ActorId, Placement> locate(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
-    return read(placements -> locate(placements, actors, damage));
+    return read(damage, view -> locate(view, actors));
   }
 
   /**
    * Like {@link #locate(Collection, Consumer)}, but omits actors that await activation or were released for migration.
    */
   public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
-    try (Transaction transaction = store.begin(timeout)) {
-      Placements placements = new Placements(transaction.snapshot(), keys);
-      Map<ActorId, Placement> found = locate(placements, actors, damage);
-      transaction.prefetch(reads -> found.forEach((actor, at) -> reads.key(keys.actors().arrival(at.host(), actor))));
+    return read(damage, view -> {
+      Map<ActorId, Placement> found = locate(view, actors);
+      view.registry.prefetch(
+          reads -> found.forEach((actor, at) -> reads.key(keys.actors().arrival(at.host(), actor))));
       found.entrySet().removeIf(
-          at -> at.getValue().host().isReleased() || placements.isArriving(at.getValue().host(), at.getKey()));
+          at -> at.getValue().host().isReleased() || view.placements.isArriving(at.getValue().host(), at.getKey()));
       return found;
-    }
+    });
   }
 
-  private static Map<ActorId, Placement> locate(
-      Placements placements, Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
-    placements.read(actors);
+  private static Map<ActorId, Placement> locate(PlacementView view, Collection<ActorId> actors) {
     Map<ActorId, Placement> found = new TreeMap<>();
-    for (ActorId actor : actors) {
-      try {
-        placements.placement(actor).placement().ifPresent(placement -> found.put(actor, placement));
-      } catch (DamagedValueException e) {
-        damage.accept(e);
-      }
-    }
+    view.placements(actors).forEach((actor, record) -> record.placement().ifPresent(at -> found.put(actor, at)));
     return found;
   }
 
   /** Returns how many actors are placed at a process. A leaving node has drained when this is 0. */
   public long load(ActorHost host) {
-    return read(placements -> placements.load(host));
+    return read(Damage::raise, view -> view.placements.load(host));
   }
 
   /**
@@ -91,9 +83,7 @@ public final class ActorDirectory {
    * @param damage called for each key that cannot be read
    */
   public boolean acceptsRunning(NodeId node, Consumer<DamagedValueException> damage) {
-    try (Transaction transaction = store.begin(timeout)) {
-      return EligibleHosts.of(new Registry(transaction.snapshot(), keys, damage), List.of(node)).acceptsRunning(node);
-    }
+    return read(damage, view -> EligibleHosts.of(view.registry, List.of(node)).acceptsRunning(node));
   }
 
   /**
@@ -102,46 +92,13 @@ public final class ActorDirectory {
    * @param damage called for each damaged key, which is skipped
    */
   public SortedMap<NodeId, NodeLoad> loads(Consumer<DamagedValueException> damage) {
-    try (Transaction transaction = store.begin(timeout)) {
-      Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      transaction.prefetch(reads -> DueActors.declareLoads(keys, reads));
-      EligibleHosts eligible = EligibleHosts.of(registry);
-      return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), eligible,
-          registry.active().stream().filter(eligible::acceptsForBalance).toList());
-    }
+    return read(damage, PlacementView::hostsForRunning);
   }
 
-  /**
-   * Returns the loads of the given nodes, omitting nodes that are not eligible as rebalancing targets.
-   *
-   * @param onHeldBack called if a node is temporarily ineligible because its actors are starting or failing to start
-   * @param damage called for each damaged key, which is skipped
-   */
-  public SortedMap<NodeId, NodeLoad> loads(
-      Collection<NodeId> nodes, Runnable onHeldBack, Consumer<DamagedValueException> damage) {
+  /** Reads as a process that monitors no heartbeats, and so suspects only the nodes that have failure votes. */
+  private <T> T read(Consumer<DamagedValueException> damage, Function<PlacementView, T> answer) {
     try (Transaction transaction = store.begin(timeout)) {
-      Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      EligibleHosts eligible = EligibleHosts.of(registry, nodes);
-      if (nodes.stream().anyMatch(eligible::isHeldBack)) {
-        onHeldBack.run();
-      }
-      List<ActorHost> hosts = nodes.stream().filter(eligible::acceptsForBalance)
-          .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
-      transaction.prefetch(reads -> hosts.forEach(host -> reads.key(keys.actors().host(host))));
-      Placements placements = new Placements(transaction.snapshot(), keys, damage);
-      SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
-      hosts.forEach(host -> registry.readable(() -> {
-        loads.put(host.node(), new NodeLoad(host.node(), placements.load(host),
-            registry.existingRecord(host.node()).applicationTags(), eligible.isFailing(host.node())));
-        return true;
-      }, false));
-      return loads;
-    }
-  }
-
-  private <T> T read(Function<Placements, T> answer) {
-    try (Transaction transaction = store.begin(timeout)) {
-      return answer.apply(new Placements(transaction.snapshot(), keys));
+      return answer.apply(new PlacementView(transaction.snapshot(), keys, ProcessState.NEW, damage));
     }
   }
 }

@@ -63,11 +63,11 @@ class ActorConflictsTest {
     activates(n3);
     cluster.fails(n3, n2);
     recorded("a batch is planned", n1, n3.actorHost(), null,
-        context -> Migration.queue(context, 10).read(true));
+        context -> new Migration(context, 10).read(n1.process.state));
     recorded("MigrateActors", n1, n3.actorHost(), n2.actorHost(),
         context -> new MigrateActors().perform(context, n1.process.state, Map.of(A, n2.id)));
     recorded("a batch is planned", n1, n3.actorHost(), null,
-        context -> Migration.step(Migration.queue(context, 10), n1.process.state));
+        context -> new Migration(context, 10).step(n1.process.state));
     recorded("a poll of arrivals", n2, null, null,
         context -> new Arrivals(context, Damage::raise).poll(n2.actorHost().incarnation(), null, 10));
     activates(n2);

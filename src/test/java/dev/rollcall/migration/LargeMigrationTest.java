@@ -54,12 +54,12 @@ class LargeMigrationTest {
   /** Migrates up to {@code batches} batches and returns their cost. */
   private Cost migrates(int batches, int batch) {
     Cost cost = new Cost(new LongSummaryStatistics(), new LongSummaryStatistics());
-    MigrationProgress progress;
+    Migration.Progress progress;
     do {
       RecordingStore recording = new RecordingStore(cluster.cluster.store);
-      progress = Migration.step(Migration.queue(n1.process.contextWith(recording), batch), n1.process.state);
+      progress = new Migration(n1.process.contextWith(recording), batch).step(n1.process.state);
       assertThat(progress.refusal()).isEmpty();
-      assertThat(progress.moved()).isPositive();
+      assertThat(progress.moved()).isNotEmpty();
       cost.committed().accept(recording.bytesCommitted);
       cost.read().accept(recording.bytesRead);
     } while (!progress.isDone() && cost.read().getCount() < batches);

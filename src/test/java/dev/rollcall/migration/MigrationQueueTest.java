@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
@@ -16,16 +17,12 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.ElectPrimary;
 import dev.rollcall.protocol.NodeLeave;
-import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,18 +44,12 @@ class MigrationQueueTest {
     cluster.assertConsistent();
   }
 
-  private static Queue queue(SteppedHost primary, int batch) {
+  private static Migration queue(SteppedHost primary, int batch) {
     return queue(primary, new LeastLoaded(), batch);
   }
 
-  private static Queue queue(SteppedHost primary, PlacementStrategy strategy, int batch) {
-    return new Queue(Migration.queue(primary.process.context, batch), strategy);
-  }
-
-  private record Queue(MigrationQueue queue, PlacementStrategy strategy) {
-    MigrationProgress step(ProcessState process) {
-      return Migration.step(queue, strategy, process);
-    }
+  private static Migration queue(SteppedHost primary, PlacementStrategy strategy, int batch) {
+    return new Migration(primary.process.context, strategy, batch);
   }
 
   private void n4FailsWith(ActorId... actors) {
@@ -70,17 +61,13 @@ class MigrationQueueTest {
     return Set.copyOf(cluster.placements().placedAt(host.actorHost(), null, 0));
   }
 
-  private static Map<ActorId, Class<?>> kinds(MigrationProgress progress) {
-    return progress.results().stream()
-        .collect(Collectors.toMap(result -> result.candidate().actor(), MigrationResult::getClass));
-  }
-
   @Test
   void the_migration_queue_writes_nothing_if_no_actor_needs_migration() {
     n4.activates(A);
     MemorySnapshot before = cluster.contents();
-    MigrationProgress progress = queue(n1, 10).step(n1.process.state);
-    assertThat(progress).isEqualTo(new MigrationProgress(List.of(), OptionalLong.of(0), Optional.empty()));
+    Migration.Progress progress = queue(n1, 10).step(n1.process.state);
+    assertThat(progress.due().isNone()).isTrue();
+    assertThat(progress.refusal()).isEmpty();
     assertThat(progress.isDone()).isTrue();
     assertThat(cluster.contents()).isEqualTo(before);
   }
@@ -89,16 +76,14 @@ class MigrationQueueTest {
   void actors_move_in_batches_to_the_least_loaded_nodes() {
     n1.activates(ActorId.of("busy1"), ActorId.of("busy2"));
     n4FailsWith(A, B, C, D, E);
-    Queue queue = queue(n1, 2);
-    MigrationProgress first = queue.step(n1.process.state);
-    MigrationCandidate a = new MigrationCandidate(A, n4.actorHost());
-    MigrationCandidate b = new MigrationCandidate(B, n4.actorHost());
-    assertThat(first.results()).containsExactly(new MigrationResult.Moved(a, new Placement(n2.actorHost(), 2)),
-        new MigrationResult.Moved(b, new Placement(n3.actorHost(), 2)));
-    assertThat(first.left()).hasValue(3);
-    assertThat(queue.step(n1.process.state).left()).hasValue(1);
-    MigrationProgress last = queue.step(n1.process.state);
-    assertThat(last.moved()).isEqualTo(1);
+    Migration queue = queue(n1, 2);
+    Migration.Progress first = queue.step(n1.process.state);
+    assertThat(first.moved())
+        .isEqualTo(Map.of(A, new Placement(n2.actorHost(), 2), B, new Placement(n3.actorHost(), 2)));
+    assertThat(first.left()).isEqualTo(3);
+    assertThat(queue.step(n1.process.state).left()).isEqualTo(1);
+    Migration.Progress last = queue.step(n1.process.state);
+    assertThat(last.moved()).hasSize(1);
     assertThat(last.isDone()).isTrue();
     assertThat(at(n1)).hasSize(3).contains(E);
     assertThat(at(n2)).isEqualTo(Set.of(A, C));
@@ -110,7 +95,7 @@ class MigrationQueueTest {
     n3.activates(A, B);
     n4FailsWith(C, D);
     cluster.fails(n3, n2);
-    assertThat(queue(n1, 3).step(n1.process.state).results()).extracting(MigrationResult::candidate)
+    assertThat(queue(n1, 3).step(n1.process.state).due().batch().candidates())
         .containsExactly(new MigrationCandidate(A, n3.actorHost()), new MigrationCandidate(B, n3.actorHost()),
             new MigrationCandidate(C, n4.actorHost()));
   }
@@ -118,33 +103,33 @@ class MigrationQueueTest {
   @Test
   void a_new_primary_continues_an_interrupted_migration() {
     n4FailsWith(A, B, C);
-    Queue interrupted = queue(n1, (candidates, loads) -> Map.of(candidates.get(0).actor(), n2.id), 1);
+    Migration interrupted = queue(n1, (candidates, loads) -> Map.of(candidates.get(0).actor(), n2.id), 1);
     interrupted.step(n1.process.state);
     n4.recoversAndRejoins();
     cluster.fails(n1, n2);
     n3.process.does(new ElectPrimary());
-    Queue successor = queue(n3, 10);
+    Migration successor = queue(n3, 10);
     assertThat(successor.step(n3.process.state).isDone()).isTrue();
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
     assertThat(interrupted.step(n1.process.state).refusal()).isEmpty();
     n4.activates(D);
     n4.leaves();
-    MigrationProgress stale = interrupted.step(n1.process.state);
+    Migration.Progress stale = interrupted.step(n1.process.state);
     assertThat(stale.refusal()).contains(Refusal.NOT_PRIMARY);
-    assertThat(stale.moved()).isZero();
+    assertThat(stale.moved()).isEmpty();
   }
 
   @Test
   void a_primary_that_is_replaced_in_the_middle_of_its_batch_moves_nothing() {
     n4FailsWith(A, B);
-    Queue queue = queue(n1, 10);
+    Migration queue = queue(n1, 10);
     PlacementStrategy replaced = (candidates, loads) -> {
       n1.process.does(new NodeLeave());
       n2.process.does(new ElectPrimary());
       queue(n2, 1).step(n2.process.state);
       return new LeastLoaded().choose(candidates, loads);
     };
-    MigrationProgress progress = queue(n1, replaced, 10).step(n1.process.state);
+    Migration.Progress progress = queue(n1, replaced, 10).step(n1.process.state);
     assertThat(progress.refusal()).contains(Refusal.NOT_PRIMARY);
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
     assertThat(cluster.placement(B).epoch()).isEqualTo(1);
@@ -154,17 +139,17 @@ class MigrationQueueTest {
   @Test
   void actors_wait_without_an_error_while_no_node_has_capacity() {
     n4FailsWith(A, B, C);
-    Queue queue = queue(n1, new LeastLoaded(1), 10);
+    Migration queue = queue(n1, new LeastLoaded(1), 10);
     n1.activates(D);
     n2.activates(E);
-    MigrationProgress progress = queue.step(n1.process.state);
-    assertThat(kinds(progress)).isEqualTo(Map.of(A, MigrationResult.Moved.class,
-        B, MigrationResult.NoCapacity.class, C, MigrationResult.NoCapacity.class));
-    assertThat(progress.left()).hasValue(2);
+    Migration.Progress progress = queue.step(n1.process.state);
+    assertThat(progress.moved()).containsOnlyKeys(A);
+    assertThat(progress.stayed()).isEqualTo(Map.of(B, "no node can accept it", C, "no node can accept it"));
+    assertThat(progress.left()).isEqualTo(2);
     assertThat(progress.refusal()).isEmpty();
-    assertThat(queue.step(n1.process.state).moved()).isZero();
+    assertThat(queue.step(n1.process.state).moved()).isEmpty();
     n2.deactivates(E);
-    assertThat(queue.step(n1.process.state).left()).hasValue(1);
+    assertThat(queue.step(n1.process.state).left()).isEqualTo(1);
   }
 
   @Test
@@ -172,12 +157,12 @@ class MigrationQueueTest {
     n4FailsWith(A, B, C, D, E);
     PlacementStrategy picky = (candidates, loads) -> candidates.stream().map(MigrationCandidate::actor)
         .filter(actor -> !Set.of(A, B, C).contains(actor)).collect(Collectors.toMap(actor -> actor, actor -> n2.id));
-    Queue queue = queue(n1, picky, 2);
-    assertThat(queue.step(n1.process.state).moved()).isZero();
-    assertThat(queue.step(n1.process.state).moved()).isEqualTo(1);
-    assertThat(queue.step(n1.process.state).moved()).isEqualTo(1);
+    Migration queue = queue(n1, picky, 2);
+    assertThat(queue.step(n1.process.state).moved()).isEmpty();
+    assertThat(queue.step(n1.process.state).moved()).hasSize(1);
+    assertThat(queue.step(n1.process.state).moved()).hasSize(1);
     assertThat(at(n2)).isEqualTo(Set.of(D, E));
-    assertThat(queue.step(n1.process.state).results()).extracting(result -> result.candidate().actor())
+    assertThat(queue.step(n1.process.state).due().batch().actors())
         .as("from the beginning again").containsExactly(A, B);
   }
 
@@ -185,12 +170,10 @@ class MigrationQueueTest {
   void other_actors_still_migrate_if_the_placement_strategy_assigns_one_actor_to_an_unknown_node() {
     n4FailsWith(A, B);
     PlacementStrategy wrong = (candidates, loads) -> Map.of(A, NodeId.of("n9"), B, n3.id);
-    MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
-    assertThat(progress.results()).containsExactly(
-        new MigrationResult.Failed(new MigrationCandidate(A, n4.actorHost()),
-            "the strategy chose n9, which accepts no actors"),
-        new MigrationResult.Moved(new MigrationCandidate(B, n4.actorHost()), new Placement(n3.actorHost(), 2)));
-    assertThat(progress.left()).hasValue(1);
+    Migration.Progress progress = queue(n1, wrong, 10).step(n1.process.state);
+    assertThat(progress.stayed()).isEqualTo(Map.of(A, "the strategy chose n9, which accepts no actors"));
+    assertThat(progress.moved()).isEqualTo(Map.of(B, new Placement(n3.actorHost(), 2)));
+    assertThat(progress.left()).isEqualTo(1);
   }
 
   @Test
@@ -200,10 +183,10 @@ class MigrationQueueTest {
       n1.withFault(Fault.CONFLICT);
       return new LeastLoaded().choose(candidates, loads);
     };
-    MigrationProgress progress = queue(n1, conflicting, 10).step(n1.process.state);
+    Migration.Progress progress = queue(n1, conflicting, 10).step(n1.process.state);
     assertThat(progress.refusal()).contains(Refusal.CONFLICT);
-    assertThat(kinds(progress).values()).containsOnly(MigrationResult.Failed.class);
-    assertThat(progress.left()).hasValue(2);
+    assertThat(progress.stayed()).isEqualTo(Map.of(A, "refused: CONFLICT", B, "refused: CONFLICT"));
+    assertThat(progress.left()).isEqualTo(2);
     assertThat(queue(n1, 10).step(n1.process.state).isDone()).isTrue();
   }
 
@@ -220,12 +203,11 @@ class MigrationQueueTest {
       }
       return candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, candidate -> n2.id));
     };
-    Queue queue = queue(n1, meanwhile, 10);
+    Migration queue = queue(n1, meanwhile, 10);
     assertThat(queue.step(n1.process.state).refusal()).contains(Refusal.NOT_DUE);
     assertThat(queue.step(n1.process.state).refusal()).contains(Refusal.TARGET_NOT_ACTIVE);
-    MigrationProgress progress = queue.step(n1.process.state);
-    assertThat(progress.results()).containsExactly(
-        new MigrationResult.Moved(new MigrationCandidate(B, n4.actorHost()), new Placement(n2.actorHost(), 2)));
+    Migration.Progress progress = queue.step(n1.process.state);
+    assertThat(progress.moved()).isEqualTo(Map.of(B, new Placement(n2.actorHost(), 2)));
     assertThat(progress.isDone()).isTrue();
   }
 
@@ -236,13 +218,13 @@ class MigrationQueueTest {
       n1.withFault(candidates.size() == 2 ? Fault.UNKNOWN_NOT_COMMITTED : Fault.NONE);
       return Map.of(candidates.get(0).actor(), n3.id);
     };
-    assertThat(queue(n1, cutOff, 10).step(n1.process.state).refusal()).contains(Refusal.CONFLICT);
+    assertThat(queue(n1, cutOff, 10).step(n1.process.state).outcome()).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     PlacementStrategy applied = (candidates, loads) -> {
       n1.withFault(Fault.UNKNOWN_COMMITTED);
       return new LeastLoaded().choose(candidates, loads);
     };
-    MigrationProgress progress = queue(n1, applied, 10).step(n1.process.state);
-    assertThat(kinds(progress).values()).containsOnly(MigrationResult.Moved.class);
+    Migration.Progress progress = queue(n1, applied, 10).step(n1.process.state);
+    assertThat(progress.moved()).containsOnlyKeys(A, B);
     assertThat(progress.isDone()).isTrue();
   }
 
@@ -250,7 +232,7 @@ class MigrationQueueTest {
   void migration_resumes_after_an_outage_at_any_store_call() {
     n4FailsWith(A, B);
     for (int call = 0; call < 4; call++) {
-      Queue queue = queue(n1.withFault(Fault.unavailableAt(call)), 10);
+      Migration queue = queue(n1.withFault(Fault.unavailableAt(call)), 10);
       assertThatThrownBy(() -> queue.step(n1.process.state)).as("call %s", call)
           .isInstanceOf(StoreUnavailableException.class);
     }
@@ -264,17 +246,15 @@ class MigrationQueueTest {
       n1.withFault(Fault.UNKNOWN_COMMITTED).during(() -> n1.withFault(Fault.UNAVAILABLE));
       return new LeastLoaded().choose(candidates, loads);
     };
-    MigrationProgress progress = queue(n1, lost, 10).step(n1.process.state);
-    assertThat(progress.refusal()).contains(Refusal.STORE_UNAVAILABLE);
-    assertThat(progress.results()).containsExactly(new MigrationResult.Failed(
-        new MigrationCandidate(A, n4.actorHost()), "it is not known whether it was moved"));
+    Migration.Progress progress = queue(n1, lost, 10).step(n1.process.state);
+    assertThat(progress.stayed()).isEqualTo(Map.of(A, "it is not known whether it was moved"));
     assertThat(queue(n1, 10).step(n1.process.state).isDone()).isTrue();
   }
 
   @Test
   void the_load_counter_of_a_failed_host_is_removed_once_it_has_no_actors() {
     n4FailsWith(A);
-    Queue queue = queue(n1, 10);
+    Migration queue = queue(n1, 10);
     queue.step(n1.process.state);
     assertThat(cluster.placements().loads()).containsEntry(n4.actorHost(), 0L);
     queue.step(n1.process.state);
@@ -303,11 +283,12 @@ class MigrationQueueTest {
     Bytes placement = cluster.keys().actors().placement(B);
     Bytes sound = cluster.contents().get(placement);
     cluster.cluster.damages(placement);
-    Queue queue = queue(n1, 10);
+    Migration queue = queue(n1, 10);
+    assertThatThrownBy(() -> queue.step(n1.process.state)).isInstanceOf(DamagedValueException.class);
     for (int i = 0; i < 2; i++) {
-      MigrationProgress progress = queue.step(n1.process.state);
-      assertThat(kinds(progress)).containsEntry(B, MigrationResult.Failed.class);
-      assertThat(progress.left()).hasValue(1);
+      Migration.Progress progress = queue.step(n1.process.state);
+      assertThat(progress.stayed()).containsOnlyKeys(B);
+      assertThat(progress.left()).isEqualTo(1);
     }
     assertThat(Set.of(A, C))
         .isEqualTo(Stream.of(n1, n2, n3).flatMap(host -> at(host).stream()).collect(Collectors.toSet()));

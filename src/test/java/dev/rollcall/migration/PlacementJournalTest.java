@@ -86,7 +86,7 @@ class PlacementJournalTest {
     n2.activates(ActorId.of("e"));
     n2.deactivates(ActorId.of("e"));
     cluster.fails(n3, n2);
-    Migration.step(Migration.queue(n1.process.context, 10), n1.process.state);
+    new Migration(n1.process.context, 10).step(n1.process.state);
     n1.activates(cluster.arrivals(n1).get(0));
     Map<ActorId, Change.OfPlacement> last = new TreeMap<>();
     events().forEach(event -> event.changes().forEach(

@@ -34,7 +34,7 @@ class ReleaseActorTest {
   void a_released_actor_keeps_its_epoch_and_awaits_migration() {
     n3.releases(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n3.actorHost().released())));
-    DueActors due = Migration.queue(n1.process.context, 10).read(true);
+    PlacementBatch due = new Migration(n1.process.context, 10).read(n1.process.state).batch();
     assertThat(due.candidates()).containsExactly(new MigrationCandidate(A, n3.actorHost().released()));
     assertThat(due.loads().get(n3.id).actors()).isZero();
   }

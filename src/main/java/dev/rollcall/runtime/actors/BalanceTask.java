@@ -7,7 +7,8 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
-import dev.rollcall.migration.DueActors;
+import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
@@ -24,8 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Moves this member's actors to less loaded members, a few at a time, so that a new node gets its share. Rebalancing
@@ -56,34 +55,24 @@ public final class BalanceTask extends MemberTask {
 
   private static final int ROUNDS_PER_LEASE = 10;
 
-  private final Supplier<Set<NodeId>> maybeDead;
   private final boolean balances;
   private final ActorPolicy actors;
-  private final PlacementCall placement;
+  private final Placer placer;
   private final HostChurn churn;
   /** True if the next load comparison must include all nodes, because a sample showed an imbalance. */
   private boolean comparesAll;
   /** Whether the latest load comparison skipped a temporarily unavailable host. */
   private boolean awaitsHost;
-  private @Nullable StrategyQuery query;
   /** The nodes that received their first actor from rebalancing and do not accept more yet. */
   private final Set<NodeId> tried = new HashSet<>();
   /** Rebalancing waits until this deadline for new hosts to start their first actor. */
   private final Deadline triedUntil = clock.deadline();
 
-  /**
-   * Asks the strategy where it would place a sample of this member's actors.
-   *
-   * @param loads the loads of the eligible hosts; this member's load excludes the sample
-   */
-  private record StrategyQuery(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
-
-  public BalanceTask(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead, boolean balances) {
+  public BalanceTask(MemberContext member, ActorPolicy actors, boolean balances) {
     super(member);
-    this.maybeDead = maybeDead;
     this.balances = balances;
     this.actors = actors;
-    this.placement = new PlacementCall(member, actors.context());
+    this.placer = new Placer(member, actors.context(), member::process);
     this.churn = new HostChurn(member);
   }
 
@@ -92,8 +81,7 @@ public final class BalanceTask extends MemberTask {
     if (!balances || !member.isActive() || member.goal() instanceof Goal.Leave) {
       deadline.off();
       comparesAll = false;
-      query = null;
-      placement.forgetFailure();
+      placer.reset();
       return Deadline.NEVER;
     }
     MembershipView view = member.process().view();
@@ -105,14 +93,11 @@ public final class BalanceTask extends MemberTask {
       churn.follow(view, this::pause).ifPresent(this::beginAgainIn);
     }
     if (!isBusy() && deadline.isDue()) {
-      StrategyQuery asked = query;
-      query = null;
       if (!member.events.isIdle()) {
+        placer.cancel();
         deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
-      } else if (asked == null) {
-        queryStrategy();
-      } else {
-        applyChoice(asked);
+      } else if (!placer.deliver()) {
+        beginSample();
       }
     }
     return isBusy() ? Deadline.NEVER : deadline.left();
@@ -120,17 +105,17 @@ public final class BalanceTask extends MemberTask {
 
   private void beginAgainIn(Duration time) {
     comparesAll = false;
-    query = null;
+    placer.cancel();
     deadline.in(time);
   }
 
   private boolean isBusy() {
-    return placement.isUnderWay() || actors.isMoving();
+    return placer.isChoosing() || actors.isMoving();
   }
 
   @Override
   public void addComplaints(List<Complaint> found) {
-    placement.complaint().ifPresent(found::add);
+    placer.complaint().ifPresent(found::add);
   }
 
   /** Returns a randomized delay, so that members rebalance at different times and see each other's moves. */
@@ -144,16 +129,16 @@ public final class BalanceTask extends MemberTask {
     return awaitsHost ? member.config.leaseDuration() : pause().multipliedBy(2);
   }
 
-  private void queryStrategy() {
+  /** Asks the strategy where it would place a sample of this member's actors, if they were not here already. */
+  private void beginSample() {
     awaitsHost = false;
     int own = actors.table().count();
     ActorHost here = new ActorHost(member.self, member.process().incarnation());
     List<MigrationCandidate> sample = movable(Math.min(MAX_MOVES, (own + SAMPLE_DIVISOR - 1) / SAMPLE_DIVISOR)).stream()
         .map(actor -> new MigrationCandidate(actor, here)).toList();
-    SortedMap<NodeId, NodeLoad> loads =
-        sample.isEmpty() ? new TreeMap<>()
-            : comparesAll ? allLoads()
-                : actors.directory().loads(nodes(), () -> awaitsHost = true, member.damage::found);
+    SortedMap<NodeId, NodeLoad> loads = sample.isEmpty() ? new TreeMap<>() : placer
+        .read(view -> comparesAll ? view.hostsForRunning() : view.hostsForRunning(nodes(), () -> awaitsHost = true));
+    loads.keySet().removeIf(node -> churn.isNew(node) && !node.equals(member.self));
     tried.removeIf(node -> loads.containsKey(node) || triedUntil.isDue());
     if (!tried.isEmpty()) {
       deadline.in(member.config.leaseDuration().dividedBy(ROUNDS_PER_LEASE));
@@ -162,15 +147,14 @@ public final class BalanceTask extends MemberTask {
     // This host is missing from the loads if its data is unreadable. Do not move its actors for that reason.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
-      placement.forgetFailure();
+      placer.reset();
       churn.balanced();
       deadline.in(idleDelay());
       return;
     }
     loads.computeIfPresent(member.self,
         (node, load) -> new NodeLoad(node, Math.max(0, load.actors() - sample.size()), load.tags()));
-    query = new StrategyQuery(sample, loads);
-    placement.begin(sample, loads);
+    placer.begin(new PlacementBatch(sample, loads), this::rebalance);
   }
 
   /** Returns a random sample of the movable actors, so that the same ones do not always move. */
@@ -180,18 +164,10 @@ public final class BalanceTask extends MemberTask {
     return movable.subList(0, Math.min(limit, movable.size()));
   }
 
-  private SortedMap<NodeId, NodeLoad> allLoads() {
-    SortedMap<NodeId, NodeLoad> loads = actors.directory().loads(member.damage::found);
-    loads.keySet().removeAll(maybeDead.get());
-    loads.keySet().removeIf(churn::isNew);
-    return loads;
-  }
-
-  /** Returns this node and a random sample of the other members, except those that are new or may be dead. */
+  /** Returns this node and a random sample of the other members, except those that are new. */
   private List<NodeId> nodes() {
     List<NodeId> others = new ArrayList<>(member.process().view().members());
     others.remove(member.self);
-    others.removeAll(maybeDead.get());
     others.removeIf(churn::isNew);
     Collections.rotate(others, (int) (clock.random().getAsDouble() * others.size()));
     List<NodeId> sample = new ArrayList<>(others.subList(0, Math.min(MAX_SAMPLED_NODES, others.size())));
@@ -200,26 +176,26 @@ public final class BalanceTask extends MemberTask {
   }
 
   /** Moves one trial actor to a failing node, if the node is due for a retry and the strategy chose it. */
-  private boolean beginsTrial(StrategyQuery asked, Map<ActorId, NodeId> moves) {
+  private boolean beginsTrial(PlacementPlan plan, Map<ActorId, NodeId> moves) {
     Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
-        .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
+        .filter(move -> Objects.requireNonNull(plan.batch().loads().get(move.getValue())).onTrial()).findFirst();
     trial.ifPresent(move -> {
       deadline.in(member.config.leaseDuration());
-      actors.rebalance(Map.ofEntries(move), placement.limits());
+      actors.rebalance(Map.ofEntries(move), plan.limits());
     });
     return trial.isPresent();
   }
 
   /** Moves actors if the placement strategy has assigned enough of the sampled actors to other nodes. */
-  private void applyChoice(StrategyQuery asked) {
-    Map<ActorId, NodeId> moves = DueActors.moves(asked.actors, asked.loads, placement.answer().orElse(Map.of()));
+  private void rebalance(PlacementPlan plan) {
+    Map<ActorId, NodeId> moves = plan.moves();
     moves.values().removeIf(member.self::equals);
-    if (beginsTrial(asked, moves)) {
+    if (beginsTrial(plan, moves)) {
       return;
     }
     // To bound the total number of reads, members of larger clusters read all node loads less often.
     int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);
-    if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < asked.actors.size()) {
+    if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < plan.batch().candidates().size()) {
       comparesAll = false;
       churn.balanced();
       deadline.in(idleDelay());
@@ -233,13 +209,13 @@ public final class BalanceTask extends MemberTask {
     Map<ActorId, NodeId> now = new TreeMap<>();
     moves.forEach((actor, node) -> {
       // Each round at most doubles a node's actor count, because a nearly empty node may be unable to start actors.
-      long load = Objects.requireNonNull(asked.loads.get(node)).actors();
+      long load = Objects.requireNonNull(plan.batch().loads().get(node)).actors();
       if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
         now.put(actor, node);
       }
     });
     triedUntil.in(pause());
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS_PER_LEASE));
-    actors.rebalance(now, placement.limits());
+    actors.rebalance(now, plan.limits());
   }
 }

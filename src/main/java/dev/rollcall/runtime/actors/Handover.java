@@ -3,19 +3,18 @@ package dev.rollcall.runtime.actors;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.DamagedValueException;
-import dev.rollcall.NodeId;
+import dev.rollcall.MigrationCandidate;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.HandOverActors;
-import dev.rollcall.migration.HandoverBatch;
 import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Backoff;
 import dev.rollcall.store.StoreUnavailableException;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,17 +25,14 @@ import org.jspecify.annotations.Nullable;
  * <p>TLA+: {@code HandOverActors}.
  */
 public final class Handover {
-  /** The handover gives up after this many failed batches. For example, a batch fails if its target node leaves. */
-  private static final int MAX_FAILURES = 3;
-
   private final MemberContext member;
-  private final Supplier<Set<NodeId>> maybeDead;
   private final ActorPolicy actors;
-  private final PlacementCall placement;
+  private final Placer placer;
   /** The deadline for giving up a handover that makes no progress. Unset while waiting for actors to stop. */
   private final Deadline limit;
-  /** The batch for which the strategy is choosing nodes; null if there is none. */
-  private @Nullable HandoverBatch batch;
+  /** The end of the backoff after a failed batch. For example, a batch fails if its target node leaves. */
+  private final Deadline retry;
+  private final Backoff backoff;
   /**
    * The cursor of the final store scan. That scan finds incoming actors that have not started yet. It runs only once,
    * because two leaving members could otherwise keep handing actors to each other.
@@ -44,16 +40,16 @@ public final class Handover {
   private @Nullable ActorId after;
   /** The current batch of stopped actors, kept until it has been handed over. */
   private List<ActorId> stopped = List.of();
-  private int failures;
   private boolean done;
   private boolean foundNoRoom;
 
-  public Handover(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead) {
+  public Handover(MemberContext member, ActorPolicy actors) {
     this.member = member;
-    this.maybeDead = maybeDead;
     this.actors = actors;
-    this.placement = new PlacementCall(member, actors.context());
+    this.placer = new Placer(member, actors.context(), member::process);
     this.limit = member.clock.deadline();
+    this.retry = member.clock.deadline();
+    this.backoff = member.clock.backoff();
     this.done = !actors.hasClaims();
   }
 
@@ -63,19 +59,13 @@ public final class Handover {
    * @param haveAllStopped whether all actors had stopped before this call
    */
   public boolean isDone(boolean haveAllStopped) {
-    while (!done && !placement.isUnderWay() && !limit.isDue()) {
-      if (batch == null && stopped.isEmpty()) {
-        stopped = actors.takeStopped(MigrationQueue.BATCH);
-        if (stopped.isEmpty() && !haveAllStopped) {
+    while (!done && !placer.isChoosing() && !limit.isDue() && !retry.isAhead()) {
+      retry.off();
+      try {
+        if (!placer.deliver() && !beginBatch(haveAllStopped)) {
           limit.off();
           return false;
         }
-      }
-      if (!limit.isSet()) {
-        limit.in(member.settings.pollInterval());
-      }
-      try {
-        step();
       } catch (StoreUnavailableException e) {
         done = true;
       } catch (DamagedValueException e) {
@@ -94,49 +84,44 @@ public final class Handover {
 
   /** Returns the nanoseconds until the next check. A result from the strategy triggers an earlier check. */
   public long left() {
-    return done || !member.isActive() ? Deadline.NEVER : limit.left();
+    return done || !member.isActive() ? Deadline.NEVER : Math.min(limit.left(), retry.left());
   }
 
-  private void step() {
-    HandoverBatch chosen = batch;
-    if (chosen == null) {
-      ActorHost host = new ActorHost(member.self, member.process().incarnation());
-      Set<NodeId> silent = maybeDead.get();
-      batch = stopped.isEmpty() ? HandoverBatch.read(member.node, host, after, silent, member.damage::found)
-          : HandoverBatch.of(member.node, host, stopped, silent, member.damage::found);
-      done = batch.candidates().isEmpty() || batch.loads().isEmpty();
-      if (!done) {
-        placement.begin(batch.candidates(), batch.loads());
-      }
-    } else {
-      batch = null;
-      Map<ActorId, NodeId> moves = chosen.moves(placement.answer().orElse(Map.of()));
-      if (moves.isEmpty()) {
-        foundNoRoom = chosen.loads().values().stream().allMatch(placement.limits()::isReached);
-        done = true;
-        return;
-      }
-      ActorOutcome outcome = handOver(moves);
-      if (outcome instanceof ActorOutcome.Performed) {
-        after = stopped.isEmpty() ? chosen.last() : after;
-        stopped = List.of();
-      } else {
-        // NOT_PLACED_HERE means that an earlier commit with an unknown outcome succeeded in moving some of these
-        // actors. Drop the batch; the final store scan finds the remaining actors.
-        stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
-        done = ++failures == MAX_FAILURES;
-      }
+  /** Returns false if the next batch has to wait for more actors to stop. */
+  private boolean beginBatch(boolean haveAllStopped) {
+    if (stopped.isEmpty()) {
+      stopped = actors.takeStopped(MigrationQueue.BATCH);
     }
-  }
-
-  private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
-    ActorOutcome outcome = placement.limits().on(actors.context().actions.action(HandOverActors.class))
-        .perform(member.node, member.process(), moves);
-    boolean performed = outcome instanceof ActorOutcome.Performed;
-    if (performed) {
+    if (stopped.isEmpty() && !haveAllStopped) {
+      return false;
+    }
+    if (!limit.isSet()) {
       limit.in(member.settings.pollInterval());
-      member.log.info("hands over {} actors={}", member.logId(), moves.size());
     }
-    return outcome;
+    ActorHost host = new ActorHost(member.self, member.process().incarnation());
+    placer.begin(placer.read(view -> view.stopped((stopped.isEmpty() ? view.placedAt(host, after) : stopped).stream()
+        .map(actor -> new MigrationCandidate(actor, host)).toList())), this::handOver);
+    return true;
+  }
+
+  private void handOver(PlacementPlan plan) {
+    if (plan.moves().isEmpty()) {
+      foundNoRoom = plan.findsNoRoom();
+      done = true;
+      return;
+    }
+    ActorOutcome outcome = placer.commit(plan, HandOverActors.class);
+    if (outcome instanceof ActorOutcome.Performed moved) {
+      member.log.info("hands over {} actors={}", member.logId(), moved.placements().size());
+      after = stopped.isEmpty() ? Collections.max(plan.batch().actors()) : after;
+      stopped = List.of();
+      limit.in(member.settings.pollInterval());
+      backoff.reset();
+    } else {
+      // NOT_PLACED_HERE means that an earlier commit with an unknown outcome succeeded in moving some of these
+      // actors. Drop the batch; the final store scan finds the remaining actors.
+      stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
+      retry.in(backoff.next());
+    }
   }
 }

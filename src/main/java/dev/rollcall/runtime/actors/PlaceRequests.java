@@ -1,8 +1,10 @@
 package dev.rollcall.runtime.actors;
 
+import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
+import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
@@ -10,10 +12,11 @@ import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.migration.PlacementPlan;
+import dev.rollcall.migration.PlacementView;
 import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.runtime.actors.ActorContext.Choice;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.UnderOwner;
@@ -24,8 +27,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,33 +34,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places actors on the nodes chosen by the application's strategy. While one batch runs, new requests accumulate into
- * the next batch. So each call of the strategy covers many actors and sees earlier placements. A slow strategy also
- * occupies only one worker thread. Thread-safe.
+ * Supplies the {@link Placer} with the actors that the application asks to place. While one batch runs, new requests
+ * accumulate into the next batch. So each call of the strategy covers many actors and sees earlier placements. A slow
+ * strategy also occupies only one worker thread. Thread-safe.
  *
  * <p>TLA+: {@code PlaceActor}.
  */
 final class PlaceRequests {
-  private static final int MAX_ATTEMPTS = 10;
   private static final int BATCH = 500;
 
-  private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
-
   private static final Set<Refusal> TRANSIENT =
-      EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
+      EnumSet.of(Refusal.NOT_VACANT, Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
   private final MemberContext member;
   private final ActorContext context;
   private final Supplier<ProcessState> process;
-  private final PlacementCall placement;
+  private final Placer placer;
   private final Owner owner;
 
   @UnderOwner
@@ -72,7 +69,7 @@ final class PlaceRequests {
     this.context = context;
     this.process = process;
     this.owner = context.dispatcher.owner;
-    this.placement = new PlacementCall(member, context);
+    this.placer = new Placer(member, context, process);
   }
 
   /** A pending placement, used by one thread at a time. */
@@ -81,6 +78,9 @@ final class PlaceRequests {
     final CompletableFuture<Placement> answer;
     int tries;
     final Backoff backoff = member.clock.backoff();
+    /** The actor's placement before the latest attempt; null if it is damaged. */
+    @Nullable
+    PlacementRecord found;
     /** The placement that may have been written, if a commit had an unknown outcome; otherwise null. */
     @Nullable
     PlacementRecord ifApplied;
@@ -91,6 +91,16 @@ final class PlaceRequests {
     Request(ActorId actor, CompletableFuture<Placement> answer) {
       this.actor = actor;
       this.answer = answer;
+    }
+
+    /**
+     * Returns the placement that was found. An earlier attempt with an unknown outcome counts as successful once the
+     * store has reached that attempt's epoch, even if the actor has no host now.
+     */
+    Optional<Placement> placement() {
+      PlacementRecord now = Objects.requireNonNull(found);
+      return ifApplied == null || now.epoch() < ifApplied.epoch() ? now.placement()
+          : now.placement().or(ifApplied::placement);
     }
 
     void refuse(Refusal reason) {
@@ -116,7 +126,7 @@ final class PlaceRequests {
 
   /** Returns a health issue if the strategy has been running for longer than a lease duration. */
   Optional<Complaint> complaint() {
-    return placement.complaint();
+    return placer.complaint();
   }
 
   @UnderOwner
@@ -129,9 +139,13 @@ final class PlaceRequests {
 
   private void placeBatch() {
     List<Request> batch = owner.decide(this::next);
-    CompletableFuture<?>[] placed = {};
+    CompletableFuture<Void> placed = CompletableFuture.completedFuture(null);
     try {
-      placed = place(batch);
+      if (process.get().isRunning()) {
+        placed = commit(batch, placer.choose(placer.read(view -> unhosted(batch, view))));
+      } else {
+        batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
+      }
     } catch (StoreUnavailableException e) {
       batch.forEach(request -> retry(request, Refusal.STORE_UNAVAILABLE));
     } catch (CompletionException e) {
@@ -139,7 +153,7 @@ final class PlaceRequests {
     } catch (Throwable e) {
       batch.forEach(request -> request.fail(e));
     }
-    CompletableFuture.allOf(placed).whenComplete((done, failure) -> owner.change(() -> {
+    placed.whenComplete((done, failure) -> owner.change(() -> {
       isBusy = false;
       begin();
     }));
@@ -148,76 +162,38 @@ final class PlaceRequests {
   /** Takes the next batch of requests, skipping cancelled ones. */
   @UnderOwner
   private List<Request> next() {
-    List<Request> batch = new ArrayList<>();
-    Request next = waiting.poll();
-    while (next != null) {
-      if (!next.answer.isDone()) {
-        batch.add(next);
-      }
-      next = batch.size() < BATCH ? waiting.poll() : null;
-    }
-    return batch;
+    return Stream.generate(waiting::poll).takeWhile(Objects::nonNull).filter(request -> !request.answer.isDone())
+        .limit(BATCH).toList();
   }
 
-  /** Chooses a node for each request, and then writes the placements on worker threads. */
-  private CompletableFuture<?>[] place(List<Request> batch) {
-    if (!process.get().isRunning()) {
-      batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
-      return new CompletableFuture<?>[0];
-    }
-    TreeSet<ActorId> actors = new TreeSet<>();
-    batch.forEach(request -> actors.add(request.actor));
-    PlacementBatch read = PlacementBatch.read(member.node, process.get(), actors, member.damage::found);
-    Choice choice = read.loads().isEmpty() ? Choice.NOTHING : placement.choose(read.candidates(), read.loads());
-    Map<ActorId, NodeId> targets = read.targets(choice.nodes());
-    PlaceActor action = choice.limits().on(context.actions.action(PlaceActor.class));
-    Map<Request, StepGroup.Step> steps = new LinkedHashMap<>();
+  private PlacementBatch unhosted(List<Request> batch, PlacementView view) {
+    Map<ActorId, PlacementRecord> found = view.placements(batch.stream().map(request -> request.actor).toList());
+    batch.forEach(request -> request.found = found.get(request.actor));
+    ActorHost nowhere = new ActorHost(member.self, ActorHost.RELEASED);
+    return view.stopped(found.entrySet().stream().filter(entry -> entry.getValue().isVacant())
+        .map(entry -> new MigrationCandidate(entry.getKey(), nowhere)).toList());
+  }
+
+  private CompletableFuture<Void> commit(List<Request> batch, PlacementPlan plan) {
+    Map<ActorId, NodeId> targets = plan.moves();
+    Map<NodeId, NodeLoad> loads = plan.batch().loads();
+    Map<ActorId, List<Request>> writing = new LinkedHashMap<>();
     for (Request request : batch) {
       NodeId target = targets.get(request.actor);
-      if (request.contested != null && !request.contested.equals(read.loads())) {
+      if (request.contested != null && !request.contested.equals(loads)) {
         // Reset the attempt count: the request failed only because other placements competed for the node's capacity.
         request.tries = 0;
       }
-      request.contested = target != null && choice.limits().covers(target) ? read.loads() : null;
-      PlacementRecord found = read.placements().get(request.actor);
-      if (found == null || target == null || placement(found, request.ifApplied).isPresent()) {
-        onWorker(request, () -> answerWithoutStep(request, found));
+      request.contested = target != null && plan.limits().covers(target) ? loads : null;
+      if (target == null || request.placement().isPresent()) {
+        onWorker(request, () -> answerWithoutStep(request));
       } else {
         request.ifApplied = null;
-        steps.put(request, new StepGroup.Step(action, Map.of(request.actor, target), 0));
+        writing.computeIfAbsent(request.actor, any -> new ArrayList<>()).add(request);
       }
     }
-    return write(steps);
-  }
-
-  private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps) {
-    List<Request> requests = List.copyOf(steps.keySet());
-    int capacity = StepGroup.capacity(member.node);
-    return write(steps, IntStream.iterate(0, from -> from < requests.size(), from -> from + capacity)
-        .mapToObj(from -> requests.subList(from, Math.min(requests.size(), from + capacity))).toList());
-  }
-
-  private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps, List<List<Request>> groups) {
-    // If a node has an actor limit, concurrent placements on that node conflict, so run them in sequence.
-    Map<Object, CompletableFuture<?>> latest = new HashMap<>();
-    for (List<Request> group : groups) {
-      List<StepGroup.Step> ofGroup = group.stream().map(steps::get).toList();
-      Request first = group.get(0);
-      Object chain = first.contested == null ? first : List.copyOf(ofGroup.get(0).targets().values());
-      latest.put(chain, latest.getOrDefault(chain, AT_ONCE).thenComposeAsync(any -> {
-        Optional<List<StepGroup.Result>> performed = StepGroup.perform(member.node, process.get(), ofGroup);
-        if (performed.isEmpty()) {
-          return CompletableFuture.allOf(write(steps, StepGroup.halves(group)));
-        }
-        Iterator<StepGroup.Result> results = performed.get().iterator();
-        for (Request request : group) {
-          StepGroup.Result result = results.next();
-          onWorker(request, () -> conclude(request, result));
-        }
-        return CompletableFuture.allOf();
-      }, context.dispatcher.workers::add));
-    }
-    return latest.values().toArray(CompletableFuture<?>[]::new);
+    return placer.commitEach(plan, List.copyOf(writing.keySet()), (actor, result) -> writing
+        .getOrDefault(actor, List.of()).forEach(request -> onWorker(request, () -> conclude(request, result))));
   }
 
   /** Completes each request in its own task, because the dependent stages of its future may block. */
@@ -231,10 +207,8 @@ final class PlaceRequests {
     });
   }
 
-  /** @param found the actor's placement; null if it is damaged */
-  private void answerWithoutStep(Request request, @Nullable PlacementRecord found) {
-    Optional<Placement> placed =
-        found == null ? context.directory.locate(request.actor) : placement(found, request.ifApplied);
+  private void answerWithoutStep(Request request) {
+    Optional<Placement> placed = request.found == null ? context.directory.locate(request.actor) : request.placement();
     request.ifApplied = null;
     placed.ifPresentOrElse(request.answer::complete, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
   }
@@ -252,21 +226,8 @@ final class PlaceRequests {
     }
   }
 
-  /**
-   * Returns the actor's placement. An earlier attempt with an unknown outcome counts as successful once the store has
-   * reached that attempt's epoch, even if the actor has no host now.
-   */
-  private static Optional<Placement> placement(PlacementRecord found, @Nullable PlacementRecord ifApplied) {
-    return ifApplied == null || found.epoch() < ifApplied.epoch() ? found.placement()
-        : found.placement().or(ifApplied::placement);
-  }
-
-  /** Retries at once if another member has placed the actor, and with backoff after a transient refusal. */
   private void retry(Request request, Refusal why) {
-    request.tries++;
-    if (why == Refusal.NOT_VACANT && request.tries < MAX_ATTEMPTS) {
-      owner.change(() -> add(request));
-    } else if (TRANSIENT.contains(why) && context.triesAgain.test(request.tries)) {
+    if (TRANSIENT.contains(why) && context.triesAgain.test(++request.tries)) {
       Duration pause = request.backoff.next();
       owner.change(() -> owner.after(pause, () -> add(request)));
     } else {

@@ -7,7 +7,7 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
-import dev.rollcall.migration.DueActors;
+import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.runtime.loop.MemberBasics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class RestartDelay {
   }
 
   /** Returns the actors that need a host and are not in backoff, each with the nodes on which it failed. */
-  List<MigrationCandidate> ready(DueActors due) {
+  List<MigrationCandidate> ready(PlacementBatch due) {
     forgetStarted(due.candidates());
     Set<NodeId> healthy = due.loads().values().stream().filter(load -> !load.onTrial()).map(NodeLoad::node)
         .collect(Collectors.toUnmodifiableSet());
@@ -73,7 +73,7 @@ final class RestartDelay {
       }
       Restart restart =
           restarts.compute(candidate.actor(), (actor, before) -> found(candidate.from().node(), hosts, before));
-      if (!waits(candidate)) {
+      if (restart.atNanos - member.clock.now() <= 0) {
         ready.add(new MigrationCandidate(candidate.actor(), candidate.from(), restart.failedAt));
       }
     }
@@ -125,11 +125,6 @@ final class RestartDelay {
     }
     Duration delay = member.settings.pollInterval().multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
     return member.clock.about(delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF);
-  }
-
-  boolean waits(MigrationCandidate candidate) {
-    Restart restart = restarts.get(candidate.actor());
-    return candidate.from().isReleased() && restart != null && restart.atNanos - member.clock.now() > 0;
   }
 
   void moved(ActorId actor, long epoch) {

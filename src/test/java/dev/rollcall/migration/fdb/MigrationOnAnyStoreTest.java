@@ -10,7 +10,6 @@ import dev.rollcall.migration.ActivateActor;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.Arrivals;
 import dev.rollcall.migration.Migration;
-import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.NodeJoin;
@@ -135,14 +134,14 @@ class MigrationOnAnyStoreTest {
 
   private long migratesAll(HostProcess primary) {
     long begun = System.nanoTime();
-    MigrationQueue queue = Migration.queue(primary.context, MigrationQueue.BATCH);
+    Migration migration = new Migration(primary.context, MigrationQueue.BATCH);
     long moved = 0;
     int steps = 0;
-    MigrationProgress progress;
+    Migration.Progress progress;
     do {
-      progress = Migration.step(queue, primary.state);
+      progress = migration.step(primary.state);
       assertThat(progress.refusal()).isEmpty();
-      moved += progress.moved();
+      moved += progress.moved().size();
       steps++;
     } while (!progress.isDone());
     System.out.printf("%d actors moved by %d transactions in %d ms%n", moved, steps,

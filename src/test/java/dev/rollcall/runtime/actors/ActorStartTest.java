@@ -9,7 +9,6 @@ import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.MigrationQueue;
-import dev.rollcall.migration.MigrationResult;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
@@ -320,8 +319,8 @@ class ActorStartTest {
     n1.advance(POLL.multipliedBy(8));
     assertThat(n1.driver().health().complaints()).anyMatch(complaint -> complaint.code() == Code.ACTOR_START_FAILED
         && complaint.text().contains("(" + many + ")"));
-    assertThat(n1.migration().orElseThrow().results())
-        .noneMatch(result -> result instanceof MigrationResult.NoCapacity);
+    n1.advance(ManualMember.SETTINGS.drainTimeout().plus(ManualMember.CONFIG.leaseDuration().multipliedBy(3)));
+    assertThat(n1.complainsOf(Code.MIGRATION_STUCK)).as("an actor in restart backoff is not stuck").isFalse();
   }
 
   @Test

@@ -7,17 +7,22 @@ import static dev.rollcall.runtime.actors.Hosts.starts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +92,27 @@ class LeavingHostTest {
 
     assertThat(cluster.until(n2.driver().leave()::isDone)).isLessThan(Hosts.POLL);
     cluster.until(() -> count(n1) == 5);
+  }
+
+  @Test
+  void a_handover_is_retried_after_repeated_conflicts() {
+    ManualMember n1 = cluster.join("n1");
+    ManualMember n2 = cluster.join("n2");
+    ActorId actor = ActorId.of("a");
+    n2.driver().actors().activate(actor).join();
+    Bytes placement = new Keys("test").actors().placement(actor);
+    AtomicInteger conflicts = new AtomicInteger(4);
+    cluster.link.onCall(call -> {
+      if (call.isWriteOf(placement) && conflicts.getAndDecrement() > 0) {
+        StoreFixture.commit(cluster.store, transaction -> transaction.set(placement, transaction.get(placement)));
+      }
+    });
+
+    CompletableFuture<Void> left = n2.driver().leave();
+    ManualMember.timeUntil(left::isDone, Duration.ofMillis(5), n1, n2);
+
+    cluster.until(() -> count(n1) == 1);
+    assertThat(n2.recordedMetrics()).contains("HandOverActors conflict 0", "HandOverActors performed 0");
   }
 
   @Test

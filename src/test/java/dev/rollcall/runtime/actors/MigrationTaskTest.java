@@ -8,7 +8,6 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
-import dev.rollcall.migration.MigrationResult;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
@@ -146,8 +145,7 @@ class MigrationTaskTest {
     failHostOf(A);
     n1.advance(STUCK_AFTER.minus(POLL));
     assertThat(n1.driver().health().isHealthy()).isTrue();
-    assertThat(n1.migration().orElseThrow().results()).singleElement()
-        .isInstanceOf(MigrationResult.NoCapacity.class);
+    assertThat(n1.actorsDue()).isEqualTo(1);
     n1.advance(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).singleElement().asString().matches(
         "MIGRATION_STUCK: actors wait to be moved \\(1\\), the longest a for \\d+ s: no node can accept it");
@@ -239,11 +237,11 @@ class MigrationTaskTest {
         .allMatch(line -> line.matches("MigrateActors performed \\d"));
     n1.advance(POLL);
     assertThat(n1.driver().actors().count()).isEqualTo(actors.length);
-    assertThat(n1.migration().orElseThrow().left()).hasValue(0);
+    assertThat(n1.actorsDue()).isEqualTo(0);
   }
 
   @Test
-  void a_former_primary_reports_neither_migration_progress_nor_migration_issues() {
+  void a_former_primary_reports_no_migration_issues() {
     strategy = (candidates, loads) -> {
       throw new IllegalStateException("no map");
     };
@@ -255,7 +253,6 @@ class MigrationTaskTest {
         .anyMatch(text -> text.startsWith("MIGRATION_STUCK: actors wait to be moved (2)"));
     n1.driver().leave();
     n1.advance(POLL);
-    assertThat(n1.migration()).isEmpty();
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
 

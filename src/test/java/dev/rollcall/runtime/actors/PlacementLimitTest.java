@@ -116,7 +116,7 @@ class PlacementLimitTest {
 
     ManualMember.advance(LEASE.multipliedBy(10), n1, n2);
     assertThat(count(n2)).isEqualTo(LIMIT);
-    assertThat(n1.migration().orElseThrow().left()).hasValue(6);
+    assertThat(n1.actorsDue()).isEqualTo(6);
     assertThat(n1.complainsOf(Complaint.Code.MIGRATION_STUCK)).isTrue();
 
     IntStream.range(0, 6).forEach(i -> n2.driver().actors().deactivate(ActorId.of("other-" + i)).join());
@@ -135,7 +135,7 @@ class PlacementLimitTest {
 
     assertThat(left).isCompleted();
     assertThat(count(n2)).isEqualTo(LIMIT);
-    assertThat(n2.migration().orElseThrow().left()).hasValue(6);
+    assertThat(n2.actorsDue()).isEqualTo(6);
   }
 
   @Test

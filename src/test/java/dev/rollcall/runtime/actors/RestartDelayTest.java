@@ -10,7 +10,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.Tags;
-import dev.rollcall.migration.DueActors;
+import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class RestartDelayTest {
     Arrays.stream(NODES).forEach(each -> loads.put(each, new NodeLoad(each, 0, Tags.NONE)));
     List<MigrationCandidate> due =
         Arrays.stream(actors).map(actor -> new MigrationCandidate(actor, new ActorHost(node, 2).released())).toList();
-    List<MigrationCandidate> ready = delay.ready(new DueActors(due, List.of(), true, due.size(), loads, List.of()));
+    List<MigrationCandidate> ready = delay.ready(new PlacementBatch(due, loads));
     delay.scanCompleted();
     return ready;
   }
