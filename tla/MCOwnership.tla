@@ -11,9 +11,9 @@ CONSTANT MaxEpoch   \* The highest epoch that a transaction returns.
 
 Events ==
   \/ Requests \/ Arrive \/ Yield
-  \/ Begin \/ Return \/ Throw
+  \/ Begin \/ Skip \/ Return \/ Throw \/ Die \/ LateReturn
   \/ (\E e \in 1..MaxEpoch : Acquired(e)) \/ Released \/ Denied \/ Failed \/ Unknown
-  \/ Retry \/ GiveUp \/ DrainTimeout
+  \/ Retry \/ GiveUp \/ DrainTimeout \/ CallbackTimeout
   \/ Lapse \/ Renew \/ Join \/ Leave \/ End \/ Close
 
 AloneNext == (Events \/ Automatic) /\ UNCHANGED <<store, reply, history>>

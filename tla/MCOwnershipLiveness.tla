@@ -26,12 +26,15 @@ Heartbeat == Joined /\ ~failed /\ Renew
 Fairness ==
   /\ WF_member(Acquire) /\ WF_member(Schedule) /\ WF_member(Cancel) /\ WF_member(Mark) /\ WF_member(Stop)
   /\ WF_member(Release) /\ WF_member(Grant) /\ WF_member(Refuse) /\ WF_member(Answer)
-  /\ WF_member(Begin) /\ WF_member(Return) /\ WF_member(Retry) /\ WF_member(Invited /\ Arrive)
+  /\ WF_member(Begin) /\ WF_member(Return) /\ WF_member(LateReturn)
+  /\ WF_member(Retry) /\ WF_member(Invited /\ Arrive)
   /\ WF_reply(Transact) /\ WF_member(Deliver)
   /\ WF_member(Heartbeat) /\ WF_member(MustEnd /\ End)
 
 (* The steps that could cause new epochs forever. *)
-Upheaval == Requests \/ Yield \/ Throw \/ Lapse \/ Leave \/ Others \/ (~Invited /\ Arrive) \/ (~MustEnd /\ End)
+Upheaval ==
+  \/ Requests \/ Yield \/ Lapse \/ Leave \/ Others \/ (~Invited /\ Arrive) \/ (~MustEnd /\ End)
+  \/ Skip \/ Throw \/ Die \/ CallbackTimeout
 
 UpheavalsEnd == epoch > MaxEpoch => ~Upheaval
 

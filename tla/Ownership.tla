@@ -35,12 +35,13 @@ VARIABLES
   wish,     \* The intent of the latest request.
   request,  \* The request's future: "waiting", "sent" once a transaction serves it, then the result.
   work,     \* "idle", "scheduled", "starting", "running", "stopping".
-  told      \* The epoch passed to the start callback, until the work is idle again.
+  told,     \* The epoch passed to the start callback, until the work is idle again.
+  overdue   \* A callback has passed its deadline.  It has not returned, but no longer counts as work.
 
 situation == <<phase, lease>>
 claiming  == <<claim, txn, doubt, held, ending>>
 asking    == <<wish, request>>
-working   == <<work, told>>
+working   == <<work, told, overdue>>
 member    == <<situation, claiming, asking, working>>
 
 IsActor  == ~IsElection
@@ -52,7 +53,12 @@ MayWork  == claim = "held" /\ ending = "none"
 Runs == MayWork /\ lease
 
 (* An actor whose activation was confirmed starts, even if it has to stop right after. *)
-MayBegin == claim = "held" /\ lease /\ (IsActor \/ ending = "none")
+(* But a leaving member opens no worker, which could take as long as the whole drain.  *)
+MayBegin ==
+  /\ claim = "held"
+  /\ lease
+  /\ IsActor \/ ending = "none"
+  /\ HasFactory => phase = "active"
 
 (* Answers the request only if the transaction in flight serves it. *)
 IfSent(answer) == IF request = "sent" THEN answer ELSE request
@@ -144,13 +150,13 @@ Schedule ==
   /\ work = "idle"
   /\ Runs
   /\ work' = "scheduled"
-  /\ UNCHANGED <<situation, claiming, asking, told>>
+  /\ UNCHANGED <<situation, claiming, asking, told, overdue>>
 
 Cancel ==
   /\ work = "scheduled"
   /\ ~MayBegin
   /\ work' = "idle"
-  /\ UNCHANGED <<situation, claiming, asking, told>>
+  /\ UNCHANGED <<situation, claiming, asking, told, overdue>>
 
 (* Marks the claim as ending.  A deactivation overrides any other kind of ending. *)
 Mark ==
@@ -163,7 +169,7 @@ Stop ==
   /\ work = "running"
   /\ ~MayWork
   /\ work' = "stopping"
-  /\ UNCHANGED <<situation, claiming, asking, told>>
+  /\ UNCHANGED <<situation, claiming, asking, told, overdue>>
 
 Release ==
   /\ claim = "held"
@@ -201,22 +207,45 @@ Answer ==
 Begin ==
   /\ work = "scheduled"
   /\ MayBegin
+  /\ ~overdue
   /\ work' = "starting" /\ told' = held
-  /\ UNCHANGED <<situation, claiming, asking>>
+  /\ UNCHANGED <<situation, claiming, asking, overdue>>
+
+(* The member does not invoke the scheduled start, and leaves the actor to the primary. *)
+Skip ==
+  /\ IsActor
+  /\ work = "scheduled"
+  /\ MayBegin
+  /\ work' = "idle" /\ Ends("abandon")
+  /\ UNCHANGED <<situation, claim, txn, doubt, held, asking, told, overdue>>
 
 (* A start callback is not interrupted.  If the lease expired during it, a factory's work stops now. *)
 Return ==
   /\ work \in {"starting", "stopping"}
   /\ work' = IF work = "stopping" THEN "idle" ELSE IF HasFactory /\ ~lease THEN "stopping" ELSE "running"
   /\ told' = IF work = "starting" THEN told ELSE 0
-  /\ UNCHANGED <<situation, claiming, asking>>
+  /\ UNCHANGED <<situation, claiming, asking, overdue>>
 
 (* An actor that cannot start gets no stop callback, and is left to the primary. *)
 Throw ==
   /\ IsActor
   /\ work = "starting"
   /\ work' = "idle" /\ told' = 0 /\ Ends("abandon")
-  /\ UNCHANGED <<situation, claim, txn, doubt, held, asking>>
+  /\ UNCHANGED <<situation, claim, txn, doubt, held, asking, overdue>>
+
+(* An open worker reports its failure.  It is closed, and the actor is left to the primary. *)
+Die ==
+  /\ HasFactory
+  /\ work = "running"
+  /\ MayWork
+  /\ ending' = "abandon"
+  /\ UNCHANGED <<situation, claim, txn, doubt, held, asking, working>>
+
+(* An overdue callback returns.  If it was a start, its stop callback has returned too. *)
+LateReturn ==
+  /\ overdue
+  /\ overdue' = FALSE
+  /\ UNCHANGED <<situation, claiming, asking, work, told>>
 
 -----------------------------------------------------------------------------
 (* Results of the transaction in flight. *)
@@ -290,6 +319,14 @@ DrainTimeout ==
   /\ Releasing
   /\ UNCHANGED <<situation, working>>
 
+(* The running callback reaches its deadline.  An actor that has not started is left to the primary. *)
+CallbackTimeout ==
+  /\ IsActor
+  /\ work \in {"starting", "stopping"}
+  /\ work' = "idle" /\ told' = 0 /\ overdue' = TRUE
+  /\ IF work = "starting" THEN Ends("abandon") ELSE UNCHANGED ending
+  /\ UNCHANGED <<situation, claim, txn, doubt, held, asking>>
+
 -----------------------------------------------------------------------------
 (* The member's lease and lifecycle. *)
 
@@ -300,7 +337,7 @@ Lapse ==
   /\ lease' = FALSE
   /\ IF IsElection THEN Ends("vacate") ELSE UNCHANGED ending
   /\ work' = IF HasFactory /\ work = "running" THEN "stopping" ELSE work
-  /\ UNCHANGED <<phase, claim, txn, doubt, held, asking, told>>
+  /\ UNCHANGED <<phase, claim, txn, doubt, held, asking, told, overdue>>
 
 Renew ==
   /\ ~lease
@@ -345,6 +382,6 @@ Close ==
 MemberInit ==
   /\ phase = "out" /\ lease = FALSE
   /\ claim = "free" /\ txn = "none" /\ doubt = FALSE /\ held = 0 /\ ending = "none"
-  /\ wish = "none" /\ request = "none" /\ work = "idle" /\ told = 0
+  /\ wish = "none" /\ request = "none" /\ work = "idle" /\ told = 0 /\ overdue = FALSE
 
 =============================================================================

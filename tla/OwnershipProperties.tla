@@ -6,7 +6,7 @@
 (***************************************************************************)
 EXTENDS OwnershipSystem
 
-(* Unless `excused`, the name is placed here from the start callback until the stop callback returns. *)
+(* Unless `excused` or overdue, the name is placed here from the start callback until the stop callback returns. *)
 WorksOnlyWhilePlaced == Works /\ ~excused => Placed(told)
 
 (* Whenever runs(), isLeader() or fence() report ownership, the name is placed here. *)
@@ -23,7 +23,7 @@ StartsOnlyUnderLease == [][Starts => lease /\ Placed(told')]_vars
 
 (* One callback at a time.  Each start that returns is followed by one stop, for the same epoch. *)
 CallbacksAlternate ==
-  [][/\ Starts => ~Works
+  [][/\ Starts => ~Works /\ ~overdue
      /\ work = "starting" => work' \in {"starting", "running", "idle"} \/ (HasFactory /\ ~lease /\ work' = "stopping")
      /\ work = "running" => work' \in {"running", "stopping"}
      /\ work = "stopping" => work' \in {"stopping", "idle"}
@@ -55,6 +55,8 @@ FuturesTellTheTruth ==
      /\ Decides("refused") => IsActor /\ ~applied
      /\ IsOpen => request' # "none"]_vars
 
+NothingOpensAfterLeave == [][HasFactory /\ Starts => phase = "active"]_vars
+
 (* After Close, the member only stops work that has begun, and releases the name. *)
 NothingStartsAfterClose ==
   [][phase = "closed" => phase' = "closed" /\ ~Starts /\ ~MayWork' /\ (txn' = "acquire" => txn = "acquire")]_vars
@@ -74,6 +76,7 @@ TypeOK ==
   /\ request \in {"none", "waiting", "sent", "granted", "refused", "unknown"}
   /\ work \in {"idle", "scheduled", "starting", "running", "stopping"}
   /\ told \in Nat
+  /\ overdue \in BOOLEAN
   /\ host \in {"none", "here", "other", "due"}
   /\ epoch \in Nat
   /\ arrival \in BOOLEAN
@@ -152,6 +155,7 @@ THEOREM Spec =>
   /\ EpochsRise
   /\ StopsOnlyForCause
   /\ FuturesTellTheTruth
+  /\ NothingOpensAfterLeave
   /\ NothingStartsAfterClose
 
 =============================================================================

@@ -165,7 +165,8 @@ Next ==
   \/ Requests /\ Follows(excused, wish')
   \/ (Lapse \/ DrainTimeout) /\ Follows(TRUE, asked)
   \/ (GiveUp \/ Yield) /\ Follows(excused, Overruled)
-  \/ /\ \/ Automatic \/ Arrive \/ Begin \/ Return \/ Throw \/ Retry \/ Join \/ Leave \/ Close
+  \/ /\ \/ Automatic \/ Arrive \/ Retry \/ Join \/ Leave \/ Close
+        \/ Begin \/ Skip \/ Return \/ Throw \/ Die \/ CallbackTimeout \/ LateReturn
         \/ ~failed /\ Renew
         \/ result = "acquired" /\ \E e \in {read} : Acquired(e)
         \/ result = "released" /\ Released

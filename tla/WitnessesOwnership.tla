@@ -3,7 +3,7 @@
 EXTENDS OwnershipProperties
 
 (* A constraint that makes the shortest trace match the intended story. *)
-Calm == ~(Throw \/ DrainTimeout \/ Yield \/ Close \/ End \/ Others \/ doubt' \/ failed')
+Calm == ~(Skip \/ Throw \/ Die \/ CallbackTimeout \/ DrainTimeout \/ Yield \/ Close \/ End \/ Others \/ doubt' \/ failed')
 
 -----------------------------------------------------------------------------
 
@@ -28,6 +28,12 @@ DeniedMoveIsRefused == txn = "move" /\ Denied /\ Decides("refused")
 \* A start callback throws.  The actor is abandoned, and gets no stop callback.
 ActorThatCannotStartIsAbandoned == started = 1 /\ txn = "abandon" /\ result = "released"
 
+\* A start times out, and the actor is placed here again.  Its next start is skipped, because the first still hangs.
+HungStartIsNotRepeated == overdue /\ Skip
+
+\* A start returns after its timeout, when the actor has already been left to the primary.
+StartOutlastsItsTimeout == LateReturn /\ host = "due"
+
 \* A member leaves while an actor runs.  A batch hands the actor over after its stop callback has returned.
 LeavingMemberHandsOverActor == HandOver /\ started = 1
 
@@ -45,5 +51,8 @@ LateLeaderBeginsNextTerm == Starts /\ started = 1
 
 \* The lease expires and is renewed.  A factory's worker is closed, and opened again in the same epoch.
 WorkerReopensInItsEpoch == Starts /\ told' = started
+
+\* A worker fails, and the member marks its actor to be left to the primary.
+FailedWorkerIsAbandoned == Die
 
 =============================================================================

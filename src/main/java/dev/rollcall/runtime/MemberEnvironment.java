@@ -7,6 +7,7 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.PlacementStrategy;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -23,11 +25,10 @@ import java.util.function.Supplier;
  * @param listener invoked on {@code callbackExecutor}
  * @param actorListener invoked on {@code actorExecutor}
  * @param callbackExecutor invokes the listeners and completes futures, one task at a time
- * @param actorExecutor runs actor callbacks concurrently; if empty, {@code callbackExecutor} runs them in event order
- * @param electionExecutor runs election callbacks concurrently when a term begins; they may block
- * @param workers runs the application's requests, which block on the store
- * @param actorTransactions runs the actor transactions that serve no application request
- * @param electionTransactions runs the transactions of elections and locks
+ * @param actorExecutor the application's executor for actor callbacks. If empty, a listener's callbacks run in event
+ *     order, and a factory's on {@code executors}
+ * @param workers the executor for {@link Purpose#ACTORS}
+ * @param executors creates the executor for each other purpose
  * @param spare runs the tasks that another executor rejects; may reject them too
  * @param triesAgain whether a request is retried after the given number of failed attempts
  * @param probes determines which peers are reachable, without the store
@@ -37,21 +38,17 @@ import java.util.function.Supplier;
  * @param random supplies jitter from 0 (inclusive) to 1 (exclusive); thread-safe
  * @param wake requests a call of {@link MemberDriver#run} soon; any thread may call it, often spuriously
  * @param wakeTimer requests a call of {@link MemberDriver#runTimers} in the same way
- * @param actorFactory replaces {@code actorListener}; invoked on {@code actorExecutor}
- * @param closingExecutor closes the workers of {@code actorFactory} concurrently
- * @param lossExecutor runs election callbacks concurrently when a term ends
- * @param placementExecutor invokes {@code placement} for the member's own tasks
+ * @param actorFactory replaces {@code actorListener}
  * @param supervisor runs all application code
  * @param requiredActors the actors that the member keeps placed
  * @param startTimeout how long the start of an actor may take; empty for no limit
  */
 public record MemberEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
-    Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
-    Executor electionTransactions, Executor spare, IntPredicate triesAgain, PeerProbes probes,
-    PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
-    Runnable wake, Runnable wakeTimer, Optional<ActorFactory> actorFactory, Executor closingExecutor,
-    Executor lossExecutor, Executor placementExecutor, Supervisor supervisor, List<ActorId> requiredActors,
+    Optional<Executor> actorExecutor, Executor workers, Function<Purpose, Executor> executors, Executor spare,
+    IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement, boolean balances,
+    Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake, Runnable wakeTimer,
+    Optional<ActorFactory> actorFactory, Supervisor supervisor, List<ActorId> requiredActors,
     Optional<Duration> startTimeout) {
   public MemberEnvironment {
     requiredActors = List.copyOf(requiredActors);
@@ -65,8 +62,8 @@ public record MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
       Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,
       boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
-    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers,
-        spare, triesAgain, probes, placement, balances, drain, random, wake, wake, Optional.empty(), workers, workers,
-        workers, new Supervisor(failure -> {}), List.of(), Optional.empty());
+    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, purpose -> workers, spare,
+        triesAgain, probes, placement, balances, drain, random, wake, wake, Optional.empty(),
+        new Supervisor(failure -> {}), List.of(), Optional.empty());
   }
 }

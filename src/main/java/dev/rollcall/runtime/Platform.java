@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.dispatch.TaskQueue;
 import dev.rollcall.runtime.loop.EventLoop;
 import dev.rollcall.runtime.loop.Supervisor;
@@ -21,33 +22,6 @@ import java.util.function.Supplier;
 public record Platform(EventLoop loop, EventLoop timer, Executor listener, Function<Purpose, Executor> pool,
     Executor closer, BiPredicate<Wait, Duration> await, DoubleSupplier random, Supplier<UUID> tokens,
     Supervisor supervisor, Runnable shutdown) {
-  /**
-   * The task categories, each with a thread quota. Tasks that stop actors or leaders have their own quotas, because the
-   * next owner takes over after at most a lease duration.
-   */
-  public enum Purpose {
-    /** Runs the application's requests, and the dependent stages of their futures. */
-    ACTORS(4),
-    /** Runs the actor transactions that the member starts by itself, without an application request. */
-    MOVES(4),
-    /** Transactions on elections and locks. */
-    CAMPAIGNS(4),
-    /** Runs the placement strategy, one call at a time. */
-    PLACEMENT(1),
-    OPEN(16),
-    CLOSE(64),
-    /** Runs callbacks and future continuations when a leadership term begins or an actor's worker is ready. */
-    ELECTIONS(128),
-    /** Runs the application's callbacks and future continuations when a leadership term ends. */
-    LOST(64);
-
-    final int quota;
-
-    Purpose(int quota) {
-      this.quota = quota;
-    }
-  }
-
   public interface Wait {
     /** Waits for an event for at most the given time, and returns whether the event has occurred. */
     boolean upTo(long nanos) throws InterruptedException;

@@ -2,10 +2,12 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.dispatch.Purpose;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** Copies a member's environment with some components replaced. */
 public final class Environments {
@@ -14,21 +16,35 @@ public final class Environments {
   /** Replaces the actor factory, and the executors that open and close its workers. */
   public static MemberEnvironment withFactory(
       MemberEnvironment all, ActorFactory factory, Executor opening, Executor closing) {
-    return copy(all, Optional.of(factory), Optional.of(opening), closing, all.requiredActors(), all.startTimeout());
+    return copy(all, Optional.of(factory), Optional.empty(),
+        purpose -> purpose == Purpose.OPEN ? opening : purpose == Purpose.CLOSE ? closing : all.executors().apply(purpose),
+        all.requiredActors(), all.startTimeout());
+  }
+
+  /** Replaces the actor factory. */
+  public static MemberEnvironment withFactory(MemberEnvironment all, ActorFactory factory) {
+    return copy(
+        all, Optional.of(factory), all.actorExecutor(), all.executors(), all.requiredActors(), all.startTimeout());
+  }
+
+  /** Replaces the executor for one purpose. */
+  public static MemberEnvironment withExecutor(MemberEnvironment all, Purpose purpose, Executor executor) {
+    return copy(all, all.actorFactory(), all.actorExecutor(),
+        asked -> asked == purpose ? executor : all.executors().apply(asked), all.requiredActors(), all.startTimeout());
   }
 
   /** Replaces the required actors, and the time limit for starts. */
   public static MemberEnvironment withActors(
       MemberEnvironment all, List<ActorId> required, Optional<Duration> timeout) {
-    return copy(all, all.actorFactory(), all.actorExecutor(), all.closingExecutor(), required, timeout);
+    return copy(all, all.actorFactory(), all.actorExecutor(), all.executors(), required, timeout);
   }
 
   private static MemberEnvironment copy(MemberEnvironment all, Optional<ActorFactory> factory,
-      Optional<Executor> opening, Executor closing, List<ActorId> required, Optional<Duration> timeout) {
-    return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(), opening,
-        all.electionExecutor(), all.workers(), all.actorTransactions(), all.electionTransactions(), all.spare(),
-        all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
-        all.wakeTimer(), factory, closing, all.lossExecutor(), all.placementExecutor(), all.supervisor(), required,
+      Optional<Executor> actorExecutor, Function<Purpose, Executor> executors, List<ActorId> required,
+      Optional<Duration> timeout) {
+    return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
+        actorExecutor, all.workers(), executors, all.spare(), all.triesAgain(), all.probes(), all.placement(),
+        all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), factory, all.supervisor(), required,
         timeout);
   }
 }

@@ -10,16 +10,17 @@ import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
 /** The guards of the {@link OwnershipAction transitions}. Each is a conjunct in {@code Ownership.tla}. */
 public enum Condition {
-  ACTOR, ELECTION,
+  ACTOR, FACTORY, ELECTION,
   LEASE, NO_LEASE, OUT, ACTIVE, JOINED, NOT_CLOSED,
   FREE, HELD, CLAIMED, MARKED, MAY_WORK, RUNS, MOVABLE, MAY_YIELD, UNMARKED_WISH,
   IN_FLIGHT, ACQUISITION, RELEASE, PAUSED,
   NO_REQUEST, WAITING, OPEN, FULFILLED, HOPELESS, DECIDED,
-  IDLE, BUSY, SCHEDULED, STARTING, RUNNING, IN_CALLBACK, MAY_BEGIN, MAY_NOT_BEGIN, MAY_NOT_WORK;
+  IDLE, BUSY, SCHEDULED, STARTING, RUNNING, IN_CALLBACK, OVERDUE, NOT_OVERDUE, MAY_BEGIN, MAY_NOT_BEGIN, MAY_NOT_WORK;
 
   boolean holds(Variables v) {
     return switch (this) {
       case ACTOR -> !v.isElection;
+      case FACTORY -> v.kind == MemberStatus.Kind.FACTORY_ACTOR;
       case ELECTION -> v.isElection;
 
       case LEASE -> v.lease;
@@ -63,6 +64,8 @@ public enum Condition {
       case STARTING -> v.work == Work.STARTING;
       case RUNNING -> v.work == Work.RUNNING;
       case IN_CALLBACK -> v.work == Work.STARTING || v.work == Work.STOPPING;
+      case OVERDUE -> v.overdue;
+      case NOT_OVERDUE -> !v.overdue;
       case MAY_BEGIN -> v.mayBegin();
       case MAY_NOT_BEGIN -> !v.mayBegin();
       case MAY_NOT_WORK -> !v.mayWork();

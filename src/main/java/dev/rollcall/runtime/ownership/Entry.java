@@ -11,12 +11,13 @@ package dev.rollcall.runtime.ownership;
  * @param ending how the ownership will end, regardless of later requests
  * @param intent the operation that the application requested last
  * @param startedEpoch the epoch that was passed to the start callback, or 0 once the application's work has stopped
+ * @param overdue whether a callback has passed its deadline and not returned. It no longer counts as {@code work}
  */
 public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending ending, Intent intent, Request request,
-    Work work, long startedEpoch) {
+    Work work, long startedEpoch, boolean overdue) {
   /** The initial state: the actor or election is not owned, requested or running. */
   public static final Entry NONE =
-      new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
+      new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0, false);
 
   /** Whether the member owns the actor or election in the store. */
   public enum Claim {

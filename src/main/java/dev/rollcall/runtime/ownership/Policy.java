@@ -33,8 +33,8 @@ public interface Policy {
   void changed(ActorId name, Entry before, Entry after, OwnershipTable.@Nullable Result cause);
 
   /**
-   * Called when {@link Owner#stage} or {@link Owner#terminal} may have changed. The ownership table's phase has already
-   * been updated.
+   * Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, and by {@link Owner#reconsider}. The
+   * ownership table's phase has already been updated.
    */
   void stageChanged(LeaveStage before);
 }

@@ -13,6 +13,9 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -104,6 +107,47 @@ class ActorFactoryTest {
     regainLease();
     assertThat(calls).containsExactly("open 1", "close 1", "open 1");
     store.run(fences.get(1)::check);
+  }
+
+  private Transaction checkedWrite(Fence fence) {
+    Transaction write = store.begin();
+    fence.check(write);
+    write.set(Bytes.utf8("offset"), Bytes.utf8("old"));
+    return write;
+  }
+
+  @Test
+  void once_a_worker_has_a_successor_no_write_under_its_fence_commits_even_if_it_was_checked_before() {
+    n1.advanceUntilDone(actors.activate(CART));
+    expireLease();
+    try (Transaction early = checkedWrite(fences.get(0))) {
+      regainLease();
+
+      assertThat(fences).map(Fence::token).containsExactly(1L, 1L);
+      assertThat(early.tryCommit()).isInstanceOf(CommitOutcome.Conflict.class);
+    }
+    assertThatThrownBy(() -> store.run(fences.get(0)::check)).isInstanceOf(StaleFenceException.class)
+        .hasMessage("this worker of cart was closed, and has a successor in epoch 1");
+  }
+
+  @Test
+  void a_successor_opens_only_once_the_store_has_fenced_off_the_closed_worker() {
+    n1.advanceUntilDone(actors.activate(CART));
+    areClosesHeld = true;
+    expireLease();
+    regainLease();
+    try (Transaction early = checkedWrite(fences.get(0))) {
+      link.cut();
+      dueCloses.remove().run();
+      n1.advance(STEP);
+      assertThat(calls).containsExactly("open 1", "close 1");
+
+      link.heal();
+      ManualMember.timeUntil(() -> calls.size() == 3, STEP, n1);
+
+      assertThat(calls).endsWith("open 1");
+      assertThat(early.tryCommit()).isInstanceOf(CommitOutcome.Conflict.class);
+    }
   }
 
   @Test

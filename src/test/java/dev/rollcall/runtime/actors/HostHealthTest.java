@@ -6,7 +6,10 @@ import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.runtime.actors.HostHealth.State;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,16 +133,68 @@ class HostHealthTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"99, EJECTED", "100, UNPROVEN"})
-  void an_actor_start_does_not_reset_the_failure_count_of_the_host_if_the_worker_dies_within_one_lease(long lifetime,
-      State expected) {
+  @CsvSource({"b, 99, EJECTED", "b, 1000, EJECTED", "c, 99, EJECTED", "c, 100, UNPROVEN"})
+  void a_start_does_not_reset_the_failure_count_if_its_worker_dies_or_another_does_within_one_lease(
+      String dies, long nanosLater, State expected) {
     failHereAndRunElsewhere(A);
     health.succeeded(B, now);
-    after(lifetime);
-    health.died(B, now);
+    after(nanosLater);
+    health.died(ActorId.of(dies), now);
     observe(2);
     after(LEASE);
 
     assertThat(observe(2)).isEqualTo(expected);
+  }
+
+  private void dieHereAndRunElsewhere(ActorId... actors) {
+    List.of(actors).forEach(actor -> health.died(actor, now));
+    observe(2);
+    after(LEASE);
+    observe(2);
+  }
+
+  @Test
+  void after_workers_have_died_the_trial_actor_must_live_as_long_as_the_ejection_lasted() {
+    for (long leases : List.of(1, 2, 4)) {
+      dieHereAndRunElsewhere(A, B);
+      assertThat(after(leases * LEASE)).isEqualTo(State.TRIAL);
+      health.succeeded(C, now);
+      assertThat(after(leases * LEASE - 1)).isEqualTo(State.PROBATION);
+      assertThat(health.availability()).isEqualTo(Availability.State.FAILING);
+      assertThat(after(1)).isEqualTo(State.HEALTHY);
+      List.of(A, B).forEach(actor -> health.succeeded(actor, now));
+    }
+  }
+
+  /** Only the timers that the breaker asks for run, and no further actor is sent to the host. */
+  @Test
+  void every_state_ends_in_the_healthy_one_within_96_leases_of_the_last_fault() {
+    Set<State> seen = EnumSet.noneOf(State.class);
+    for (long seed = 1; seed <= 2_000; seed++) {
+      HostHealth host = new HostHealth(Duration.ofNanos(LEASE));
+      SplittableRandom random = new SplittableRandom(seed);
+      host.failed(A, 0, now);
+      for (int left = random.nextInt(60); left > 0; left--) {
+        ActorId actor = List.of(A, B, C).get(random.nextInt(3));
+        switch (random.nextInt(8)) {
+          case 0 -> host.queued(actor, now);
+          case 1 -> host.succeeded(actor, now);
+          case 2 -> host.failed(actor, 0, now);
+          case 3 -> host.died(actor, now);
+          case 4, 5 -> host.undecided().forEach(each -> host.observed(each, 2, now));
+          default -> now += random.nextLong(2 * LEASE);
+        }
+        host.advance(now);
+      }
+      seen.add(host.state());
+      List.of(A, B, C).forEach(host::cancelled);
+      long faultsEnd = now;
+      for (long wait = host.advance(now); wait != Long.MAX_VALUE; wait = host.advance(now)) {
+        now += Math.max(1, wait);
+        assertThat(now - faultsEnd).as("seed %d", seed).isLessThanOrEqualTo(96 * LEASE);
+      }
+      assertThat(host.state()).as("seed %d", seed).isEqualTo(State.HEALTHY);
+    }
+    assertThat(seen).containsExactlyInAnyOrder(State.values());
   }
 }

@@ -30,7 +30,10 @@ public enum Property {
    */
   STOPS_WITH_LEASE,
   FUTURES_TELL_THE_TRUTH,
+  NOTHING_OPENS_AFTER_LEAVE,
   NOTHING_STARTS_AFTER_CLOSE,
+  /** Once a worker's successor has opened, no write under its fence commits, even if it was checked before. */
+  CLOSED_WORKERS_ARE_FENCED,
   /** In a quiescent cluster, every placed actor or election runs at its host. */
   NOTHING_LEFT_BEHIND,
   LAST_REQUEST_WINS,

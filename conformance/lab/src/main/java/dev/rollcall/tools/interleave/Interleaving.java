@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
@@ -219,13 +220,16 @@ final class Interleaving {
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
       this.driver = factory.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
           executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
-          executor("elections' executor"), executor("worker"), executor("thread for actors"),
-          executor("thread for elections"), executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
+          executor("worker"), this::executor, executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
-          timer::wake, Optional.empty(), executor("worker"), executor("elections' executor"),
-          executor("elections' executor"), new Supervisor(failure -> {}), List.of(), Optional.empty()));
+          timer::wake, Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos,
           () -> driver.process().lease().leftNanos(context.reading()), SETTINGS.drainTimeout()));
+    }
+
+    private Executor executor(Purpose purpose) {
+      return executor(purpose == Purpose.MOVES ? "thread for actors"
+          : purpose == Purpose.CAMPAIGNS ? "thread for elections" : "elections' executor");
     }
 
     private Executor executor(String name) {

@@ -66,11 +66,9 @@ class InterleavingsTest {
       }
     };
     return MemberFactory.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener,
-        all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(),
-        all.actorTransactions(), all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(),
-        all.placement(), all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), Optional.empty(),
-        all.workers(), all.electionExecutor(), all.electionExecutor(), new Supervisor(failure -> {}), List.of(),
-        Optional.empty()));
+        all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(),
+        all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
+        all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()));
   }
 
   @Test

@@ -69,6 +69,11 @@ final class BuildBridge {
     return unchecked(() -> to(target.loadClass(value.getClass().getName()), value));
   }
 
+  /** Converts the value to the target build's class with this name, relative to the root package. */
+  Object named(String name, Object value) {
+    return unchecked(() -> to(target.loadClass(ROOT + name), value));
+  }
+
   /** Wraps the object in a proxy that implements an interface of the target build. */
   <T> T as(Class<T> type, Object object) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(object)));

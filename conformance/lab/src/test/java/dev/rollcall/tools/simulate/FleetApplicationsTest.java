@@ -15,6 +15,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
@@ -96,10 +97,9 @@ class FleetApplicationsTest {
   void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
     MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory()
         .map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
-            all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
-            all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(),
-            all.drain(), all.random(), all.wake(), all.wakeTimer(), Optional.empty(), all.workers(),
-            all.electionExecutor(), all.electionExecutor(), new Supervisor(failure -> {}), List.of(), Optional.empty()))
+            all.callbackExecutor(), Optional.of(all.executors().apply(Purpose.OPEN)), all.workers(), all.executors(),
+            all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(),
+            all.wake(), all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()))
         .orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();

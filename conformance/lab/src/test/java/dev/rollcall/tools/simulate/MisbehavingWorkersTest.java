@@ -56,8 +56,7 @@ class MisbehavingWorkersTest {
   private static MemberBuild withWorkers(UnaryOperator<ActorWorker> wrapper) {
     return Builds.withEnvironment(all -> all.actorFactory()
         .map(factory -> Environments.withFactory(all,
-            (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence)),
-            all.actorExecutor().orElseThrow(), all.closingExecutor()))
+            (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence))))
         .orElse(all));
   }
 

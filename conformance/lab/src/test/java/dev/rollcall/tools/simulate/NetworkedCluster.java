@@ -21,6 +21,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
@@ -162,9 +163,10 @@ final class NetworkedCluster implements AutoCloseable {
       Executor callbacks = pool(Integer.MAX_VALUE);
       MemberEnvironment environment =
           Environments.withFactory(new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
-              Optional.empty(), callbacks, workers, pool(POOL_SIZE), pool(POOL_SIZE), workers,
+              Optional.empty(), workers,
+              purpose -> purpose == Purpose.MOVES || purpose == Purpose.CAMPAIGNS ? pool(POOL_SIZE) : callbacks, workers,
               tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
-              random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(), workers, callbacks, callbacks,
+              random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(),
               new Supervisor(failure -> {}), List.of(), Optional.empty()), (actor, fence) -> {
                 open.add(actor);
                 return () -> open.remove(actor);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.tools.simulate.UnhealthyHosts.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +108,8 @@ class UnhealthyHostsTest {
                 all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(),
                 all.random(),
                 all.wake()),
-            all.actorFactory().orElseThrow(), all.actorExecutor().orElseThrow(), all.closingExecutor()),
+            all.actorFactory().orElseThrow(), all.executors().apply(Purpose.OPEN),
+            all.executors().apply(Purpose.CLOSE)),
             all.requiredActors(), all.startTimeout());
   }
 }

@@ -27,7 +27,8 @@ record MachineState(MemberStatus status, Entry entry) {
     WISH(state -> state.entry.intent()),
     REQUEST(state -> state.entry.request()),
     WORK(state -> state.entry.work()),
-    TOLD(state -> state.entry.startedEpoch());
+    TOLD(state -> state.entry.startedEpoch()),
+    OVERDUE(state -> state.entry.overdue());
 
     static final List<Variable> ALL = List.of(values());
     private static final Map<Object, Value> VALUES = new ConcurrentHashMap<>();
@@ -80,6 +81,6 @@ record MachineState(MemberStatus status, Entry entry) {
             from.apply(Variable.DOUBT).entry.doubt(), from.apply(Variable.HELD).entry.held(),
             from.apply(Variable.ENDING).entry.ending(), from.apply(Variable.WISH).entry.intent(),
             from.apply(Variable.REQUEST).entry.request(), from.apply(Variable.WORK).entry.work(),
-            from.apply(Variable.TOLD).entry.startedEpoch()));
+            from.apply(Variable.TOLD).entry.startedEpoch(), from.apply(Variable.OVERDUE).entry.overdue()));
   }
 }

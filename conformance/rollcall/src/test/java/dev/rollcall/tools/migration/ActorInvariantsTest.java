@@ -78,7 +78,7 @@ class ActorInvariantsTest {
 
   private Claims running(int process, long epoch) {
     Entry held = new Entry(Entry.Claim.HELD, Entry.Txn.NONE, false, epoch, Entry.Ending.NONE, Entry.Intent.NONE,
-        Entry.Request.NONE, Entry.Work.RUNNING, epoch);
+        Entry.Request.NONE, Entry.Work.RUNNING, epoch, false);
     return new Claims(cluster.process(process).incarnation(), 0, Map.of(ACTOR, new Claim(held, 0)));
   }
 

@@ -1,0 +1,33 @@
+package dev.rollcall.runtime.dispatch;
+
+/**
+ * The kinds of tasks, each with its own executor and thread quota. Tasks that stop actors or leaders have separate
+ * quotas, because the next owner takes over after at most a lease duration.
+ */
+public enum Purpose {
+  /** Runs the application's requests, which block on the store, and the dependent stages of their futures. */
+  ACTORS(4, "workers' executor"),
+  /** Runs the actor transactions that the member starts by itself, without an application request. */
+  MOVES(4, "actors' threads"),
+  /** Runs the transactions of elections and locks. */
+  CAMPAIGNS(4, "elections' threads"),
+  /** Runs the placement strategy for migration, rebalancing and handover, one call at a time. */
+  PLACEMENT(1, "placement thread"),
+  OPEN(16, "actors' executor"),
+  CLOSE(64, "executor that closes workers"),
+  /** Runs the dependent stages of requests that have waited for an actor's worker. */
+  HANDLERS(128, "executor of waiting requests"),
+  /** Runs callbacks and dependent stages when a leadership term begins. They may block for the whole term. */
+  ELECTIONS(128, "elections' threads"),
+  /** Runs callbacks and dependent stages when a leadership term ends. */
+  LOST(64, "threads that end terms");
+
+  public final int quota;
+  /** The executor's name in health issues and in the log. */
+  final String label;
+
+  Purpose(int quota, String label) {
+    this.quota = quota;
+    this.label = label;
+  }
+}
