@@ -54,11 +54,9 @@ Runs == MayWork /\ lease
 
 (* An actor whose activation was confirmed starts, even if it has to stop right after. *)
 (* But a leaving member opens no worker, which could take as long as the whole drain.  *)
-MayBegin ==
-  /\ claim = "held"
-  /\ lease
-  /\ IsActor \/ ending = "none"
-  /\ HasFactory => phase = "active"
+StartsAnyway == IsActor /\ (HasFactory => phase = "active")
+
+MayBegin == claim = "held" /\ lease /\ (StartsAnyway \/ ending = "none")
 
 (* Answers the request only if the transaction in flight serves it. *)
 IfSent(answer) == IF request = "sent" THEN answer ELSE request

@@ -18,7 +18,7 @@ public interface ActorFactory {
    * Starts the work for an actor and returns without waiting for that work to finish.
    *
    * @param fence the fence for the worker's writes; its token is the actor's epoch. Fencing is needed because a paused
-   *     process closes its workers late
+   *     process closes its workers late. No write under it commits once the next worker has opened, even in this epoch
    * @param actor the actor to start
    * @return the worker, whose {@code close} method must stop all of its work. If {@code close} throws, the exception is
    *     logged and the worker is considered closed. Returning null is treated as a failed start

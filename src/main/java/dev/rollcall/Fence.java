@@ -23,7 +23,7 @@ public interface Fence {
    *
    * @param transaction a transaction of the cluster's store, or the store's read view of your own transaction. It must
    *     not be a snapshot view, because snapshot reads do not cause conflicts
-   * @throws StaleFenceException if the term or epoch has ended
+   * @throws StaleFenceException if the term or epoch has ended, or a {@linkplain ActorFactory worker} has a successor
    * @throws DamagedValueException if a value in the store cannot be read
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached
    */

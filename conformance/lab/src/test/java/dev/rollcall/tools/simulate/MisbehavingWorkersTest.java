@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.ScheduledAction.CUT_STORE;
 import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WORKERS;
 import static dev.rollcall.tools.simulate.ScheduledAction.HANG_STARTS;
 import static dev.rollcall.tools.simulate.ScheduledAction.HEAL_CALLBACKS;
@@ -11,6 +12,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorWorker;
 import dev.rollcall.ActorWorker.CloseReason;
 import dev.rollcall.ClusterLock.Held;
+import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Environments;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -72,6 +75,32 @@ class MisbehavingWorkersTest {
   void the_simulation_detects_an_actor_worker_that_fails_but_is_never_closed() {
     assertThat(violated(MemberActions.STANDARD, FAIL)).isEmpty();
     assertThat(violated(withWorkers(worker -> reason -> worker.close(reason)), FAIL)).contains("FailedWorkersClose");
+  }
+
+  /** An outage that is a little longer than the lease, so that workers reopen on their hosts. */
+  @Test
+  void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
+    Entry outage = new Entry(Duration.ofSeconds(9), CUT_STORE, List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")),
+        null);
+    MemberBuild epochOnly = assembly -> {
+      AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
+      member.set(Builds.withEnvironment(all -> all.actorFactory().map(factory -> Environments.withFactory(all,
+          (actor, fence) -> factory.open(actor, member.get().api().actors().fence(actor).orElse(fence)))).orElse(all))
+          .start(assembly));
+      return member.get();
+    };
+    assertThat(violated(MemberActions.STANDARD, outage)).isEmpty();
+    assertThat(violated(epochOnly, outage)).containsOnly("ClosedWorkersAreFenced");
+  }
+
+  @Test
+  void the_simulation_detects_a_worker_that_opens_while_its_member_is_leaving() {
+    MemberBuild leaving = Builds.answering("health", real -> none -> {
+      MemberHealth health = real.api().health();
+      return new MemberHealth(
+          health.state(), health.leaseLeft(), health.storeReachable(), health.settled(), health.complaints(), true);
+    });
+    assertThat(violated(leaving, FAIL)).contains("NothingOpensAfterLeave");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorWorker;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.Environments;
@@ -20,6 +21,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -49,6 +52,8 @@ final class UnhealthyHosts implements AutoCloseable {
   private final List<Semaphore> hungStarts = new ArrayList<>();
   private final Map<ActorId, Integer> samplesDown = new HashMap<>();
   private int maxSamplesDown;
+  Duration lifetime = LEASE;
+  int deaths;
 
   /** How a host behaves when it starts an actor. Both healthy and flaky hosts must get their share of the actors. */
   enum Kind {
@@ -58,7 +63,9 @@ final class UnhealthyHosts implements AutoCloseable {
     /** Every attempt to start an actor throws an exception. */
     BROKEN,
     /** Every attempt to start an actor blocks until the host is repaired. */
-    HUNG
+    HUNG,
+    /** Every worker starts well, and dies after {@link UnhealthyHosts#lifetime}. */
+    DYING
   }
 
   /** @param poisonActors the number of actors whose start throws on every host */
@@ -192,7 +199,23 @@ final class UnhealthyHosts implements AutoCloseable {
         throw new Application.Failure();
       }
       open.add(actor);
-      return () -> open.remove(actor);
+      CompletableFuture<Void> completion = new CompletableFuture<>();
+      if (kind == Kind.DYING) {
+        fleet.time().at(fleet.time().nowNanos() + lifetime.toNanos(),
+            () -> completion.completeExceptionally(new Application.Failure()));
+      }
+      return new ActorWorker() {
+        @Override
+        public CompletionStage<?> completion() {
+          return completion;
+        }
+
+        @Override
+        public void close(CloseReason reason) {
+          deaths += reason == CloseReason.FAILED ? 1 : 0;
+          open.remove(actor);
+        }
+      };
     }
   }
 }

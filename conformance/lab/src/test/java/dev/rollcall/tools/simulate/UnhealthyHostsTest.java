@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.dispatch.Purpose;
@@ -18,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -45,7 +47,7 @@ class UnhealthyHostsTest {
   void all_startable_actors_run_and_are_spread_evenly_over_the_healthy_and_flaky_hosts(long seed) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
-    random.ints(2 + random.nextInt(3), 0, Kind.values().length).mapToObj(List.of(Kind.values())::get)
+    random.ints(2 + random.nextInt(3), 0, Kind.DYING.ordinal()).mapToObj(List.of(Kind.values())::get)
         .forEach(kinds::add);
     Collections.shuffle(kinds, random);
     try (UnhealthyHosts cluster = new UnhealthyHosts(seed, random.nextInt(4), UnaryOperator.identity())) {
@@ -63,6 +65,26 @@ class UnhealthyHostsTest {
       // An actor may have to wait for a working host to join, for a backoff, and for one start timeout per hung host.
       assertThat(cluster.longestDowntime()).as("leases without a worker; %s", cluster)
           .isLessThanOrEqualTo(kinds.size() + 4.0 + 7 * Collections.frequency(kinds, Kind.HUNG));
+    }
+  }
+
+  /** Each ejection doubles the trial, so the flow of actors ends once a trial outlasts the workers. */
+  @ParameterizedTest
+  @CsvSource({"0.1, 30", "0.9, 30", "1.1, 30", "1.5, 30", "2.2, 30", "3, 30", "7, 60", "12, 120"})
+  void a_host_whose_workers_die_late_soon_gets_only_trials_and_gets_its_share_after_a_repair(
+      double leasesOfLife, int leasesToLearn) {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnaryOperator.identity())) {
+      cluster.lifetime = Duration.ofMillis((long) (MembershipConfig.DEFAULT.leaseDuration().toMillis() * leasesOfLife));
+      List.of(Kind.HEALTHY, Kind.HEALTHY, Kind.DYING).forEach(cluster::start);
+      cluster.pass(leasesToLearn);
+      int before = cluster.deaths;
+      assertThat(before).isPositive();
+
+      cluster.pass(64);
+      assertThat(cluster.deaths - before).as("deaths after the first %d", before).isLessThanOrEqualTo(4);
+
+      cluster.repair();
+      cluster.awaitBalance(LEASES_TO_READMIT + 32);
     }
   }
 
