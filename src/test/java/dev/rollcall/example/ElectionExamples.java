@@ -15,11 +15,14 @@ final class ElectionExamples {
   static void leadOnce(ClusterMember member, Store store) {
     Election reports = member.election("reports");
     reports.campaign().join(); // Blocks until this member is the leader.
-    reports.fence().ifPresent(fence -> store.run(transaction -> {
-      fence.check(transaction); // Throws if another member has taken over.
-      transaction.set(Bytes.utf8("last-report"), Bytes.utf8("by leader " + fence.token()));
-    }));
-    reports.resign().join(); // Another candidate can now be elected.
+    try {
+      reports.fence().ifPresent(fence -> store.run(transaction -> {
+        fence.check(transaction); // Throws if another member has taken over.
+        transaction.set(Bytes.utf8("last-report"), Bytes.utf8("by leader " + fence.token()));
+      }));
+    } finally { // Otherwise the member stays a candidate after an exception, and leads without doing any work.
+      reports.resign().join(); // Another candidate can now be elected.
+    }
   }
 
   static void workWhileLeading(ClusterMember member, Consumer<Fence> writeNextReport) {

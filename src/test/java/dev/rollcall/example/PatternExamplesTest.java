@@ -9,8 +9,10 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.TestCluster;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -149,6 +151,21 @@ class PatternExamplesTest {
         }
       }
       assertThat(runs).containsExactly(1L, 2L);
+    }
+  }
+
+  @Test
+  void a_scheduled_job_that_throws_an_error_neither_ends_the_schedule_nor_records_its_tick() throws Exception {
+    try (TestCluster cluster = new TestCluster(TestMembers.LONG_LEASE)) {
+      ClusterMember member = cluster.start(1).get(0).member();
+      List<String> runs = new CopyOnWriteArrayList<>();
+      PatternExamples.oncePerTick(member, cluster.store(), 1, fence -> {
+        runs.add("failed");
+        throw new NoClassDefFoundError("a test's failure");
+      });
+      Await.until("it is free", () -> member.election("lock-nightly").leader().join().isEmpty());
+      PatternExamples.oncePerTick(member, cluster.store(), 1, fence -> runs.add("repeated"));
+      assertThat(runs).containsExactly("failed", "repeated");
     }
   }
 
