@@ -3,6 +3,7 @@ package example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorWorker.CloseReason;
@@ -10,8 +11,12 @@ import dev.rollcall.Actors;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.testkit.StoreLink;
 import dev.rollcall.testkit.TestCluster;
 import dev.rollcall.testkit.TestNode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests how a shard's worker shuts down. The test creates and closes the worker directly, but uses the fencing token of
+ * Tests how a shard's worker shuts down. Most tests create and close the worker directly, but use the fencing token of
  * a real member.
  */
 @Timeout(60)
@@ -64,7 +69,37 @@ class ShardTest {
     assertInstanceOf(StaleFenceException.class, failure.getCause());
   }
 
+  @Test
+  void a_checkpoint_that_an_outage_has_delayed_does_not_overwrite_those_of_the_next_worker() {
+    try (TestCluster own = new TestCluster(); StoreLink slow = new StoreLink(own.store())) {
+      List<Shard> workers = new CopyOnWriteArrayList<>();
+      TestNode host = own.start("n1", (builder, store) -> builder.requiredActors(List.of(ID))
+          .actorFactory((id, fence) -> {
+            Shard worker = new Shard(workers.isEmpty() ? slow : store, "orders", id, fence);
+            workers.add(worker);
+            return worker;
+          }).start());
+      own.await("a worker is open", () -> !workers.isEmpty());
+      Shard old = workers.get(0);
+      CompletableFuture<?> loop = old.completion().toCompletableFuture();
+      slow.hang();
+      own.await("its checkpoint hangs", () -> loop.isDone() || old.rounds() > 0 && old.rounds() % 10 == 0);
+      host.cutOff();
+      own.await("the lease has expired", () -> host.member().leaseLeft().isZero());
+      host.heal();
+      own.await("the next worker is ahead", () -> checkpoint(own) > old.rounds());
+
+      slow.heal();
+      own.await("the old loop has ended", loop::isDone);
+      assertTrue(checkpoint(own) > old.rounds(), "the checkpoint went backwards");
+    }
+  }
+
   private long checkpoint() {
+    return checkpoint(cluster);
+  }
+
+  private static long checkpoint(TestCluster cluster) {
     Bytes saved = cluster.store().call(transaction -> transaction.get(Bytes.utf8("orders/counts/" + ID)));
     return saved == null ? 0 : saved.littleEndianLong();
   }
