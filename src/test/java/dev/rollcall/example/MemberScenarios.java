@@ -3,10 +3,12 @@ package dev.rollcall.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.testkit.TestNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -14,6 +16,8 @@ import java.util.concurrent.Future;
 /** The sample of docs/guides/members.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
 final class MemberScenarios {
   private static final NodeId N1 = NodeId.of("n1");
+  private static final MembershipConfig AS_IN_THE_SAMPLE =
+      MembershipConfig.builder().leaseDuration(Duration.ofSeconds(5)).build();
 
   private MemberScenarios() {}
 
@@ -23,7 +27,7 @@ final class MemberScenarios {
     TestNode other = scenario.start();
     Events atPrimary = new Events(() -> {});
     ClusterMember primary = scenario.adopt(other, ClusterMember.builder("orders", NodeId.of("n2"), other.store())
-        .config(other.member().config()).listener(atPrimary).start());
+        .config(AS_IN_THE_SAMPLE).listener(atPrimary).start());
     primary.join();
     scenario.await("n2 is primary", primary::isPrimary);
 
