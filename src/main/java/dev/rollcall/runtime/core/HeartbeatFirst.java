@@ -1,7 +1,10 @@
 package dev.rollcall.runtime.core;
 
 import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
-  private Runnable heartbeatIfDue = () -> {};
+  private BooleanSupplier heartbeatIfDue = () -> false;
 
   HeartbeatFirst(Store store) {
     super(store);
@@ -20,9 +23,9 @@ public final class HeartbeatFirst extends ForwardingStore {
   /**
    * Runs a task on this thread, with heartbeats between its transactions, and returns its result.
    *
-   * @param heartbeat sends the heartbeat if it is due; throws {@link StoreUnavailableException} if that fails
+   * @param heartbeat sends the heartbeat if it is due, and returns whether one has committed; throws in an outage
    */
-  public long during(MemberTask task, Runnable heartbeat) {
+  public long during(MemberTask task, BooleanSupplier heartbeat) {
     heartbeatIfDue = heartbeat;
     driver = Thread.currentThread();
     try {
@@ -32,17 +35,18 @@ public final class HeartbeatFirst extends ForwardingStore {
     }
   }
 
-  /** Sends the heartbeat if it is due and the current thread is running a member task. */
-  void yieldToHeartbeat() {
+  /** Sends the heartbeat if it is due and the current thread is running a task. Returns whether it committed. */
+  boolean yieldToHeartbeat() {
     Thread caller = Thread.currentThread();
-    if (driver == caller) {
-      // Prevent recursion: the heartbeat's own transactions must not trigger another heartbeat.
-      driver = null;
-      try {
-        heartbeatIfDue.run();
-      } finally {
-        driver = caller;
-      }
+    if (driver != caller) {
+      return false;
+    }
+    // Prevent recursion: the heartbeat's own transactions must not trigger another heartbeat.
+    driver = null;
+    try {
+      return heartbeatIfDue.getAsBoolean();
+    } finally {
+      driver = caller;
     }
   }
 
@@ -51,7 +55,10 @@ public final class HeartbeatFirst extends ForwardingStore {
     yieldToHeartbeat();
   }
 
-  /** Leaves the underlying store open, because the application owns it. */
+  /** A heartbeat that commits during this call supplies a fresh read version, which saves a round trip. */
   @Override
-  public void close() {}
+  public Transaction begin(Duration timeout) {
+    return yieldToHeartbeat() ? delegate.beginSpeculative(timeout).orElseGet(() -> delegate.begin(timeout))
+        : delegate.begin(timeout);
+  }
 }

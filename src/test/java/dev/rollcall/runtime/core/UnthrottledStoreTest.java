@@ -103,7 +103,18 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void the_empty_commit_that_obtains_a_read_version_counts_towards_the_transaction_timeout() {
+  void the_timeout_begins_after_the_empty_commit_if_it_suffices_for_two_round_trips() {
+    store.wasSlow();
+
+    try (Transaction transaction = store.begin(TRIP.multipliedBy(2).plusMillis(1))) {
+      transaction.get(A);
+      transaction.set(A, TWO);
+      committed(transaction);
+    }
+  }
+
+  @Test
+  void the_empty_commit_counts_towards_a_timeout_that_is_too_short_for_two_round_trips() {
     store.wasSlow();
     assertThat(timer.time(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> store.begin(TRIP)))).isEqualTo(TRIP);

@@ -23,9 +23,13 @@ import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.DelayedStore;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
@@ -47,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -141,8 +146,14 @@ final class NetworkedCluster implements AutoCloseable {
     int elected;
     int begun;
 
+    /** The latency of this member's link; null for that of the cluster. */
+    Latency ownLatency;
+
+    /** Selects the range reads that time out on this member's link. */
+    Predicate<KeyRange> timesOut = range -> false;
+
     private final NodeContext context;
-    private final DelayedStore link = new DelayedStore(store, () -> latency, this);
+    private final DelayedStore link = new DelayedStore(store, () -> ownLatency != null ? ownLatency : latency, this);
     private final Executor own = pool(1);
     private long runGeneration;
     private long timerGeneration;
@@ -239,7 +250,7 @@ final class NetworkedCluster implements AutoCloseable {
       requireAlive();
       transactions++;
       begun++;
-      return link.begin(timeout);
+      return withTimeouts(link.begin(timeout));
     }
 
     @Override
@@ -250,7 +261,19 @@ final class NetworkedCluster implements AutoCloseable {
         transactions++;
         begun++;
       }
-      return speculative;
+      return speculative.map(this::withTimeouts);
+    }
+
+    private Transaction withTimeouts(Transaction transaction) {
+      return new ForwardingTransaction(transaction) {
+        @Override
+        protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
+          if (timesOut.test(range)) {
+            throw StoreUnavailableException.withoutStackTrace("the read timed out");
+          }
+          return view.getRange(range, limit, reverse);
+        }
+      };
     }
 
     private void requireAlive() {
