@@ -61,7 +61,10 @@ class SlowPrimaryTest {
     cluster.pass(LEASE.multipliedBy(2));
     assertThat(member.open).isNotEmpty();
     member.crash();
-    assertThat(cluster.until(() -> running(cluster) == ACTORS)).isLessThan(LEASE.multipliedBy(15));
+    for (int leases = 0; leases < 15 && running(cluster) != ACTORS; leases++) {
+      cluster.pass(LEASE);
+    }
+    assertThat(running(cluster)).as("actors that run 15 leases after the crash").isEqualTo(ACTORS);
   }
 
   @ParameterizedTest(name = "{0} members, {1} ms")
