@@ -82,10 +82,14 @@ public final class PlacementPlan {
       return "the strategy chose " + node + ", which accepts no actors";
     }
     return outcome instanceof ActorOutcome.Refused refused ? "refused: " + refused.reason()
-        : "it is not known whether it was moved";
+        : "the outcome was unknown, and it was not moved";
   }
 
-  /** Moves all actors in one step. After an unknown commit outcome, reads their placements to resolve it. */
+  /**
+   * Moves all actors in one step. After an unknown commit outcome, reads their placements to resolve it.
+   *
+   * @throws StoreUnavailableException if that read fails
+   */
   public ActorOutcome commit(NodeContext context, ProcessState process, ActorAction action) {
     SortedMap<ActorId, NodeId> moves = moves();
     ActorOutcome outcome = moves.isEmpty() ? new ActorOutcome.Performed(new TreeMap<>())
@@ -101,8 +105,6 @@ public final class PlacementPlan {
       boolean isApplied = unknown.ifApplied().entrySet().stream()
           .allMatch(move -> placements.placement(move.getKey()).epoch() >= move.getValue().epoch());
       return isApplied ? new ActorOutcome.Performed(unknown.ifApplied()) : unknown;
-    } catch (StoreUnavailableException e) {
-      return unknown;
     }
   }
 

@@ -240,14 +240,13 @@ class MigrationQueueTest {
   }
 
   @Test
-  void a_migration_outcome_is_reported_as_unknown_if_an_outage_prevents_its_resolution() {
+  void an_outage_that_prevents_the_resolution_of_an_unknown_migration_outcome_is_reported() {
     n4FailsWith(A);
     PlacementStrategy lost = (candidates, loads) -> {
       n1.withFault(Fault.UNKNOWN_COMMITTED).during(() -> n1.withFault(Fault.UNAVAILABLE));
       return new LeastLoaded().choose(candidates, loads);
     };
-    Migration.Progress progress = queue(n1, lost, 10).step(n1.process.state);
-    assertThat(progress.stayed()).isEqualTo(Map.of(A, "it is not known whether it was moved"));
+    assertThatThrownBy(() -> queue(n1, lost, 10).step(n1.process.state)).isInstanceOf(StoreUnavailableException.class);
     assertThat(queue(n1, 10).step(n1.process.state).isDone()).isTrue();
   }
 

@@ -44,6 +44,7 @@ public final class MigrationTask extends MemberTask {
   private int members;
   /** Whether the latest poll found nothing to do. */
   private boolean isIdle;
+  /** The result of the latest batch, as worded in the log; empty if there was nothing to move. */
   private String logged = "";
   private Optional<Complaint> noHost = Optional.empty();
 
@@ -57,6 +58,11 @@ public final class MigrationTask extends MemberTask {
 
   private MigrationQueue newQueue() {
     return new MigrationQueue(member.node, MigrationQueue.BATCH, member.damage::found);
+  }
+
+  /** Returns whether the latest batch failed because the store did not answer. */
+  public boolean hasTimedOut() {
+    return logged.equals(StepRunner.result(Refusal.STORE_UNAVAILABLE));
   }
 
   @Override
@@ -87,6 +93,7 @@ public final class MigrationTask extends MemberTask {
   protected long run() {
     if (!member.process().believesPrimary() || !member.hasLease()) {
       term = 0;
+      logged = "";
       noHost = Optional.empty();
       placer.reset();
       waiting.forget();
@@ -138,6 +145,8 @@ public final class MigrationTask extends MemberTask {
     }
     try {
       committed(due, plan, placer.commit(plan, MigrateActors.class));
+    } catch (StoreUnavailableException e) {
+      committed(due, plan, new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE));
     } catch (DamagedValueException e) {
       queue.foundDamage();
       waits(due, plan.batch().actors(), actor -> String.valueOf(e.getMessage()), due.count());
