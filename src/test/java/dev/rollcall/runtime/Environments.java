@@ -17,7 +17,8 @@ public final class Environments {
   public static MemberEnvironment withFactory(
       MemberEnvironment all, ActorFactory factory, Executor opening, Executor closing) {
     return copy(all, Optional.of(factory), Optional.empty(),
-        purpose -> purpose == Purpose.OPEN ? opening : purpose == Purpose.CLOSE ? closing : all.executors().apply(purpose),
+        purpose -> purpose == Purpose.OPEN ? opening
+            : purpose == Purpose.CLOSE ? closing : all.executors().apply(purpose),
         all.requiredActors(), all.startTimeout());
   }
 

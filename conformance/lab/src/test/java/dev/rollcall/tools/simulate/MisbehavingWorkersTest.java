@@ -80,8 +80,9 @@ class MisbehavingWorkersTest {
   /** An outage that is a little longer than the lease, so that workers reopen on their hosts. */
   @Test
   void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
-    Entry outage = new Entry(Duration.ofSeconds(9), CUT_STORE, List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")),
-        null);
+    Entry outage =
+        new Entry(Duration.ofSeconds(9), CUT_STORE, List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")),
+            null);
     MemberBuild epochOnly = assembly -> {
       AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
       member.set(Builds.withEnvironment(all -> all.actorFactory().map(factory -> Environments.withFactory(all,
