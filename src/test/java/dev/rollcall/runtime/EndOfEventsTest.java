@@ -37,7 +37,7 @@ class EndOfEventsTest {
   @Test
   void the_closing_thread_delivers_the_final_events_if_the_member_thread_is_stuck() {
     n1.claimNothing();
-    assertThat(n1.driver().deliverFinalEvents().getCount()).isZero();
+    assertThat(n1.driver().deliverFinalEvents()).isCompleted();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);
     n1.driver().close();
     assertThat(n1.listener().events()).containsExactly(FINAL_EVENTS);

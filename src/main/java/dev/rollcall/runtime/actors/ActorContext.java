@@ -8,12 +8,10 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
-import dev.rollcall.runtime.dispatch.Dispatcher;
 import java.util.function.IntPredicate;
 
 /** The collaborators shared by the classes that place and run a member's actors. Thread-safe. */
 public final class ActorContext {
-  final Dispatcher dispatcher;
   final ActorActions actions;
   final ActorDirectory directory;
   /** Whether a request is retried after the given number of failed attempts. */
@@ -21,10 +19,9 @@ public final class ActorContext {
   @GuardedBy("this")
   private final PlacementStrategy strategy;
 
-  public ActorContext(MemberContext member, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
+  public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy,
       IntPredicate triesAgain) {
     NodeContext node = member.node;
-    this.dispatcher = dispatcher;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());
     this.strategy = strategy;

@@ -68,7 +68,7 @@ final class PlaceRequests {
     this.member = member;
     this.context = context;
     this.process = process;
-    this.owner = context.dispatcher.owner;
+    this.owner = member.owner;
     this.placer = new Placer(member, context, process);
   }
 
@@ -133,7 +133,7 @@ final class PlaceRequests {
   private void begin() {
     if (!waiting.isEmpty() && !isBusy) {
       isBusy = true;
-      owner.later(() -> context.dispatcher.workers.add(this::placeBatch));
+      owner.later(() -> member.dispatcher.workers.add(this::placeBatch));
     }
   }
 
@@ -198,7 +198,7 @@ final class PlaceRequests {
 
   /** Completes each request in its own task, because the dependent stages of its future may block. */
   private void onWorker(Request request, Runnable answer) {
-    context.dispatcher.workers.add(() -> {
+    member.dispatcher.workers.add(() -> {
       try {
         answer.run();
       } catch (Throwable e) {

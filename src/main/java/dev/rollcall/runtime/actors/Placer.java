@@ -72,7 +72,7 @@ final class Placer {
    */
   void begin(PlacementBatch batch, Consumer<PlacementPlan> then) {
     receiver = then;
-    CompletableFuture<PlacementPlan> answer = call(batch, context.dispatcher.placementThread::add);
+    CompletableFuture<PlacementPlan> answer = call(batch, member.dispatcher.placementThread::add);
     if (!answer.isDone()) {
       answer.whenComplete((plan, thrown) -> member.wake.run());
     }
@@ -143,7 +143,7 @@ final class Placer {
       // Concurrent placements on a node with an actor limit conflict, so run them in sequence.
       CompletableFuture<Void> turn = plan.limits().equals(Limits.NONE) ? DONE : first;
       return CompletableFuture.allOf(first, turn.thenCompose(done -> commitEach(plan, halves.get(1), results)));
-    }, context.dispatcher.workers::add);
+    }, member.dispatcher.workers::add);
   }
 
   /** Returns whether the strategy threw instead of making the latest plan that was delivered. */

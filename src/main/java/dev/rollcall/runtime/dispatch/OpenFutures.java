@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** Tracks the application's incomplete futures, so that closing the member can cancel them. Thread-safe. */
@@ -68,6 +69,17 @@ public final class OpenFutures {
       cancel(future);
     }
     return future;
+  }
+
+  /** Returns an action for {@code whenComplete} that completes the target in the same way, without wrapping a failure. */
+  public static <T> BiConsumer<T, Throwable> completing(CompletableFuture<T> target) {
+    return (value, failure) -> {
+      if (failure == null) {
+        target.complete(value);
+      } else {
+        target.completeExceptionally(failure);
+      }
+    };
   }
 
   /** Cancels all incomplete futures, and any that are created later. */

@@ -60,6 +60,21 @@ class ResignationTest {
   }
 
   @Test
+  void a_member_that_is_asked_to_leave_lets_a_staying_one_become_primary() {
+    ManualMember[] members = {new ManualMember("n1", store), new ManualMember("n2", store),
+        new ManualMember("n3", store)};
+    ManualMember.join(members);
+
+    // n3 is next in line, and is still Active when it sees the vacancy.
+    members[2].driver().leave();
+    members[0].driver().leave();
+    ManualMember.advanceInSteps(TICK, SLOT.multipliedBy(3), members);
+
+    assertThat(isPrimary(members[1])).isTrue();
+    assertThat(members[1].driver().process().primaryTerm()).isEqualTo(2);
+  }
+
+  @Test
   void a_primary_that_resigns_is_replaced_and_does_not_campaign_for_one_lease() {
     ManualMember[] members = joined(3);
     ManualMember n1 = members[0];
