@@ -67,6 +67,8 @@
   </Match>
   <!-- The method is called with the class lock held. -->
   <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
+  <!-- If the queue is full, a wake-up is already pending. -->
+  <Match><Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="dev.rollcall.runtime.loop.MemberThread"/></Match>
   <!-- The MBean server is exposed so that TLC can register its beans. -->
   <Match><Bug pattern="MS_EXPOSE_REP"/><Class name="dev.rollcall.conformance.tlc.engine.TlcHooks"/></Match>
   <!-- Guarded by its own lock: withFingerprint returns this. -->
