@@ -85,7 +85,7 @@ final class Placer {
       answer.complete(PlacementPlan.none(batch));
     } else {
       executor.execute(() -> Optional.ofNullable(member.supervisor.run(() -> answer.complete(context.choose(batch))))
-          .ifPresent(answer::completeExceptionally));
+          .map(CompletionException::new).ifPresent(answer::completeExceptionally));
     }
     return answer;
   }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -31,6 +32,7 @@ import org.slf4j.helpers.NOPLogger;
 class BlockedWorkersTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration STEP = Duration.ofMillis(100);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration LIMIT = SETTINGS.drainTimeout().plus(CONFIG.leaseDuration());
 
   private final MemoryStore store = new MemoryStore();
@@ -41,14 +43,17 @@ class BlockedWorkersTest {
   private final List<Thread> closing = new ArrayList<>();
   private final Semaphore hanging = new Semaphore(0);
   private final CompletableFuture<Void> repaired = new CompletableFuture<>();
+  private Runnable duringOpen = () -> {};
   private final ManualMember n1 = new ManualMember("n1", link, NOPLogger.NOP_LOGGER,
       all -> Environments.withExecutor(
-          Environments.withFactory(all, (actor, fence) -> open(actor), opens::add, this::closeOnThread),
+          Environments.withFactory(Environments.withActors(all, List.of(), Optional.of(START_TIMEOUT)),
+              (actor, fence) -> open(actor), opens::add, this::closeOnThread),
           Purpose.HANDLERS, handlers::add));
   private final Actors actors = n1.driver().actors();
 
   private AutoCloseable open(ActorId actor) {
     opened.add(actor);
+    duringOpen.run();
     return () -> {
       hanging.release();
       repaired.join();
@@ -117,21 +122,62 @@ class BlockedWorkersTest {
     assertThat(served).hasSize(200).isSorted();
   }
 
+  /** A handler blocks by letting time pass, so the threads that take over from it run nested in it. */
   @Test
-  void a_blocked_handler_delays_the_next_request_by_at_most_two_poll_intervals() {
+  void blocked_handlers_delay_the_others_by_two_polls_and_then_by_a_moment_each() {
     n1.advanceUntilDone(actors.activate(CART));
-    CompletableFuture<Object> first = actors.worker(CART, Object.class);
-    CompletableFuture<Object> second = actors.worker(CART, Object.class);
-    CompletableFuture<Boolean> sawSecond = first.thenApply(worker -> {
-      n1.advance(SETTINGS.pollInterval().multipliedBy(2).plusMillis(1));
-      runAll(handlers);
-      return second.isDone();
-    });
+    List<String> served = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      Duration blocks = i == 0 ? SETTINGS.pollInterval().multipliedBy(2) : Duration.ofMillis(20);
+      actors.worker(CART, Object.class).thenRun(() -> {
+        n1.advance(blocks.plusNanos(1_000));
+        runAll(handlers);
+        served.add("blocked");
+      });
+    }
+    actors.worker(CART, Object.class).thenRun(() -> served.add("quick"));
 
     runAll(opens);
     runAll(handlers);
 
-    assertThat(sawSecond).isCompletedWithValue(true);
+    assertThat(served).hasSize(21).startsWith("quick");
+  }
+
+  @Test
+  void a_thread_that_was_relieved_of_a_backlog_serves_no_further_request() throws InterruptedException {
+    n1.advanceUntilDone(actors.activate(CART));
+    CompletableFuture<Void> unblocked = new CompletableFuture<>();
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    actors.worker(CART, Object.class).thenRun(() -> {
+      hanging.release();
+      unblocked.join();
+    });
+    actors.worker(CART, Object.class).thenRun(() -> {
+      unblocked.complete(null);
+      ended.join();
+    });
+    CompletableFuture<Thread> third = actors.worker(CART, Object.class).thenApply(worker -> Thread.currentThread());
+    runAll(opens);
+    CompletableFuture.runAsync(handlers.remove(), task -> new Thread(task).start()).thenRun(() -> ended.complete(null));
+    hanging.acquire();
+
+    n1.advance(SETTINGS.pollInterval().multipliedBy(2).plusMillis(1));
+    runAll(handlers);
+
+    assertThat(third).isCompletedWithValue(Thread.currentThread());
+  }
+
+  @Test
+  void a_worker_that_opens_after_its_timeout_is_closed_on_a_thread_for_closing() throws InterruptedException {
+    duringOpen = () -> n1.advance(START_TIMEOUT.plus(STEP));
+    n1.advanceUntilDone(actors.activate(CART));
+
+    opens.remove().run();
+    hanging.acquire();
+    n1.advance(CONFIG.leaseDuration().plus(STEP));
+
+    assertThat(closing).hasSize(1);
+    assertThat(health().complaints().toString()).contains("the listener has been in deactivated of cart");
   }
 
   @Test

@@ -10,8 +10,8 @@ import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -115,6 +116,16 @@ class MigrationTaskTest {
     strategy = new LeastLoaded();
     n1.advance(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();
+  }
+
+  @Test
+  void a_placement_strategy_that_throws_a_cancellation_is_reported_like_any_other() {
+    strategy = (candidates, loads) -> {
+      throw new CancellationException("no map");
+    };
+    failHostOf(A);
+    n1.advance(POLL);
+    assertThat(n1.complainsOf(Code.PLACEMENT_FAILED)).isTrue();
   }
 
   @Test

@@ -53,6 +53,8 @@ final class UnhealthyHosts implements AutoCloseable {
   private final Map<ActorId, Integer> samplesDown = new HashMap<>();
   private int maxSamplesDown;
   Duration lifetime = LEASE;
+  /** Whether {@link #lifetime} is only the mean of an exponential distribution. */
+  boolean diesAtRandom;
   int deaths;
 
   /** How a host behaves when it starts an actor. Both healthy and flaky hosts must get their share of the actors. */
@@ -140,6 +142,10 @@ final class UnhealthyHosts implements AutoCloseable {
     return nodes.stream().filter(node -> node.open.contains(actor)).count();
   }
 
+  int fewestWorkers() {
+    return nodes.stream().mapToInt(node -> node.open.size()).min().orElseThrow();
+  }
+
   List<ActorId> notRunning() {
     return startable.stream().filter(actor -> workers(actor) != 1).toList();
   }
@@ -201,7 +207,8 @@ final class UnhealthyHosts implements AutoCloseable {
       open.add(actor);
       CompletableFuture<Void> completion = new CompletableFuture<>();
       if (kind == Kind.DYING) {
-        fleet.time().at(fleet.time().nowNanos() + lifetime.toNanos(),
+        fleet.time().at(
+            fleet.time().nowNanos() + (long) (lifetime.toNanos() * (diesAtRandom ? random.nextExponential() : 1)),
             () -> completion.completeExceptionally(new Application.Failure()));
       }
       return new ActorWorker() {

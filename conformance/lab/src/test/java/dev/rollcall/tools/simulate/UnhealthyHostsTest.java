@@ -88,6 +88,24 @@ class UnhealthyHostsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 20", "2, 20", "1, 40", "2, 40", "1, 100"})
+  void hosts_whose_workers_all_die_now_and_then_keep_their_share(long seed, int meanLeasesOfLife) {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(seed, 0, UnaryOperator.identity())) {
+      cluster.lifetime = MembershipConfig.DEFAULT.leaseDuration().multipliedBy(meanLeasesOfLife);
+      cluster.diesAtRandom = true;
+      List.of(Kind.DYING, Kind.DYING, Kind.DYING).forEach(cluster::start);
+      cluster.pass(100);
+
+      int sum = 0;
+      for (int sample = 0; sample < 20; sample++) {
+        cluster.pass(5);
+        sum += cluster.fewestWorkers();
+      }
+      assertThat(sum / 20.0).as("workers on the emptiest host, of a share of 12; %s", cluster).isGreaterThan(8);
+    }
+  }
+
   @Test
   void without_a_start_timeout_a_hung_host_keeps_only_the_starts_that_have_begun() {
     try (UnhealthyHosts cluster =
