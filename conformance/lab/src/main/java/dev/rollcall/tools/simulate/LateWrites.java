@@ -24,7 +24,7 @@ final class LateWrites {
   /** Returns whether the former worker's write conflicts, and its fence passes no more. */
   boolean opened(ActorId actor, Fence fence) {
     Write former = latest.put(actor, begin(fence));
-    return former == null || !(commits(former) | commits(begin(former.fence)));
+    return former == null || (!commits(former) && !commits(begin(former.fence)));
   }
 
   private Write begin(Fence fence) {

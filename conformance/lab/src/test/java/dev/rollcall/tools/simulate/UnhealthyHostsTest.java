@@ -89,7 +89,7 @@ class UnhealthyHostsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 20", "2, 20", "1, 40", "2, 40", "1, 100"})
+  @CsvSource({"1, 20", "2, 20", "3, 20", "1, 40", "2, 40", "1, 100"})
   void hosts_whose_workers_all_die_now_and_then_keep_their_share(long seed, int meanLeasesOfLife) {
     try (UnhealthyHosts cluster = new UnhealthyHosts(seed, 0, UnaryOperator.identity())) {
       cluster.lifetime = MembershipConfig.DEFAULT.leaseDuration().multipliedBy(meanLeasesOfLife);
