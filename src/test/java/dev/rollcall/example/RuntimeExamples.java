@@ -40,7 +40,7 @@ final class RuntimeExamples {
   static List<Integer> probes(ClusterMember member) {
     MemberHealth health = member.health();
     int readiness = health.isReady() ? 200 : 503; // 200: Active, with a valid lease, and not leaving.
-    int liveness = health.needsRestart() ? 503 : 200; // 503: in a terminal state.
+    int liveness = health.needsRestart() ? 503 : 200; // 503: in a terminal state, or cannot stop work.
     return List.of(readiness, liveness);
   }
 

@@ -89,7 +89,8 @@ class OwnershipAdapterTest {
 
     assertThat(names).doesNotHaveDuplicates().contains("Step.skips-Mark", "Step.drops-HandOver");
     assertThat(names).filteredOn(name -> name.startsWith("Begin."))
-        .containsExactlyInAnyOrder("Begin.scheduled", "Begin.may-begin", "Begin.keeps-work", "Begin.keeps-told");
+        .containsExactlyInAnyOrder(
+            "Begin.scheduled", "Begin.may-begin", "Begin.not-overdue", "Begin.keeps-work", "Begin.keeps-told");
   }
 
   @Test
