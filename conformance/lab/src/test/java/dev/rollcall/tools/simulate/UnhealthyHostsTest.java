@@ -47,8 +47,8 @@ class UnhealthyHostsTest {
   void all_startable_actors_run_and_are_spread_evenly_over_the_healthy_and_flaky_hosts(long seed) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
-    random.ints(2 + random.nextInt(3), 0, Kind.DYING.ordinal()).mapToObj(List.of(Kind.values())::get)
-        .forEach(kinds::add);
+    List<Kind> options = List.of(Kind.HEALTHY, Kind.FLAKY, Kind.BROKEN, Kind.HUNG);
+    random.ints(2 + random.nextInt(3), 0, options.size()).mapToObj(options::get).forEach(kinds::add);
     Collections.shuffle(kinds, random);
     try (UnhealthyHosts cluster = new UnhealthyHosts(seed, random.nextInt(4), UnaryOperator.identity())) {
       int leasesBetweenJoins = random.nextBoolean() ? 1 : 0;
