@@ -57,6 +57,7 @@ final class DelayedTransaction extends ForwardingTransaction {
 
   @Override
   protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
+    view.prefetch(reads);
     List<KeyRange> requested = new ArrayList<>();
     reads.accept(new ReadSet() {
       @Override

@@ -16,8 +16,10 @@ import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -88,6 +90,26 @@ class DelayedStoreTest implements SpeculationContract {
       takes(0, () -> t.prefetch(reads -> reads.key(B)));
       takes(1, () -> t.get(C));
     }
+  }
+
+  @Test
+  void a_prefetch_reaches_the_store_underneath_which_would_otherwise_read_key_by_key() {
+    List<ForwardingTransaction.Operation> seen = new ArrayList<>();
+    Store recording = new ForwardingStore(shared) {
+      @Override
+      protected Transaction wrap(Transaction transaction) {
+        return new ForwardingTransaction(transaction) {
+          @Override
+          protected void before(Operation operation) {
+            seen.add(operation);
+          }
+        };
+      }
+    };
+    try (Transaction t = new DelayedStore(recording, () -> latency, timer).begin()) {
+      t.prefetch(reads -> reads.key(A));
+    }
+    assertThat(seen).containsExactly(ForwardingTransaction.Operation.PREFETCH);
   }
 
   @Test
