@@ -61,8 +61,8 @@ class RecoveryTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
-      "50, 25106", "1014, 20328", "11115, 23399", "10985, 17870", "300886, 15326", "607129, 17296", "607428, 17016",
-      "1165, 16717", "6049, 28563"})
+      "50, 25102", "1014, 20342", "11115, 23401", "10985, 17871", "300886, 15326", "607129, 17296", "607428, 17016",
+      "1165, 16715", "6049, 28566"})
   void fault_schedules_that_used_to_cause_slow_recovery_now_stay_within_the_recovery_time_bound(long seed,
       long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";
