@@ -43,6 +43,7 @@ public final class MembersStage implements SimulationStage {
   private static final Duration LASTS = Duration.ofMinutes(2);
   /** One in this many random schedules runs with the journal. */
   private static final int JOURNAL_INTERVAL = 8;
+  private static final int SEEDS_PER_WORKER_SCHEDULE = 16;
   private static final int WIDTH = 120;
   private static final String REJECTED = "JournalIsBehaviour";
   /** The properties to report first if several are violated. */
@@ -112,6 +113,10 @@ public final class MembersStage implements SimulationStage {
     List<Supplier<Run>> jobs = new ArrayList<>();
     IntStream.rangeClosed(1, seeds).forEach(
         seed -> jobs.add(() -> run("seed " + seed, generator.generate(seed), seed % JOURNAL_INTERVAL == 0)));
+    IntStream.rangeClosed(1, seeds / SEEDS_PER_WORKER_SCHEDULE).forEach(seed -> {
+      jobs.add(() -> run("an outage of workers, seed " + seed, WorkerSchedules.outage(seed), false));
+      jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
+    });
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
     Optional<String> failure;

@@ -1,6 +1,5 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.ScheduledAction.CUT_STORE;
 import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WORKERS;
 import static dev.rollcall.tools.simulate.ScheduledAction.HANG_STARTS;
 import static dev.rollcall.tools.simulate.ScheduledAction.HEAL_CALLBACKS;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -77,12 +77,18 @@ class MisbehavingWorkersTest {
     assertThat(violated(withWorkers(worker -> reason -> worker.close(reason)), FAIL)).contains("FailedWorkersClose");
   }
 
-  /** An outage that is a little longer than the lease, so that workers reopen on their hosts. */
+  private static List<String> violated(MemberBuild build, LongFunction<Schedule> schedule) {
+    return LongStream.rangeClosed(1, 3).mapToObj(schedule)
+        .flatMap(each -> new Simulation(each, build, false).run().broken().stream()).toList();
+  }
+
+  @Test
+  void no_queued_worker_opens_after_a_leave() {
+    assertThat(violated(MemberActions.STANDARD, WorkerSchedules::leave)).isEmpty();
+  }
+
   @Test
   void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
-    Entry outage =
-        new Entry(Duration.ofSeconds(9), CUT_STORE, List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")),
-            null);
     MemberBuild epochOnly = assembly -> {
       AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
       member.set(Builds.withEnvironment(all -> all.actorFactory().map(factory -> Environments.withFactory(all,
@@ -90,8 +96,8 @@ class MisbehavingWorkersTest {
           .start(assembly));
       return member.get();
     };
-    assertThat(violated(MemberActions.STANDARD, outage)).isEmpty();
-    assertThat(violated(epochOnly, outage)).containsOnly("ClosedWorkersAreFenced");
+    assertThat(violated(MemberActions.STANDARD, WorkerSchedules::outage)).isEmpty();
+    assertThat(violated(epochOnly, WorkerSchedules::outage)).containsOnly("ClosedWorkersAreFenced");
   }
 
   @Test
