@@ -116,6 +116,7 @@ public final class MembersStage implements SimulationStage {
     IntStream.rangeClosed(1, seeds / SEEDS_PER_WORKER_SCHEDULE).forEach(seed -> {
       jobs.add(() -> run("an outage of workers, seed " + seed, WorkerSchedules.outage(seed), false));
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
+      jobs.add(() -> run("a loss of commits, seed " + seed, WorkerSchedules.loss(seed), false));
     });
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;

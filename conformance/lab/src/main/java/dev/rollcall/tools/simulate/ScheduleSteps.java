@@ -5,6 +5,7 @@ import dev.rollcall.Actors;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Name;
@@ -12,6 +13,7 @@ import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -23,6 +25,9 @@ import java.util.function.Predicate;
  */
 public final class ScheduleSteps {
   private final Fleet fleet;
+  /** The contents to which the store is about to return, or null. */
+  private MemorySnapshot durable;
+  private Optional<Duration> firstLoss = Optional.empty();
 
   /** Call this before the members start, so that faults can affect every store watch. */
   public ScheduleSteps(Fleet fleet) {
@@ -48,6 +53,7 @@ public final class ScheduleSteps {
           each(entry, member -> true, member -> member.storeFaults().set(entry.action(), entry.number()));
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->
           each(entry, member -> true, member -> injectWatchFault(member, entry));
+      case LOSE_COMMITS -> loseCommits(entry.time());
       case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partition);
       case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partitionOneWay);
       case HEAL_PARTITION -> links(entry, fleet::isAnyWayPartitioned, fleet::heal);
@@ -76,6 +82,28 @@ public final class ScheduleSteps {
     };
   }
 
+  private boolean loseCommits(Duration time) {
+    if (durable != null) {
+      return false;
+    }
+    durable = fleet.store().snapshot();
+    fleet.time().at(fleet.time().now().plus(time).toNanos(), this::rollBack);
+    return true;
+  }
+
+  private void rollBack() {
+    if (durable != null) {
+      firstLoss = firstLoss.or(() -> Optional.of(fleet.time().now()));
+      fleet.store().restore(durable);
+      durable = null;
+    }
+  }
+
+  /** Returns when the store first lost commits. */
+  Optional<Duration> firstLoss() {
+    return firstLoss;
+  }
+
   private FleetApplications applications() {
     return fleet.applications().orElseThrow(() -> new IllegalStateException("this fleet has no applications"));
   }
@@ -100,6 +128,7 @@ public final class ScheduleSteps {
 
   /** Ends all faults. Crashed nodes stay down. If two processes run under one node id, the older one is killed. */
   public void healAll() {
+    rollBack();
     for (FleetMember member : List.copyOf(fleet.members())) {
       if (member.isRunning() && fleet.member(member.node()) != member) {
         member.crash();

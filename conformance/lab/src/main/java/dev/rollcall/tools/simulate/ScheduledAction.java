@@ -35,6 +35,7 @@ public enum ScheduledAction {
   DELAY_WATCHES(0.3, Argument.RATE),
   FIRE_WATCHES(0.3, Argument.RATE),
   FAIL_WATCHES(0.3, Argument.RATE),
+  LOSE_COMMITS(0, Argument.TIME),
   HEAL_STORE(0),
   CREATE_PARTITION(2, Argument.PEERS),
   CREATE_ONE_WAY_PARTITION(1, Argument.PEERS),
@@ -106,7 +107,7 @@ public enum ScheduledAction {
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The maximum duration of a slow callback, or how long an actor hangs during startup. */
+    /** The maximum duration of a slow callback, how long an actor hangs during startup, or the span of lost commits. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),

@@ -210,6 +210,13 @@ public final class Simulation {
     violations.addAll(clients.violations());
     violations.addAll(fleet.elections().violations());
     violations.addAll(defects.values());
+    steps.firstLoss().filter(any -> !defects.containsKey(COMES_TO_REST)).ifPresent(loss -> {
+      // No safety property survives a loss of commits. Once the cluster has recovered, they must all hold again.
+      violations.removeIf(violation -> violation.at().compareTo(loss) >= 0);
+      FleetInvariants afterwards = new FleetInvariants(fleet);
+      time.pass(config.leaseDuration());
+      violations.addAll(afterwards.violations());
+    });
     if (!recovery.isWithin(recovery.bound())) {
       violations.add(new Violation(time.now(), "Recovery", recovery.toString()));
     }

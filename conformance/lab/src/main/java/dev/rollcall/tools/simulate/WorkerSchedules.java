@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Schedules for two situations of workers that random faults seldom reach. The seed decides who has a factory. */
+/** Schedules for situations of workers that random faults do not reach. The seed decides who has a factory. */
 final class WorkerSchedules {
   private static final List<NodeId> ALL = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
 
@@ -25,6 +25,12 @@ final class WorkerSchedules {
   static Schedule leave(long seed) {
     return of(seed, 60, at(1, ScheduledAction.HANG_STARTS, ALL, Duration.ofSeconds(8)),
         at(5, ScheduledAction.NODE_LEAVE, ALL.subList(0, 2), null));
+  }
+
+  /** The store loses the placements of all actors, and the heartbeats of a lease duration. */
+  static Schedule loss(long seed) {
+    return of(seed, 6, at(0, ScheduledAction.HEAL_CALLBACKS, ALL, null),
+        at(1, ScheduledAction.LOSE_COMMITS, List.of(), MembershipConfig.DEFAULT.leaseDuration()));
   }
 
   private static Schedule of(long seed, int actors, Entry first, Entry last) {
