@@ -89,6 +89,13 @@ public interface Transaction extends ReadView, AutoCloseable {
   CompletableFuture<Void> watch(Bytes key);
 
   /**
+   * Makes a {@linkplain Store#beginSpeculative speculative} transaction obey the store's throttling. It requests an
+   * ordinary read version in parallel with its reads, and commits writes only once that is granted. If the timeout
+   * elapses first, the commit throws {@link StoreUnavailableException}. The default implementation does nothing.
+   */
+  default void obeyThrottling() {}
+
+  /**
    * Commits the transaction, and throws unless it is known to have been applied. The transaction cannot be used
    * afterwards. {@link Store#run} calls this method and retries after a conflict.
    *

@@ -66,7 +66,7 @@ public final class Transactions {
     return switch (attempt.entry.txn()) {
       // Only elections are taken over from a dead holder. Actors are moved by the primary.
       case ACQUIRE -> new StepGroup.Step(actions.action(ActivateActor.class), here, 0,
-          areOfElections() ? actions.action(TakeDueActor.class) : null, null);
+          areOfElections() ? actions.action(TakeDueActor.class) : null, null, false);
       case ADOPT -> new StepGroup.Step(adopt, here, 0);
       case VACATE -> new StepGroup.Step(actions.action(DeactivateActor.class), here, epoch);
       case ABANDON -> new StepGroup.Step(actions.action(ReleaseActor.class), here, epoch);

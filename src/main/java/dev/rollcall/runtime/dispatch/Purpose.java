@@ -9,8 +9,10 @@ public enum Purpose {
   ACTORS(4, "workers' executor"),
   /** Runs the actor transactions that the member starts by itself, without an application request. */
   MOVES(4, "actors' threads"),
-  /** Runs the transactions of elections and locks. */
+  /** Runs the transactions of elections, and those that release locks. */
   CAMPAIGNS(4, "elections' threads"),
+  /** Runs the transactions that acquire locks, which a throttled store may block. */
+  LOCKS(4, "locks' threads"),
   /** Runs the placement strategy for migration, rebalancing and handover, one call at a time. */
   PLACEMENT(1, "placement thread"),
   OPEN(16, "actors' executor"),

@@ -143,6 +143,11 @@ public abstract class ForwardingTransaction implements Transaction {
   }
 
   @Override
+  public void obeyThrottling() {
+    delegate.obeyThrottling();
+  }
+
+  @Override
   public CommitOutcome tryCommit() {
     return forward(Operation.COMMIT).tryCommit();
   }

@@ -99,6 +99,12 @@ final class DelayedTransaction extends ForwardingTransaction {
   }
 
   @Override
+  public void obeyThrottling() {
+    super.obeyThrottling();
+    trips.requestReadVersion();
+  }
+
+  @Override
   public CommitOutcome tryCommit() {
     return hasWrites() ? trips.commit(delegate) : super.tryCommit();
   }

@@ -50,6 +50,8 @@ final class FakeDatabase {
   final List<Recorded> transactions = new ArrayList<>();
   private final Deque<Integer> commits = new ArrayDeque<>();
   final Connection connection;
+  /** Whether requests for a read version time out. */
+  boolean isFull;
   private boolean stopsInCommit;
 
   FakeDatabase() {
@@ -105,7 +107,9 @@ final class FakeDatabase {
           return snapshot;
         case "getReadVersion" :
           recorded.calls.add("getReadVersion");
-          return CompletableFuture.completedFuture(1L);
+          return isFull && recorded.readVersion == 0
+              ? CompletableFuture.failedFuture(new FDBException("timed out", FdbErrors.TRANSACTION_TIMED_OUT.code()))
+              : CompletableFuture.completedFuture(1L);
         case "setReadVersion" :
           recorded.readVersion = (Long) args[0];
           return null;

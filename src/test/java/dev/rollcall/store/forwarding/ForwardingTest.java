@@ -128,7 +128,7 @@ class ForwardingTest {
 
   private static List<Operation> operations(String method) {
     return switch (method) {
-      case "snapshot", "close" -> List.of();
+      case "snapshot", "obeyThrottling", "close" -> List.of();
       case "get", "getAll", "getRange" -> List.of(Operation.READ);
       case "prefetch" -> List.of(Operation.PREFETCH);
       case "addReadConflict" -> List.of(Operation.READ_CONFLICT);

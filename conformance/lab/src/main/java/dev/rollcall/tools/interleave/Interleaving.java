@@ -229,7 +229,7 @@ final class Interleaving {
 
     private Executor executor(Purpose purpose) {
       return executor(purpose == Purpose.MOVES ? "thread for actors"
-          : purpose == Purpose.CAMPAIGNS ? "thread for elections" : "elections' executor");
+          : purpose == Purpose.CAMPAIGNS || purpose == Purpose.LOCKS ? "thread for elections" : "elections' executor");
     }
 
     private Executor executor(String name) {

@@ -175,7 +175,8 @@ final class NetworkedCluster implements AutoCloseable {
       MemberEnvironment environment =
           Environments.withFactory(new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
               Optional.empty(), workers,
-              purpose -> purpose == Purpose.MOVES || purpose == Purpose.CAMPAIGNS ? pool(POOL_SIZE) : callbacks,
+              purpose -> purpose == Purpose.MOVES || purpose == Purpose.CAMPAIGNS || purpose == Purpose.LOCKS
+                  ? pool(POOL_SIZE) : callbacks,
               workers,
               tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
               random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(),

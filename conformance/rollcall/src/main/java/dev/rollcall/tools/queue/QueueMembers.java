@@ -207,7 +207,8 @@ final class QueueMembers {
   }
 
   private StepGroup.Step acquisition(int p) {
-    return new StepGroup.Step(new ActivateActor(), Map.of(LOCK, contexts.get(p).self()), 0, new TakeDueActor(), null);
+    return new StepGroup.Step(new ActivateActor(), Map.of(LOCK, contexts.get(p).self()), 0, new TakeDueActor(), null,
+        false);
   }
 
   private StepGroup.Step release(int p) {
