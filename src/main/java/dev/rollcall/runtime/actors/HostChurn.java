@@ -3,12 +3,9 @@ package dev.rollcall.runtime.actors;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Hosting;
-import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
-import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -126,19 +123,15 @@ final class HostChurn {
   /** Reads whether each node hosts actors. Omits damaged records; a node without a record is not a host. */
   private Map<NodeId, Boolean> read(Stream<NodeId> unknown) {
     List<NodeId> nodes = unknown.limit(MAX_RECORDS).toList();
-    Map<NodeId, Boolean> read = new HashMap<>();
-    if (!nodes.isEmpty()) {
-      try (Transaction transaction = member.node.begin()) {
-        Keys keys = member.node.keys();
-        Registry registry = new Registry(transaction.snapshot(), keys, member.damage::found);
-        transaction.prefetch(reads -> nodes.forEach(node -> reads.key(keys.node(node))));
-        for (NodeId node : nodes) {
-          registry.readable(() -> Optional.of(isHost(registry.record(node))), Optional.<Boolean>empty())
-              .ifPresent(isHost -> read.put(node, isHost));
-        }
+    return nodes.isEmpty() ? Map.of() : member.readLenient(registry -> {
+      Map<NodeId, Boolean> read = new HashMap<>();
+      registry.prefetch(reads -> nodes.forEach(node -> reads.key(registry.keys().node(node))));
+      for (NodeId node : nodes) {
+        registry.readable(() -> Optional.of(isHost(registry.record(node))), Optional.<Boolean>empty())
+            .ifPresent(isHost -> read.put(node, isHost));
       }
-    }
-    return read;
+      return read;
+    });
   }
 
   private static boolean isHost(@Nullable NodeRecord record) {

@@ -11,6 +11,7 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.runtime.loop.MemberBasics;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,18 +139,12 @@ final class RestartDelay {
    */
   void scanCompleted() {
     restarts.values().removeIf(restart -> !isWithin(MAX_BACKOFF.multipliedBy(2), restart));
-    Map.Entry<ActorId, Restart> worst = null;
-    int count = 0;
-    for (Map.Entry<ActorId, Restart> entry : restarts.entrySet()) {
-      Restart restart = entry.getValue();
-      if (restart.failures > 1 && isWithin(member.config.failureTimeout(), restart)) {
-        count++;
-        worst = worst == null || restart.failures > worst.getValue().failures ? entry : worst;
-      }
-    }
-    complaint = worst == null ? Optional.empty() : Optional.of(new Complaint(Code.ACTOR_START_FAILED,
-        "actors cannot be started (" + count + "); " + worst.getKey() + " has failed " + worst.getValue().failures
-            + " times"));
+    List<Map.Entry<ActorId, Restart>> failing = restarts.entrySet().stream()
+        .filter(each -> each.getValue().failures > 1 && isWithin(member.config.failureTimeout(), each.getValue()))
+        .toList();
+    complaint = failing.stream().max(Map.Entry.comparingByValue(Comparator.comparingInt(Restart::failures)))
+        .map(worst -> new Complaint(Code.ACTOR_START_FAILED, "actors cannot be started (" + failing.size() + "); "
+            + worst.getKey() + " has failed " + worst.getValue().failures + " times"));
   }
 
   private boolean isWithin(Duration time, Restart restart) {

@@ -51,12 +51,10 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
    * rejoined.
    */
   private List<MembershipChange> ended(MembershipView before, MembershipView after, SortedSet<NodeId> ended) {
-    SortedSet<NodeId> unclear = new TreeSet<>(ended);
-    unclear.removeIf(node -> !after.contains(node) && registry.state(node) == NodeState.FAILED);
     List<MembershipChange> changes = new ArrayList<>();
     for (NodeId node : ended) {
       long incarnation = before.incarnation(node);
-      boolean failed = !unclear.contains(node)
+      boolean failed = (!after.contains(node) && registry.state(node) == NodeState.FAILED)
           || registry.readable(() -> registry.evicted(node), 0L) != incarnation && hasCountedFailure(node);
       changes.add(new MembershipChange(after.number(), node, failed ? Kind.FAILED : Kind.LEFT, incarnation));
     }

@@ -54,16 +54,12 @@ final class ObjectInspector {
   }
 
   /**
-   * Returns a deep snapshot of an object.
+   * Returns a deep snapshot of an object. Also records which references are aliases, except in {@link MayDiffer}
+   * fields.
    *
    * @param path the object's name in error messages
    * @throws BadAdapterException if any reachable object cannot be inspected; the message gives one example per class
    */
-  Object snapshot(String path, Object object) {
-    return snapshot(path, object, null);
-  }
-
-  /** Returns a deep snapshot. Also records which references are aliases, except in {@link MayDiffer} fields. */
   Object snapshot(String path, Object object, Aliasing references) {
     return inspectRoot(path, object, false, false, references);
   }

@@ -49,15 +49,6 @@ public final class MutantProof {
   }
 
   /**
-   * Requires a proof of every property that can be translated.
-   *
-   * @throws UnprovableException if the original cannot be translated for Z3
-   */
-  public MutantProof(Spec original) {
-    this(original, property -> false);
-  }
-
-  /**
    * @param mayBeLeft tests whether the property with a given name may fall back to TLC
    * @throws UnprovableException if the original cannot be translated for Z3
    */

@@ -146,14 +146,6 @@ public sealed interface Expression {
       List<Expression> assumptions, Symbol behavior, Symbol init,
       Symbol next, List<Symbol> invariants, List<Symbol> properties, Set<String> names, List<String> overrides) {
 
-    /** Creates a spec without overrides. */
-    public Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
-        List<Expression> assumptions, Symbol behavior, Symbol init, Symbol next, List<Symbol> invariants,
-        List<Symbol> properties, Set<String> names) {
-      this(constants, modelValues, variables, assumptions, behavior, init, next, invariants, properties, names,
-          List.of());
-    }
-
     /** Returns the constants used by the spec's behaviour formula or its properties, sorted by name. */
     public List<Symbol> constantsInUse() {
       Set<Symbol> used = new HashSet<>();

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.report.CheckNames;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
@@ -35,8 +36,9 @@ public final class CodeMutants {
     Map<String, String> killed = new HashMap<>();
     for (Implementation.Mutant mutant : implementation.mutants()) {
       if (mutant.replayable()) {
-        replay(mutant, traces, threads).forEach(failure -> killed.put(mutant.name(), failure.diverged().kind()
-            + " at step " + failure.diverged().step() + " of " + Path.of(failure.trace().name()).getFileName()));
+        replay(mutant.variant().factory(), traces, threads)
+            .forEach(failure -> killed.put(mutant.name(), failure.diverged().kind()
+                + " at step " + failure.diverged().step() + " of " + Path.of(failure.trace().name()).getFileName()));
       }
     }
     List<String> tried = new ArrayList<>();
@@ -72,11 +74,11 @@ public final class CodeMutants {
         .toList();
   }
 
-  /** Returns the first of these traces that kills a mutant; empty if none does. */
-  static List<ReplaySuite.Failure> replay(Implementation.Mutant mutant, List<TraceSource> traces, int threads)
+  /** Returns the first of these traces from which the implementation diverges; empty if there is none. */
+  public static List<ReplaySuite.Failure> replay(SystemUnderTest.Factory factory, List<TraceSource> traces, int threads)
       throws IOException, InterruptedException {
     return traces.isEmpty() ? List.of()
-        : new ReplaySuite(new Replayer(mutant.variant().factory()), new ReplaySuite.Options(threads, true))
+        : new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, true))
             .run(traces, (done, steps, failures) -> {}).failures();
   }
 }

@@ -6,7 +6,6 @@ import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.mutate.SpecMutants;
 import dev.rollcall.conformance.mutate.StoredCounterexamples;
 import dev.rollcall.conformance.replay.ReplaySuite;
-import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -175,9 +174,7 @@ final class MutantsCommand implements Callable<Integer> {
   /** Replays the traces on the unmutated code first, because a trace that diverges there would kill every mutant. */
   private boolean passesUnmutated(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {
-    List<ReplaySuite.Failure> failures =
-        new ReplaySuite(new Replayer(implementation.factory()), new ReplaySuite.Options(workspace.threads(), true))
-            .run(traces, (done, steps, failed) -> {}).failures();
+    List<ReplaySuite.Failure> failures = CodeMutants.replay(implementation.factory(), traces, workspace.threads());
     for (ReplaySuite.Failure failure : failures) {
       System.out.printf(Locale.ROOT,
           "FAIL production: no mutant of %s was run: the unmutated code diverges, %s at step %d of %s%n"
