@@ -15,10 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Replays many traces in parallel, and reports results in trace order. Thread-safe if the replayer is. */
-public final class ReplaySuite {
-  private final Replayer replayer;
-  private final Options options;
-
+public record ReplaySuite(Replayer replayer, Options options) {
   /**
    * The settings of a suite.
    *
@@ -65,11 +62,6 @@ public final class ReplaySuite {
     public boolean passed() {
       return failures.isEmpty();
     }
-  }
-
-  public ReplaySuite(Replayer replayer, Options options) {
-    this.replayer = replayer;
-    this.options = options;
   }
 
   /**

@@ -20,13 +20,7 @@ import java.util.Optional;
  * Reads and writes the checked-in witness traces, which show that scenarios are reachable. Every run compares them with
  * TLC's current output.
  */
-public final class WitnessFiles {
-  private final Path directory;
-
-  public WitnessFiles(Path directory) {
-    this.directory = directory;
-  }
-
+public record WitnessFiles(Path directory) {
   public Path file(Manifest.Witness witness) {
     return directory.resolve(witness.name() + ItfWriter.SUFFIX);
   }
