@@ -28,17 +28,9 @@ import java.util.TreeSet;
  * Explores the implementation in models that are too large for TLC. Without a state graph to compare with, it checks
  * the invariants and action properties directly on the implementation.
  */
-final class DeepExploration {
+record DeepExploration(Workspace workspace, Systems systems) {
   /** The width of the hash that identifies a state. */
   private static final int BITS = 64;
-
-  private final Workspace workspace;
-  private final Systems systems;
-
-  DeepExploration(Workspace workspace, Systems systems) {
-    this.workspace = workspace;
-    this.systems = systems;
-  }
 
   /** Explores the models in the manifest's "deep" set, dividing the given time among them. Returns the exit code. */
   int run(Duration time) throws IOException {
@@ -63,7 +55,7 @@ final class DeepExploration {
         .filter(read -> read.fits(factory)).orElseThrow(() -> new BadInputException(
             model.name() + " cannot be explored without TLC; take it out of the set \"deep\""));
     Set<String> properties = model.config(workspace.specDir()).properties();
-    Exploration found = Workspace.show("deep", model, shown -> Explorer.run(closed, factory,
+    Exploration found = Workspace.show("deep", model.name(), shown -> Explorer.run(closed, factory,
         ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT
             .withThreads(workspace.threads()).withTime(time).withProperties(properties).withProgress(shown)));
     print(model, found);
