@@ -73,8 +73,8 @@ public final class ElectionCost {
   public Result run(int deaths) {
     progress.accept("without elections");
     fleet.members().forEach(FleetMember::start);
-    fleet.time().pass(CONFIG.failureTimeout().multipliedBy(3));
-    Counts without = traffic.during(() -> fleet.time().pass(idleTime));
+    pass(CONFIG.failureTimeout().multipliedBy(3));
+    Counts without = traffic.during(() -> pass(idleTime));
     progress.accept("campaigning");
     fleet.members().forEach(this::campaign);
     awaitLeaders();
@@ -85,7 +85,7 @@ public final class ElectionCost {
       longest = took.compareTo(longest) > 0 ? took : longest;
     }
     progress.accept("with elections, whose leaders are spread over the members");
-    Counts with = traffic.during(() -> fleet.time().pass(idleTime));
+    Counts with = traffic.during(() -> pass(idleTime));
     double seconds = Seconds.of(idleTime);
     return new Result(fleet.members().size(), elections.size(), without.transactions() / seconds,
         with.transactions() / seconds, without.keysRead() / seconds, with.keysRead() / seconds, deaths,
@@ -97,13 +97,13 @@ public final class ElectionCost {
   }
 
   private Duration kill() {
-    fleet.time().pass(Duration.ofNanos(random.nextLong(CONFIG.leaseDuration().toNanos())));
+    pass(Duration.ofNanos(random.nextLong(CONFIG.leaseDuration().toNanos())));
     FleetMember leader = fleet.members().stream().max(Comparator.comparing(this::count)).orElseThrow();
     leader.crash();
     Duration took = awaitLeaders();
     leader.start();
     campaign(leader);
-    fleet.time().pass(CONFIG.failureTimeout().multipliedBy(3));
+    pass(CONFIG.failureTimeout().multipliedBy(3));
     return took;
   }
 
@@ -124,5 +124,9 @@ public final class ElectionCost {
   private boolean hasLeader(String election) {
     return fleet.members().stream()
         .anyMatch(member -> member.isRunning() && member.api().election(election).isLeader());
+  }
+
+  private void pass(Duration time) {
+    fleet.time().pass(time);
   }
 }

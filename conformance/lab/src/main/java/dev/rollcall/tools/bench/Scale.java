@@ -171,19 +171,19 @@ public final class Scale {
     passUntil("all are members", () -> fleet.members().stream().allMatch(
         m -> m.api().state() == NodeState.ACTIVE && m.process().view().size() == size));
     // Wait for the steady state: for a while after joining, a member monitors more nodes than usual.
-    fleet.time().pass(CONFIG.failureTimeout().multipliedBy(2));
+    pass(CONFIG.failureTimeout().multipliedBy(2));
   }
 
   private void runIdle() {
     for (int i = 0; i < IDLE_STEPS; i++) {
       progress.accept("idle, " + 100 * i / IDLE_STEPS + " % of " + idleTime.toSeconds() + " s");
-      fleet.time().pass(idleTime.dividedBy(IDLE_STEPS));
+      pass(idleTime.dividedBy(IDLE_STEPS));
     }
   }
 
   private Crash crash() {
     progress.accept("a member crashes");
-    fleet.time().pass(Duration.ofNanos(random.nextLong(SETTINGS.pollInterval().toNanos())));
+    pass(Duration.ofNanos(random.nextLong(SETTINGS.pollInterval().toNanos())));
     List<FleetMember> others = fleet.members().stream().filter(m -> !m.isPrimary()).toList();
     others.get(random.nextInt(others.size())).crash();
     long crashed = fleet.time().nowNanos();
@@ -225,6 +225,10 @@ public final class Scale {
   /** Returns the current thread's CPU time, which excludes other load on the machine. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  }
+
+  private void pass(Duration time) {
+    fleet.time().pass(time);
   }
 
   private void passUntil(String what, BooleanSupplier condition) {

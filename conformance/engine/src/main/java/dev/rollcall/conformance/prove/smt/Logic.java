@@ -133,7 +133,7 @@ public final class Logic extends Connectives {
   /** Returns all values of a Z3 variable in a finite universe, or an empty list if its sort is unbounded. */
   List<Expr<?>> values(Expr<?> part) {
     return !isBounded() ? List.of() : part.isBool() ? List.of(yes, no)
-        : part.isInt() ? List.of() : universe.elements(part.getSort().getName().toString()).orElse(List.of());
+        : part.isInt() ? List.of() : universe.elements(part.getSort());
   }
 
   /** Binds a variable of this type while the body runs. */

@@ -37,6 +37,11 @@ public final class Universe {
     return Optional.ofNullable(finite.get(sort)).map(few -> List.of(few.getConsts()));
   }
 
+  /** Returns all elements of a Z3 sort, or an empty list if the sort is unbounded. */
+  List<Expr<?>> elements(Sort sort) {
+    return elements(sort.getName().toString()).orElse(List.of());
+  }
+
   Expr<?> element(String name, String sort) {
     return elements(sort)
         .<Expr<?>>map(few -> few.stream().filter(element -> nameOf(element).equals(name)).findFirst().orElseThrow())
