@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction's view of the wait queues. Queues are advisory, so reads add no conflicts. Not thread-safe. */
+/** One transaction's view of the wait queues. Reads use its snapshot, which may be stale. Not thread-safe. */
 public final class WaitQueues {
   /** Only this many entries are read from the front of a queue, so the cost does not grow with its length. */
   static final int FRONT = 16;
@@ -139,7 +139,16 @@ public final class WaitQueues {
 
   /** Returns whether a waiter has departed or lost its lease. Checking the view first avoids most record reads. */
   boolean isGone(ActorHost waiter) {
-    return isDoomed(waiter) || (!isInView(waiter) && !registry.readable(() -> registry.isActive(waiter), true));
+    if (isDoomed(waiter)) {
+      requireSilence(waiter);
+      return true;
+    }
+    return !isInView(waiter) && !registry.readable(() -> registry.isActive(waiter), true);
+  }
+
+  /** Makes the commit conflict if the process has sent a heartbeat since the snapshot, which voids all votes on it. */
+  void requireSilence(ActorHost process) {
+    transaction.addReadConflict(context.keys().heartbeat(process.node()));
   }
 
   private boolean isDoomed(ActorHost process) {

@@ -37,7 +37,7 @@ public interface Store extends AutoCloseable {
   /**
    * Begins a transaction that reads at the latest version this object has seen, and so saves the round trip for a read
    * version. It sees every commit that this object has confirmed or read, but may miss later commits of other clients.
-   * Its reads are known to be current only if it writes and commits. In any other case, repeat the work in a
+   * Its reads, except snapshot reads, are known to be current if it writes and commits. Otherwise, repeat the work in a
    * transaction from {@link #begin(Duration)}. If the version is older than {@link StoreLimits#SPECULATION_AGE}, the
    * store first gets a newer one, in a way that is not throttled. The default implementation returns empty.
    *

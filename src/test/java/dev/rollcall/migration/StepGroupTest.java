@@ -96,7 +96,7 @@ class StepGroupTest {
         Limits limits = Limits.NONE;
         if (random.nextBoolean()) {
           limits = new Limits(Map.of(n1.id, 1L + random.nextInt(3), n2.id, 1L + random.nextInt(3)));
-          // Refresh the cached read version, because the commit would not detect stale load counters. This matches
+          // Refresh the cached read version, because the commit would not detect an unseen activation. This matches
           // production, where a client has just read the loads for the placement strategy.
           StoreFixture.read(clients.get(host), StoreFixture.A);
         }
