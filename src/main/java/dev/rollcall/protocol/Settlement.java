@@ -45,7 +45,7 @@ public final class Settlement {
    */
   public StepOutcome settle(
       ProtocolAction action, NodeContext context, StepOutcome.OutcomeUnknown unknown, @Nullable NodeId target) {
-    return action.settle(context, target, unknown, this);
+    return action.settle(context, target, unknown, this, cause -> {});
   }
 
   boolean wasApplied(Attempt attempt, StepOutcome.OutcomeUnknown unknown) {

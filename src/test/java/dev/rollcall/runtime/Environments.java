@@ -40,6 +40,14 @@ public final class Environments {
     return copy(all, all.actorFactory(), all.actorExecutor(), all.executors(), required, timeout);
   }
 
+  /** Replaces the executor that runs the store transactions of requests. */
+  public static MemberEnvironment withWorkers(MemberEnvironment all, Executor workers) {
+    return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
+        all.actorExecutor(), workers, all.executors(), all.spare(), all.triesAgain(), all.probes(), all.placement(),
+        all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(), all.supervisor(),
+        all.requiredActors(), all.startTimeout());
+  }
+
   private static MemberEnvironment copy(MemberEnvironment all, Optional<ActorFactory> factory,
       Optional<Executor> actorExecutor, Function<Purpose, Executor> executors, List<ActorId> required,
       Optional<Duration> timeout) {

@@ -259,7 +259,7 @@ class MemberDriverTest {
     });
     n3.advance(LEASE.dividedBy(2));
     assertThat(n3.driver().health().complaints()).containsExactly(
-        new Complaint(Complaint.Code.STORE_UNREACHABLE, "the store did not answer"),
+        new Complaint(Complaint.Code.STORE_UNREACHABLE, "the store is unavailable: the link to the store is cut"),
         new Complaint(Complaint.Code.STEP_UNSETTLED, "it is not known whether the latest step took effect"));
     assertThat(n3.driver().health().leaseLeft()).isLessThan(LEASE.dividedBy(2));
     n3.advance(LEASE);

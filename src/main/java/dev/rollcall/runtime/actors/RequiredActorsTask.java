@@ -1,9 +1,10 @@
 package dev.rollcall.runtime.actors;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.Actors;
+import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
 import dev.rollcall.Placement;
+import dev.rollcall.Refusal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
@@ -26,21 +27,24 @@ import java.util.concurrent.CompletableFuture;
 public final class RequiredActorsTask extends MemberTask {
   private static final int BATCH = 500;
 
-  private final Actors actors;
+  private final MemberActors actors;
   private final OwnershipTable table;
   private final List<ActorId> required;
   private final Set<ActorId> missing = new TreeSet<>();
   private final Map<ActorId, CompletableFuture<Placement>> requests = new TreeMap<>();
+  /** The missing actors that were never found with a host, or whose latest conclusive request failed. */
+  private Set<ActorId> unplaced;
   private CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
   private Optional<Complaint> complaint = Optional.empty();
   private long incarnation;
   private int next;
 
-  public RequiredActorsTask(MemberContext member, Actors actors, OwnershipTable table, List<ActorId> required) {
+  public RequiredActorsTask(MemberContext member, MemberActors actors, OwnershipTable table, List<ActorId> required) {
     super(member);
     this.actors = actors;
     this.table = table;
     this.required = List.copyOf(required);
+    this.unplaced = Set.copyOf(required);
     missing.addAll(required);
   }
 
@@ -68,11 +72,11 @@ public final class RequiredActorsTask extends MemberTask {
     } else if (!deadline.isDue()) {
       return deadline.left();
     }
-    missing.forEach(actor -> requests.put(actor, actors.place(actor)));
+    missing.forEach(actor -> requests.put(actor, actors.place(actor, new CompletableFuture<>())));
     for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
       // Skip this member's own actors. A request to place a stopping actor would wait, and so delay the next batch.
       if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
-        requests.computeIfAbsent(required.get(next), actors::place);
+        requests.computeIfAbsent(required.get(next), actor -> actors.place(actor, new CompletableFuture<>()));
       }
       next = (next + 1) % required.size();
     }
@@ -89,8 +93,12 @@ public final class RequiredActorsTask extends MemberTask {
     requests.clear();
     missing.clear();
     missing.addAll(failures.keySet());
+    // An outage, and the rejoin that may follow it, say nothing about an actor that had a host.
+    failures.entrySet().removeIf(e -> !unplaced.contains(e.getKey()) && e.getValue() instanceof ActorRefusedException no
+        && (no.reason() == Refusal.STORE_UNAVAILABLE || no.reason() == Refusal.NOT_IN_THIS_STATE));
+    unplaced = Set.copyOf(failures.keySet());
     complaint = failures.values().stream().findFirst().map(first -> new Complaint(Complaint.Code.ACTORS_NOT_PLACED,
         "required actors may have no host (" + failures.size() + "); will retry: " + first));
-    deadline.in(failures.isEmpty() ? member.config.leaseDuration() : settings.pollInterval());
+    deadline.in(missing.isEmpty() ? member.config.leaseDuration() : settings.pollInterval());
   }
 }

@@ -51,7 +51,7 @@ final class JoinStatus {
   }
 
   void waitsForStore() {
-    waits(Kind.STORE, "", "the store, which cannot be reached");
+    waits(Kind.STORE, "", "the store, which is unavailable");
   }
 
   void waitsForSettings(SettingsMismatchException mismatch) {

@@ -200,7 +200,7 @@ final class ActorLocations {
 
   private void fail(ActorId actor, CompletableFuture<Found> result, Throwable failure) {
     if (failure instanceof StoreUnavailableException) {
-      driver.lookupFailed("the store did not answer: " + failure.getMessage());
+      driver.lookupFailed("the store is unavailable: " + failure.getMessage());
     }
     reads.remove(actor, result);
     result.completeExceptionally(failure);

@@ -322,7 +322,7 @@ class LocksTest {
     link.cut();
     assertThatThrownBy(() -> n1.advanceUntilDone(lock.tryAcquireAsync()))
         .hasCauseInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("the store did not answer");
+        .hasMessageContaining("the store is unavailable");
     link.heal();
     held.close();
     settle();

@@ -38,7 +38,7 @@ class JoinStatusTest {
     status.waitsForStore();
     n1.pauseFor(LEASE);
     status.waitsForStore();
-    assertThat(logged).containsExactly("the store, which cannot be reached");
+    assertThat(logged).containsExactly("the store, which is unavailable");
     status.waitsForNothing();
     status.waitsForStore();
     assertThat(logged).hasSize(2);

@@ -159,7 +159,7 @@ class JoinTaskTest {
     ManualMember n2 = new ManualMember("n2", link);
     n2.driver().join();
     n2.advance(TIMEOUT);
-    assertThat(n2.driver().health().waitingFor()).contains("the store, which cannot be reached");
+    assertThat(n2.driver().health().waitingFor()).contains("the store, which is unavailable");
     assertThat(n2.driver().health().storeReachable()).isFalse();
     link.heal();
     assertThat(timeToJoin(n2)).isLessThanOrEqualTo(BACKOFF.plus(TICK));
@@ -239,7 +239,7 @@ class JoinTaskTest {
     assertThat(begun.get()).as("twice a poll").isLessThanOrEqualTo(5);
     link.cut();
     second.advance(POLL);
-    assertThat(second.driver().health().waitingFor()).contains("the store, which cannot be reached");
+    assertThat(second.driver().health().waitingFor()).contains("the store, which is unavailable");
     assertThat(second.driver().health().storeReachable()).isFalse();
     link.heal();
     second.advance(BACKOFF);

@@ -59,7 +59,7 @@ class JoinWaitTest {
     assertThat(waitingFor(n1)).isEqualTo("nothing");
     link.cutOff();
     var joined = n1.join();
-    awaitWaitingFor(n1, "the store, which cannot be reached");
+    awaitWaitingFor(n1, "the store, which is unavailable");
     assertThat(n1.health().storeReachable()).isFalse();
     link.heal();
     awaitMember(n1, joined);

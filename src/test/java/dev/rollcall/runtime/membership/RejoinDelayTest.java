@@ -136,7 +136,7 @@ class RejoinDelayTest {
     assertThat(begun.get()).as("once a poll").isBetween(3, 5);
     link.cut();
     ManualMember.advance(STEP.multipliedBy(4), n1, n2);
-    assertThat(n1.driver().health().waitingFor()).contains("the store, which cannot be reached");
+    assertThat(n1.driver().health().waitingFor()).contains("the store, which is unavailable");
     link.heal();
     ManualMember.advance(STEP, n1, n2);
     assertThat(n1.driver().health().waitingFor().orElseThrow()).startsWith("the end of its delay");

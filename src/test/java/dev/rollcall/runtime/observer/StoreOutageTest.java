@@ -57,6 +57,19 @@ class StoreOutageTest {
   }
 
   @Test
+  void a_lookup_and_a_poll_report_the_reason_that_the_store_gives() {
+    router.onCall(call -> {
+      throw new StoreUnavailableException("Database is locked");
+    });
+    router.actors.locate(CART);
+    assertThat(router.driver.complaint()).map(Complaint::text)
+        .contains("the store is unavailable: Database is locked");
+    router.driver.read();
+    assertThat(router.driver.complaint()).map(Complaint::text)
+        .contains("the store is unavailable: Database is locked");
+  }
+
+  @Test
   void lookups_of_cached_locations_skip_the_store_once_an_outage_is_detected() {
     router.link.cut();
     router.background = hanging::add;

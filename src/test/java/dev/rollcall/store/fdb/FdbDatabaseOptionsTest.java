@@ -173,7 +173,7 @@ class FdbDatabaseOptionsTest {
     client.store.pending().add(client.store.pending().newMark());
   }
 
-  private static void setLocked(Database operator, boolean isLocked) {
+  static void setLocked(Database operator, boolean isLocked) {
     operator.run(transaction -> {
       transaction.options().setSpecialKeySpaceEnableWrites();
       transaction.options().setLockAware();

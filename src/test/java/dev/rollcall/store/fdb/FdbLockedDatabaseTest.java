@@ -1,0 +1,82 @@
+package dev.rollcall.store.fdb;
+
+import static dev.rollcall.store.StoreFixture.A;
+import static dev.rollcall.store.StoreFixture.ONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.apple.foundationdb.Database;
+import com.apple.foundationdb.FDB;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.ClusterObserver;
+import dev.rollcall.Complaint;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.Transaction;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+
+/** Locks a private FoundationDB, and checks that health and the log name the lock. */
+@Tag("realtime")
+class FdbLockedDatabaseTest {
+  private static final String LOCKED = "Database is locked (1038)";
+
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
+      new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
+        if (method.getName().equals("warn")) {
+          warnings.add(arguments[0].toString());
+        }
+        return method.getReturnType() == boolean.class ? false : null;
+      });
+
+  private static FdbStore open(Database database) {
+    return FdbStore.open(database, FdbOptions.DEFAULT.withDirectory("locked").withTimeout(Duration.ofSeconds(30)));
+  }
+
+  private static boolean namesTheLock(Stream<Complaint> issues) {
+    return issues.anyMatch(each -> each.code() == Complaint.Code.STORE_UNREACHABLE
+        && each.toString().contains(LOCKED) && !each.toString().contains("did not answer"));
+  }
+
+  @Test
+  void members_and_observers_report_a_locked_database(@TempDir Path directory) throws Exception {
+    try (FdbServer server = FdbServer.orNotRun("FdbLockedDatabaseTest", directory);
+        Database database = FDB.selectAPIVersion(730).open(server.clusterFile().toString());
+        FdbStore store = open(database);
+        FdbStore withPendingCommit = open(database);
+        ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).warmUp(false).start();
+        ClusterObserver observer = ClusterObserver.open(store, "orders")) {
+      Await.result(member.join());
+      try (Transaction transaction = withPendingCommit.begin(Duration.ofSeconds(3))) {
+        transaction.get(A);
+        transaction.set(A, ONE);
+        server.freeze();
+        assertThat(transaction.tryCommit()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
+        server.thaw();
+      }
+
+      FdbDatabaseOptionsTest.setLocked(database, true);
+      Await.until("the member names the lock", () -> namesTheLock(member.health().complaints().stream()));
+      Await.until("the observer names the lock", () -> namesTheLock(observer.complaint().stream()));
+      ManualMember joining = new ManualMember("n2", withPendingCommit, log, all -> all);
+      joining.driver().join();
+      joining.advance(Duration.ofSeconds(2));
+      assertThat(namesTheLock(joining.driver().health().complaints().stream())).isTrue();
+      assertThat(warnings).filteredOn(line -> line.startsWith("store unavailable")).singleElement().asString()
+          .contains("commits of unknown outcome", LOCKED);
+
+      FdbDatabaseOptionsTest.setLocked(database, false);
+      Await.until("both have recovered", () -> member.health().isHealthy() && observer.complaint().isEmpty());
+    }
+  }
+}
