@@ -63,6 +63,8 @@ public final class WaitQueues {
     // Ignore damaged records here: the failure detector and the cleanup task report them.
     this.registry = new Registry(transaction.snapshot(), context.keys(), damaged -> {});
     this.placements = new Placements(transaction.snapshot(), context.keys());
+    // Read the queues before the first write, which ends the store's caching of prefetched ranges.
+    visits.forEach(visit -> read(visit.name()));
     List<Consumer<ReadSet>> more = visits.stream().map(visit -> visit.dependentReads(this)).toList();
     transaction.prefetch(reads -> more.forEach(each -> each.accept(reads)));
   }

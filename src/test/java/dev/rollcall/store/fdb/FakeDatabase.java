@@ -2,10 +2,12 @@ package dev.rollcall.store.fdb;
 
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDBException;
+import com.apple.foundationdb.KeyValue;
 import com.apple.foundationdb.OptionConsumer;
 import com.apple.foundationdb.Range;
 import com.apple.foundationdb.Transaction;
 import com.apple.foundationdb.TransactionOptions;
+import com.apple.foundationdb.async.AsyncIterable;
 import dev.rollcall.store.Bytes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -23,6 +25,8 @@ import java.util.function.BiFunction;
 /** A fake FoundationDB database that records the calls of its transactions and scripts their commit results. */
 final class FakeDatabase {
   private static final int TIMEOUT_OPTION = 500;
+  /** The key and the value of the one entry that every range read returns. */
+  static final Bytes IN_RANGE = Bytes.utf8("in range");
   static final long COMMIT_VERSION = 2;
 
   private static final int COMMITTED = 0;
@@ -125,7 +129,7 @@ final class FakeDatabase {
         case "addReadConflictKeyIfNotSnapshot" :
           recorded.readConflict((byte[]) args[0]);
           return true;
-        case "isSnapshot", "get" :
+        case "isSnapshot", "get", "getRange" :
           return read(recorded, false, method);
         case "addWriteConflictKey" :
           recorded.writeConflicts.add(Bytes.of((byte[]) args[0]));
@@ -142,10 +146,14 @@ final class FakeDatabase {
     });
   }
 
-  /** Records a read, and answers as an empty database would. */
+  /** Records a read, and answers that no key exists, or that a range holds {@link #IN_RANGE}. */
   private static Object read(Recorded recorded, boolean isSnapshot, Method method) {
     if (method.getName().equals("isSnapshot")) {
       return isSnapshot;
+    } else if (method.getName().equals("getRange")) {
+      recorded.calls.add(isSnapshot ? "get range from snapshot" : "get range");
+      List<KeyValue> entries = List.of(new KeyValue(IN_RANGE.toByteArray(), IN_RANGE.toByteArray()));
+      return proxy(AsyncIterable.class, (asList, none) -> CompletableFuture.completedFuture(entries));
     }
     recorded.calls.add(isSnapshot ? "get from snapshot" : "get");
     return CompletableFuture.completedFuture(null);
