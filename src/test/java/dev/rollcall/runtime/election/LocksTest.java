@@ -336,6 +336,15 @@ class LocksTest {
   }
 
   @Test
+  void a_lock_timeout_blames_a_store_that_has_not_answered() {
+    link.cut();
+    request(n1);
+
+    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
+        .hasMessageEndingWith("the store is unavailable or throttled");
+  }
+
+  @Test
   void a_lock_timeout_names_the_node_that_holds_the_lock() {
     granted(request(n1));
     request(n2);
