@@ -12,7 +12,11 @@ import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.StoreLimits;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Adds and strips the prefix under which a store keeps its keys in FoundationDB. Immutable. */
 final class KeyPrefix {
@@ -36,16 +40,25 @@ final class KeyPrefix {
   }
 
   private static byte[] open(Connection connection, FdbOptions.Directory directory, FdbOptions options) {
+    // The client retries on a locked database, and would then report only its timeout.
+    AtomicReference<@Nullable FDBException> locked = new AtomicReference<>();
     try {
       return connection.call(options.timeout(), transaction -> {
         transaction.options().setRetryLimit(DIRECTORY_RETRIES);
         transaction.options().setSizeLimit(StoreLimits.TRANSACTION_BYTES);
-        return connection.await(open(transaction, directory)).join().pack();
+        try {
+          return connection.await(open(transaction, directory)).join().pack();
+        } catch (CompletionException e) {
+          if (e.getCause() instanceof FDBException error && error.getCode() == FdbErrors.DATABASE_LOCKED.code()) {
+            locked.set(error);
+          }
+          throw e;
+        }
       });
     } catch (NoSuchDirectoryException e) {
       throw new DirectoryMissingException(directory.path(), options.clusterFile());
     } catch (FDBException e) {
-      throw FdbErrors.ofRead(e, "directory " + directory.path());
+      throw FdbErrors.ofRead(Objects.requireNonNullElse(locked.get(), e), "directory " + directory.path());
     }
   }
 

@@ -102,7 +102,7 @@ final class FakeDatabase {
         recorded.timeoutMillis = Bytes.of(parameter).littleEndianLong();
       }
     };
-    Transaction snapshot = proxy(Transaction.class, (method, args) -> read(recorded, true, method));
+    Transaction snapshot = snapshot(recorded);
     return proxy(Transaction.class, (method, args) -> {
       switch (method.getName()) {
         case "options" :
@@ -144,6 +144,11 @@ final class FakeDatabase {
           return null;
       }
     });
+  }
+
+  private static Transaction snapshot(Recorded recorded) {
+    return proxy(Transaction.class,
+        (method, args) -> method.getName().equals("snapshot") ? snapshot(recorded) : read(recorded, true, method));
   }
 
   /** Records a read, and answers that no key exists, or that a range holds {@link #IN_RANGE}. */

@@ -3,6 +3,7 @@ package dev.rollcall.store.fdb;
 import static dev.rollcall.store.StoreFixture.A;
 import static dev.rollcall.store.StoreFixture.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
@@ -13,6 +14,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -68,6 +70,9 @@ class FdbLockedDatabaseTest {
       FdbDatabaseOptionsTest.setLocked(database, true);
       Await.until("the member names the lock", () -> namesTheLock(member.health().complaints().stream()));
       Await.until("the observer names the lock", () -> namesTheLock(observer.complaint().stream()));
+      assertThatExceptionOfType(StoreUnavailableException.class)
+          .isThrownBy(() -> FdbStore.open(database, FdbOptions.DEFAULT.withTimeout(Duration.ofSeconds(2))))
+          .withMessageContaining(LOCKED);
       ManualMember joining = new ManualMember("n2", withPendingCommit, log, all -> all);
       joining.driver().join();
       joining.advance(Duration.ofSeconds(2));

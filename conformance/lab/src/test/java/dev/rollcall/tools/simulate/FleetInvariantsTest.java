@@ -135,7 +135,7 @@ class FleetInvariantsTest {
     assertThat(invariants.broken())
         .contains(FleetInvariants.Property.VIEW_NUMBERS_NEVER_FALL, FleetInvariants.Property.MEMBERSHIP_CONSISTENCY);
     assertThat(invariants.violations())
-        .anyMatch(violation -> violation.toString().contains("MembershipConsistency: view 6 is [n1, n2, n3, n4]"));
+        .anyMatch(violation -> violation.toString().contains("MembershipConsistency: view 6 is [n2, n3, n4, n5]"));
   }
 
   @Test
