@@ -9,9 +9,9 @@ public enum Purpose {
   ACTORS(4, "workers' executor"),
   /** Runs the actor transactions that the member starts by itself, without an application request. */
   MOVES(4, "actors' threads"),
-  /** Runs the transactions of elections, and those that release locks. */
+  /** Runs the transactions that release locks and elections, and those of failover. */
   CAMPAIGNS(4, "elections' threads"),
-  /** Runs the transactions that acquire locks, which a throttled store may block. */
+  /** Runs the transactions that acquire locks or begin campaigns, which a throttled store may block. */
   LOCKS(4, "locks' threads"),
   /** Runs the placement strategy for migration, rebalancing and handover, one call at a time. */
   PLACEMENT(1, "placement thread"),

@@ -38,11 +38,12 @@ class ThrottledStoreTest {
     cluster.close();
   }
 
-  /** Asks for new locks and actors throughout the given time, and returns the requests for locks. */
+  /** Asks for new locks, elections and actors throughout the given time, and returns the requests for locks. */
   private List<CompletableFuture<ClusterLock.Held>> askForNewWork(Member member, int leases) {
     List<CompletableFuture<ClusterLock.Held>> locks = new ArrayList<>();
     for (int i = 0; i < 10 * leases; i++) {
       locks.add(member.driver.lock("order-" + i).acquireAsync());
+      member.driver.election("job-" + i).campaign();
       member.driver.actors().activate(ActorId.of("activated-" + i));
       member.driver.actors().place(ActorId.of("placed-" + i));
       cluster.pass(LEASE.dividedBy(10));
@@ -51,7 +52,7 @@ class ThrottledStoreTest {
   }
 
   @Test
-  void no_new_lock_or_placement_commits_while_the_store_is_full() {
+  void no_new_lock_campaign_or_placement_commits_while_the_store_is_full() {
     cluster.latency = FULL;
     List<CompletableFuture<ClusterLock.Held>> locks = askForNewWork(second, 10);
 
@@ -62,6 +63,7 @@ class ThrottledStoreTest {
     cluster.roundTrip(ROUND_TRIP);
     cluster.until(() -> locks.stream().allMatch(CompletableFuture::isDone));
     assertThat(locks).allMatch(lock -> lock.join().isHeld());
+    cluster.until(() -> second.driver.ledElections().size() == locks.size());
   }
 
   @Test
@@ -70,6 +72,17 @@ class ThrottledStoreTest {
     cluster.latency = new Latency(ROUND_TRIP, delay);
     Duration took = cluster.until(first.driver.lock("order").acquireAsync()::isDone);
     assertThat(took).isBetween(delay, delay.plus(ROUND_TRIP.multipliedBy(3)));
+  }
+
+  @Test
+  void a_leader_whose_lease_expired_leads_again_although_the_store_is_full() {
+    cluster.until(second.driver.election("reports").campaign()::isDone);
+    cluster.roundTrip(Duration.ofDays(1));
+    cluster.pass(LEASE.multipliedBy(2));
+    assertThat(second.driver.ledElections()).isEmpty();
+
+    cluster.latency = FULL;
+    cluster.until(() -> second.driver.ledElections().contains("reports"));
   }
 
   @Test
