@@ -128,10 +128,13 @@ jobs:
           if-no-files-found: error
 
   nightly:
-    name: New seeds, torture, soak and large benchmarks
+    name: New seeds, torture, soak, database faults and large benchmarks
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 180
+    env:
+      FDB_VERSION: "7.3.77"
+      FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -139,6 +142,16 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
+      # The client is installed. The server is only unpacked: tests start and stop it themselves.
+      - name: Install libfdb_c and fdbcli
+        run: |
+          releases=https://github.com/apple/foundationdb/releases/download/$FDB_VERSION
+          for package in clients server; do
+            curl -fsSL --retry 3 -o "/tmp/$package.deb" "$releases/foundationdb-${package}_$FDB_VERSION-1_amd64.deb"
+          done
+          sudo dpkg -i /tmp/clients.deb
+          dpkg-deb -x /tmp/server.deb /tmp/foundationdb
+          "$FDB_SERVER" --version # Without it, DatabaseFaultsTest would only be reported as not run.
       # Each run has seeds of its own, and a rerun has the same ones.
       - run: .ci/nightly ${{ github.run_number }}000
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Checks mutual exclusion for a role, actor or lock. Terms and epochs only increase. So if a process claims an old term
  * after a newer term was claimed, there were two owners at once. Not thread-safe.
  */
-final class Claims {
+public final class Claims {
   /** How many recent terms are kept per role, actor or lock. Claims to older terms are still checked against these. */
   private static final int MAX_TERMS = 64;
 
@@ -27,7 +27,7 @@ final class Claims {
    * Records that a process claimed the term or epoch {@code number} between the two instants. Returns any violations of
    * mutual exclusion, but only once per role, actor or lock.
    */
-  List<String> add(String subject, long number, String claimant, long beforeNanos, long afterNanos) {
+  public List<String> add(String subject, long number, String claimant, long beforeNanos, long afterNanos) {
     List<String> violations = new ArrayList<>();
     NavigableMap<Long, Claim> known = claims.computeIfAbsent(subject, any -> new TreeMap<>());
     Claim same = known.get(number);

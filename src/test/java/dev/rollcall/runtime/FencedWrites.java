@@ -14,14 +14,14 @@ import java.util.Map;
  * Logs fenced writes in commit order, and checks that no stale write follows a newer one. The log uses versionstamped
  * keys, so it also captures late commits and commits with an unknown outcome. Only {@link #append} is thread-safe.
  */
-final class FencedWrites {
+public final class FencedWrites {
   private static final Bytes PREFIX = Bytes.utf8("writes/");
 
   private final Map<String, Write> newest = new HashMap<>();
   private long checked;
 
   /** A fenced write by the process {@code writer}. {@code number} is the fencing token: a term or an actor's epoch. */
-  record Write(String subject, long number, String writer) {
+  public record Write(String subject, long number, String writer) {
     private Bytes encode() {
       return Bytes.utf8(subject + " " + number + " " + writer);
     }
@@ -52,7 +52,7 @@ final class FencedWrites {
   }
 
   /** Checks the next committed write, and returns its violations. */
-  List<String> add(Write write) {
+  public List<String> add(Write write) {
     Write before = newest.get(write.subject);
     if (before != null && before.number > write.number) {
       return List.of("stale write: " + write + " after " + before);

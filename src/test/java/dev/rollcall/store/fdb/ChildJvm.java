@@ -116,6 +116,25 @@ public final class ChildJvm implements AutoCloseable {
     }
   }
 
+  /** Closes the standard input of the process. */
+  public void closeInput() throws IOException {
+    process.getOutputStream().close();
+  }
+
+  /** Suspends the process with SIGSTOP. */
+  public void freeze() throws IOException, InterruptedException {
+    signal("-STOP");
+  }
+
+  /** Resumes the suspended process with SIGCONT. */
+  public void thaw() throws IOException, InterruptedException {
+    signal("-CONT");
+  }
+
+  private void signal(String signal) throws IOException, InterruptedException {
+    assertThat(new ProcessBuilder("kill", signal, Long.toString(process.pid())).start().waitFor()).isZero();
+  }
+
   /** Sends SIGTERM, waits for the process to exit, and returns its output. */
   public List<String> terminate() throws InterruptedException {
     // Use the ProcessHandle, because Process.destroy would also close the stream with the child's output.

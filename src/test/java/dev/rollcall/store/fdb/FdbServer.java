@@ -11,13 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A private single-process FoundationDB server that a test can stop and restart without affecting other tests. */
+/**
+ * A private FoundationDB server process that a test can stop and restart without affecting other tests. It is either
+ * a whole database, or one of three that replicate a database.
+ */
 public final class FdbServer implements AutoCloseable {
   private static final Duration READY = Duration.ofSeconds(60);
 
@@ -31,30 +35,62 @@ public final class FdbServer implements AutoCloseable {
    * @param directory an empty directory for the server's files
    */
   public FdbServer(Path binary, Path directory) throws IOException, InterruptedException {
+    this(binary, directory, freeAddresses(1), 0);
+    configure("single memory");
+  }
+
+  private FdbServer(Path binary, Path directory, List<String> coordinators, int index) throws IOException {
     this.binary = binary;
-    this.directory = directory;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      this.address = "127.0.0.1:" + free.getLocalPort();
-    }
-    Files.writeString(clusterFile(), "test:test@" + address + "\n");
+    this.directory = Files.createDirectories(directory);
+    this.address = coordinators.get(index);
+    Files.writeString(clusterFile(), "test:test@" + String.join(",", coordinators) + "\n");
     start();
-    boolean configured = false;
-    for (long end = System.nanoTime() + READY.toNanos(); !configured;) {
-      String answer = run(
-          cli(), "-C", clusterFile().toString(), "--timeout", "10", "--exec", "configure new single memory");
-      configured = answer.contains("Database created");
-      assertThat(configured || System.nanoTime() - end < 0).as("the server is configured, but: %s", answer).isTrue();
-    }
   }
 
   /** Starts a server, or skips the named test with a message if no fdbserver executable is found. */
   public static FdbServer orNotRun(String test, Path directory) throws IOException, InterruptedException {
+    return new FdbServer(binaryOrNotRun(test), directory);
+  }
+
+  /** Like {@link #orNotRun}, but starts three servers whose database survives the loss of any one. */
+  public static List<FdbServer> replicatedOrNotRun(String test, Path directory)
+      throws IOException, InterruptedException {
+    Path binary = binaryOrNotRun(test);
+    List<String> coordinators = freeAddresses(3);
+    List<FdbServer> servers = new ArrayList<>();
+    for (int i = 0; i < coordinators.size(); i++) {
+      servers.add(new FdbServer(binary, directory.resolve("server" + i), coordinators, i));
+    }
+    servers.get(0).configure("double ssd");
+    return servers;
+  }
+
+  /** Keeps each port open until the next is chosen, so that they differ. */
+  private static List<String> freeAddresses(int count) throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      List<String> addresses = count == 1 ? new ArrayList<>() : freeAddresses(count - 1);
+      addresses.add("127.0.0.1:" + free.getLocalPort());
+      return addresses;
+    }
+  }
+
+  private void configure(String mode) throws IOException, InterruptedException {
+    boolean configured = false;
+    for (long end = System.nanoTime() + READY.toNanos(); !configured;) {
+      String answer = run(cli(), "-C", clusterFile().toString(), "--timeout", "10", "--exec", "configure new " + mode);
+      // An attempt that timed out may have created the database.
+      configured = answer.contains("Database created") || answer.contains("Database already exists");
+      assertThat(configured || System.nanoTime() - end < 0).as("the server is configured, but: %s", answer).isTrue();
+    }
+  }
+
+  private static Path binaryOrNotRun(String test) {
     Optional<Path> binary = binary();
     if (binary.isEmpty()) {
       FdbCluster.say(test + " not run: neither FDB_SERVER nor the path names an fdbserver to start and stop");
     }
     assumeTrue(binary.isPresent(), "not run: there is no fdbserver");
-    return new FdbServer(binary.get(), directory);
+    return binary.get();
   }
 
   /** Locates the fdbserver executable through {@code FDB_SERVER}, or else on the path. */
@@ -81,7 +117,8 @@ public final class FdbServer implements AutoCloseable {
   public void start() throws IOException {
     Path logs = Files.createDirectories(directory.resolve("logs"));
     List<String> command = List.of(binary.toString(), "-p", address, "-C", clusterFile().toString(),
-        "-d", directory.resolve("data").toString(), "-L", logs.toString());
+        "-d", directory.resolve("data").toString(), "-L", logs.toString(),
+        "--locality-machineid", address, "--locality-zoneid", address);
     process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(logs.resolve("output").toFile()).start();
     // Kill the server even if the test JVM exits before close() is called.

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A scenario in which five node processes write a journal while they are killed, paused and restarted. */
-final class JournaledProcesses {
+public final class JournaledProcesses {
   private JournaledProcesses() {}
 
   /** @param start starts a process for the given node id, with the journal enabled */
@@ -34,7 +34,7 @@ final class JournaledProcesses {
   }
 
   /** Asserts that the exported journal passes validation, and that a copy with an altered term fails. */
-  static void assertConforms(CommandRun export, Path directory) throws IOException {
+  public static void assertConforms(CommandRun export, Path directory) throws IOException {
     String journal = export.out();
     assertThat(journal).contains("\"MarkNodeFailed\"", "\"NodeLeaveComplete\"");
     CommandRun valid = validate(journal, directory);
