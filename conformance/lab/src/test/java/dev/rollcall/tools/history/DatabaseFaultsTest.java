@@ -19,7 +19,6 @@ import dev.rollcall.tools.history.Timeline.Increment;
 import dev.rollcall.tools.history.Timeline.Kind;
 import dev.rollcall.tools.history.Timeline.Violation;
 import dev.rollcall.tools.lab.JournaledProcesses;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +58,7 @@ class DatabaseFaultsTest {
   private static final long SEED = Long.getLong("rollcall.seed", 1);
   private static final Duration LEASE = Duration.parse(System.getProperty("rollcall.lease", "PT10S"));
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Path TIMELINE = Path.of("target", "database-faults.txt");
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final List<String> ROLES =
       Stream.concat(Stream.of(PRIMARY, LEADER, BUSY_LOCK, QUIET_LOCK), ACTORS.stream()).toList();
@@ -99,7 +99,7 @@ class DatabaseFaultsTest {
     if (database != null) {
       database.close();
       members.forEach(Member::collect);
-      Files.write(directory.resolve("timeline.txt"), timeline.inOrder().stream().map(Entry::toString).toList());
+      Files.write(TIMELINE, timeline.inOrder().stream().map(Entry::toString).toList());
       printTable();
     }
   }
@@ -108,13 +108,12 @@ class DatabaseFaultsTest {
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void roles_stay_exclusive_and_recover_while_the_database_and_the_members_fail() throws Exception {
     Seeds.announce("DatabaseFaultsTest", SEED);
-    System.out.println("If it fails, timeline.txt and the servers' logs stay in " + directory);
+    System.out.println("The timeline goes to " + TIMELINE + ". If it fails, the servers' logs stay in " + directory);
     List<Fault> faults = faults();
     prober.scheduleWithFixedDelay(this::probe, 0, 100, TimeUnit.MILLISECONDS);
     NODES.forEach(node -> members.add(new Member(node)));
-    awaitWork();
+    awaitRecovery();
     for (Fault fault : faults) {
-      awaitFullStrength();
       measure(fault);
     }
     for (Member member : members) {
@@ -230,8 +229,11 @@ class DatabaseFaultsTest {
     }
   }
 
-  /** Waits for replication and rebalancing, so that a fault is not measured together with the previous one. */
-  private void awaitFullStrength() throws InterruptedException {
+  /** Also waits for replication and rebalancing, so that a fault is not measured together with the previous one. */
+  private void awaitRecovery() throws InterruptedException {
+    awaitWork();
+    // A server that returns can cause a second stall. The random part varies the age of the last heartbeats.
+    pass(Duration.ofSeconds(4).plus(leases(random.nextDouble() / 4)));
     await("the database tolerates a failure", database::toleratesAFailure);
     await("each member runs its share of the actors", () -> {
       List<Entry> claims = timeline.since(System.nanoTime() - Duration.ofSeconds(1).toNanos(), Kind.CLAIMED).toList();
@@ -267,14 +269,11 @@ class DatabaseFaultsTest {
   }
 
   private void measure(Fault fault) throws Exception {
-    pass(leases(random.nextDouble() / 4)); // Whether a lease survives depends on the age of its last heartbeat.
     long from = System.nanoTime();
     record(from, Kind.NOTED, fault + " begins");
     inject(fault);
     record(from, Kind.NOTED, fault + " ends");
-    // A server that returns can cause a second recovery, which belongs to this fault.
-    await("the database tolerates a failure", database::toleratesAFailure);
-    awaitWork();
+    awaitRecovery();
     long to = System.nanoTime();
     Function<Stream<Entry>, Duration> gap = entries -> Timeline.longestGap(entries, from, to);
     Function<String, Duration> vacancy = role -> gap.apply(timeline.all(Kind.CLAIMED).filter(it -> it.isAbout(role)));
