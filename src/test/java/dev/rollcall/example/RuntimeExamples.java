@@ -78,7 +78,7 @@ final class RuntimeExamples {
   }
 
   static ClusterMember configure(Store store) {
-    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(6)).build();
+    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(12)).build();
     MemberSettings settings = MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15));
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
         .config(config).settings(settings).start();

@@ -94,8 +94,8 @@ class RuntimeExamplesTest {
   @Tag("realtime")
   void the_failure_timeout_and_the_maximum_gap_between_polls_are_derived_from_the_lease_duration() {
     try (ClusterMember member = RuntimeExamples.configure(store)) {
-      assertThat(member.config().failureTimeout()).hasSeconds(9);
-      assertThat(member.config().pollGap()).hasSeconds(6);
+      assertThat(member.config().failureTimeout()).hasSeconds(18);
+      assertThat(member.config().pollGap()).hasSeconds(12);
     }
   }
 

@@ -36,7 +36,7 @@ public final class ThreeMembers {
 
   static ClusterMember join(String id, Store store) {
     ClusterMember member = ClusterMember.builder("example", NodeId.of(id), store)
-        .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(2)).build())
+        .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(2)).build()) // Too short for FoundationDB.
         .actorFactory((shard, fence) -> () -> {}) // Start the shard's work here, and return what stops it.
         .start();
     System.out.println(id + " joined " + member.join().join());

@@ -57,7 +57,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Nullable
   Integer timeLimit;
 
-  @Option(names = "--lease", paramLabel = "SECONDS", description = "The duration of leases and sessions, from 2 to 60.")
+  @Option(names = "--lease", paramLabel = "SECONDS",
+      description = "Of leases and sessions, from 2 to 60. Losing a FoundationDB server can expire a lease below 10.")
   int lease = 3;
 
   @Option(names = "--round-trip", split = ",", paramLabel = "TIME",

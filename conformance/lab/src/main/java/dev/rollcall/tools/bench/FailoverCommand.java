@@ -44,7 +44,7 @@ public final class FailoverCommand extends MeasuringCommand {
   private int rounds;
 
   @Option(names = "--lease", paramLabel = "TIME", defaultValue = "1s",
-      description = "Lease duration (default: ${DEFAULT-VALUE}).")
+      description = "Lease duration (default: ${DEFAULT-VALUE}, too short to survive losing a FoundationDB server).")
   @Range(Range.LEASE)
   private Duration lease;
 
