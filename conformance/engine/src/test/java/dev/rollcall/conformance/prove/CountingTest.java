@@ -142,9 +142,13 @@ class CountingTest {
   void a_random_cardinality_claim_is_proved_only_if_tlc_also_finds_it_true(String universe) throws IOException {
     System.out.println("CountingTest: -Dseed=" + SEED + " -Dclaims=" + CLAIMS);
     Claims random = new Claims(new Random(SEED + universe.length()));
-    List<String> claims = Stream.generate(random::next).distinct().limit(CLAIMS).toList();
-
-    List<String> holding = trueForTlc(universe, claims);
+    List<String> claims = List.of();
+    List<String> holding = List.of();
+    // A batch without a false claim would test nothing, and some seeds draw one.
+    for (int batch = 0; batch < 5 && holding.size() == claims.size(); batch++) {
+      claims = Stream.generate(random::next).distinct().limit(CLAIMS).toList();
+      holding = trueForTlc(universe, claims);
+    }
 
     assertThat(holding).as("with -Dseed=" + SEED).hasSizeLessThan(CLAIMS);
     assertThat(proved(universe, claims)).as("with -Dseed=" + SEED).isNotEmpty().isSubsetOf(holding);
