@@ -46,6 +46,13 @@ class FleetTest {
     return fleet.members();
   }
 
+  /** With a copy of each id at each member, ten thousand members do not fit into the heap. */
+  @Test
+  void members_share_their_node_ids() {
+    List<FleetMember> members = started(3);
+    assertThat(members.get(1).api().view().members().first()).isSameAs(members.get(2).api().view().members().first());
+  }
+
   @Test
   void three_members_join_and_the_first_becomes_primary() {
     started(3);
