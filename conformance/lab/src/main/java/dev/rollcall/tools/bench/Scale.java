@@ -152,8 +152,9 @@ public final class Scale {
     Counts joining = traffic.during(this::joinTogether);
     progress.accept("memory");
     long all = heapUsed();
-    // Let the members' drivers be garbage-collected. Crash them first, because the store's watches refer to them.
+    // Let the members' drivers be garbage-collected. End them first, because the store's watches refer to them.
     fleet.members().stream().filter(FleetMember::isRunning).forEach(FleetMember::crash);
+    pass(CONFIG.leaseDuration());
     fleet = null;
     long ofStore = heapUsed();
     Registry registry = new Registry(store.begin(), new Keys(Fleet.CLUSTER));

@@ -28,6 +28,7 @@ class ScaleTest {
     assertThat(flatness.ratios()).hasSize(5)
         .allSatisfy((cost, ratio) -> assertThat(ratio).as(cost).isBetween(0.9, 1.2));
     assertThat(flatness.isFlat()).isTrue();
+    assertThat(large.bytesPerMember()).as("the heap that ending a member frees").isGreaterThan(1024);
     double interval = Scale.SETTINGS.heartbeatInterval().toMillis() / 1000.0;
     assertThat(large.perMember(StoreTraffic.Counts::commits)).as("heartbeats, and nothing else")
         .isBetween(0.99 / interval, 1.01 / interval);
