@@ -46,7 +46,7 @@ public final class ScaleCommand extends MeasuringCommand {
       List.of(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofSeconds(1));
 
   @Option(names = "--members", paramLabel = "N", split = ",", defaultValue = "10,100,1000",
-      description = "Cluster sizes (default: ${DEFAULT-VALUE}). 10000 takes a minute or two.")
+      description = "Cluster sizes (default: ${DEFAULT-VALUE}). 10000 takes several minutes.")
   @Range("3..10000")
   private List<Integer> members;
 
