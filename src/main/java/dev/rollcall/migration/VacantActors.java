@@ -20,11 +20,20 @@ import java.util.function.Consumer;
  * deletion earlier or later. Thread-safe if the store is.
  *
  * <p>TLA+: none; each batch is a {@code ForgetActors}.
- *
- * @param damage called for each damaged key, which is skipped
  */
-public record VacantActors(NodeContext context, ForgetActors action, Consumer<DamagedValueException> damage) {
+public final class VacantActors {
   private static final ActorOutcome UNAVAILABLE = new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE);
+
+  private final NodeContext context;
+  private final ForgetActors action;
+  private final Consumer<DamagedValueException> damage;
+
+  /** @param damage called for each damaged key, which is skipped */
+  public VacantActors(NodeContext context, ForgetActors action, Consumer<DamagedValueException> damage) {
+    this.context = context;
+    this.action = action;
+    this.damage = damage;
+  }
 
   /**
    * Deletes the placements of the next batch of unhosted actors. A later call retries failed deletions.

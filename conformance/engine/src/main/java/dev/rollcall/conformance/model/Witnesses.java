@@ -19,11 +19,18 @@ import java.util.regex.Pattern;
 /**
  * Finds the shortest trace that reaches a witness scenario. TLC checks the claim that the scenario never occurs, and
  * its counterexample is the trace. TLC uses one worker, so the trace is deterministic. Thread-safe.
- *
- * @param workDir the directory for generated modules and configurations, which remain there for inspection
  */
-public record Witnesses(Path specDir, Path workDir) {
+public final class Witnesses {
   private static final Pattern SUBSCRIPT = Pattern.compile("]_(\\w+|<<[^>]*>>)");
+
+  private final Path specDir;
+  private final Path workDir;
+
+  /** @param workDir the directory for generated modules and configurations, which remain there for inspection */
+  public Witnesses(Path specDir, Path workDir) {
+    this.specDir = specDir;
+    this.workDir = workDir;
+  }
 
   /**
    * The result of a witness search.

@@ -15,7 +15,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Replays many traces in parallel, and reports results in trace order. Thread-safe if the replayer is. */
-public record ReplaySuite(Replayer replayer, Options options) {
+public final class ReplaySuite {
+  private final Replayer replayer;
+  private final Options options;
+
   /**
    * The settings of a suite.
    *
@@ -62,6 +65,11 @@ public record ReplaySuite(Replayer replayer, Options options) {
     public boolean passed() {
       return failures.isEmpty();
     }
+  }
+
+  public ReplaySuite(Replayer replayer, Options options) {
+    this.replayer = replayer;
+    this.options = options;
   }
 
   /**

@@ -15,8 +15,16 @@ import java.util.stream.Stream;
  * Formats a verdict as text or Markdown. The text form has only the first line of each problem, because the full
  * message is printed when the problem is found.
  */
-public record Summary(Verdict verdict, PrintStream out) {
+public final class Summary {
   private static final String NOTE = "       ";
+
+  private final Verdict verdict;
+  private final PrintStream out;
+
+  public Summary(Verdict verdict, PrintStream out) {
+    this.verdict = verdict;
+    this.out = out;
+  }
 
   /** Prints all tables and the conclusion. */
   public void print() {

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Immutable. */
-record Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice) {
+final class Answers {
   private static final int MAX_LINES = 25;
   /**
    * The summary of a failed proof may be longer than other summaries, because no stage results are printed above it.
@@ -34,6 +34,18 @@ record Answers(VerifyOptions options, Manifest manifest, List<Change> changes, A
   private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
   static final int WIDTH = 120;
+
+  private final VerifyOptions options;
+  private final Manifest manifest;
+  private final List<Change> changes;
+  private final Advice advice;
+
+  Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice) {
+    this.options = options;
+    this.manifest = manifest;
+    this.changes = changes;
+    this.advice = advice;
+  }
 
   /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
   Answer of(List<Problem> problems, JobFindings found) throws IOException {

@@ -27,12 +27,19 @@ import java.util.Random;
 /**
  * Exports a model's traces for replay on additional store backends. The full suite covers every transition. Those
  * backends are slow, so a run may export only a sample. Stateless.
- *
- * @param sample the minimum number of sampled traces, unless the suite has fewer
  */
-record CoveringJob(VerifyOptions options, int sample) {
+final class CoveringJob {
   /** The default number of sampled traces. The sample grows until it covers every action and refusal reason. */
   static final int SAMPLE = 50;
+
+  private final VerifyOptions options;
+  private final int sample;
+
+  /** @param sample the minimum number of sampled traces, unless the suite has fewer */
+  CoveringJob(VerifyOptions options, int sample) {
+    this.options = options;
+    this.sample = sample;
+  }
 
   /** @param factory starts the implementation on its fastest store, to measure what each trace covers */
   JobFindings.Covering run(Manifest.Model model, SystemUnderTest.Factory factory, ProgressListener progress)

@@ -23,8 +23,14 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 
 /** Proves a model's properties for all values of its constants, and cross-checks the proof with TLC. Stateless. */
-record ProofJob(VerifyOptions options) {
+final class ProofJob {
   private static final int MAX_WORKERS = 4;
+
+  private final VerifyOptions options;
+
+  ProofJob(VerifyOptions options) {
+    this.options = options;
+  }
 
   /** Returns the location of Z3's classes, which identifies the Z3 version in cache keys. */
   static String library() {

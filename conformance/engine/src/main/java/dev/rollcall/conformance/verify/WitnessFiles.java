@@ -20,7 +20,13 @@ import java.util.Optional;
  * Reads and writes the checked-in witness traces, which show that scenarios are reachable. Every run compares them with
  * TLC's current output.
  */
-public record WitnessFiles(Path directory) {
+public final class WitnessFiles {
+  private final Path directory;
+
+  public WitnessFiles(Path directory) {
+    this.directory = directory;
+  }
+
   public Path file(Manifest.Witness witness) {
     return directory.resolve(witness.name() + ItfWriter.SUFFIX);
   }

@@ -28,9 +28,17 @@ import java.util.TreeSet;
  * Explores the implementation in models that are too large for TLC. Without a state graph to compare with, it checks
  * the invariants and action properties directly on the implementation.
  */
-record DeepExploration(Workspace workspace, Systems systems) {
+final class DeepExploration {
   /** The width of the hash that identifies a state. */
   private static final int BITS = 64;
+
+  private final Workspace workspace;
+  private final Systems systems;
+
+  DeepExploration(Workspace workspace, Systems systems) {
+    this.workspace = workspace;
+    this.systems = systems;
+  }
 
   /** Explores the models in the manifest's "deep" set, dividing the given time among them. Returns the exit code. */
   int run(Duration time) throws IOException {

@@ -15,7 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Repeats an enabled step with each possible store failure injected, and checks the result. Not thread-safe. */
-public record FaultCheck(ExplorableSystem system, StepCheck check, Set<String> actWithoutStore, FaultCounts counts) {
+public final class FaultCheck {
+  private final ExplorableSystem system;
+  private final StepCheck check;
+  private final Set<String> actWithoutStore;
+  private final FaultCounts counts;
+
+  public FaultCheck(ExplorableSystem system, StepCheck check, Set<String> actWithoutStore, FaultCounts counts) {
+    this.system = system;
+    this.check = check;
+    this.actWithoutStore = actWithoutStore;
+    this.counts = counts;
+  }
+
   /** Performs a step with one injected fault. Returns null if the action does not use the store. */
   private FaultedStep perform(ActionInstance step, StoreFault fault, Object from, Map<String, Value> wanted) {
     system.restore(from);

@@ -12,13 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Prints simple expressions as TLA+. The text keeps its meaning when appended to the root module. Immutable.
- *
- * @param names the names that are visible in the root module
- * @param params the symbols to print as {@link #placeholder}s
- */
-record TlaPrinter(Set<String> names, List<Symbol> params) {
+/** Prints simple expressions as TLA+. The text keeps its meaning when appended to the root module. Immutable. */
+final class TlaPrinter {
   /** Maps each relational operator to its TLA+ symbol and, if there is one, the symbol of its negation. */
   private static final Map<String, List<String>> RELATIONS = Map.of("=", List.of("=", "#"),
       "\\in", List.of("\\in", "\\notin"), "\\subseteq", List.of("\\subseteq"), "<", List.of("<", ">="),
@@ -26,6 +21,18 @@ record TlaPrinter(Set<String> names, List<Symbol> params) {
   private static final Set<String> INFIX = Set.of("\\union", "\\intersect", "\\", "+", "-", "*", "\\div", "%", "..");
   private static final Set<String> BUILT_IN =
       Set.of("=", "\\in", "\\subseteq", "\\union", "\\intersect", "\\", "TRUE", "FALSE", "BOOLEAN");
+
+  private final Set<String> names;
+  private final List<Symbol> params;
+
+  /**
+   * @param names the names that are visible in the root module
+   * @param params the symbols to print as {@link #placeholder}s
+   */
+  TlaPrinter(Set<String> names, List<Symbol> params) {
+    this.names = names;
+    this.params = params;
+  }
 
   static String placeholder(int param) {
     return "$" + param;

@@ -30,17 +30,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Searches for a step that violates a property. Uses small constant sets to keep the counterexample readable.
- *
- * @param literals the literal strings and model values of each sort
- */
-public record BoundedSearch(Spec spec, Map<String, String> sorts, Map<String, List<String>> literals) {
+/** Searches for a step that violates a property. Uses small constant sets to keep the counterexample readable. */
+public final class BoundedSearch {
   static final int MAX_SIZE = 3;
   /** Counterexamples with integers up to this value are preferred. */
   private static final int MAX_SMALL_INT = 4;
   /** Z3's resource limit (rlimit) for one check: a few CPU seconds, independent of machine load. */
   private static final int MAX_WORK = 20_000_000;
+
+  private final Spec spec;
+  private final Map<String, String> sorts;
+  private final Map<String, List<String>> literals;
+
+  /** @param literals the literal strings and model values of each sort */
+  public BoundedSearch(Spec spec, Map<String, String> sorts, Map<String, List<String>> literals) {
+    this.spec = spec;
+    this.sorts = sorts;
+    this.literals = literals;
+  }
 
   /**
    * Returns the elements of each sort for a bounded search: the strings and model values that the spec mentions, plus

@@ -24,7 +24,13 @@ import java.util.stream.Stream;
  * Builds equality and if-then-else for two terms, which may have different representations, such as a tuple and a
  * function. Not thread-safe.
  */
-record TermPairs(Logic logic) {
+final class TermPairs {
+  private final Logic logic;
+
+  TermPairs(Logic logic) {
+    this.logic = logic;
+  }
+
   private void noteForms(Term a, Term b) {
     boolean areLists = !(a instanceof FunctionTerm || b instanceof FunctionTerm) && areSequences(a, b);
     if (a != null && b != null && a.getClass() != b.getClass() && !(a.isName() && b.isName()) && !areLists) {

@@ -37,9 +37,17 @@ import tlc2.value.impl.LazyValue;
 import util.UniqueString;
 
 /** Finds an action's false conjuncts in a state, expanding definitions as needed. Not thread-safe. */
-record GuardReader(FastTool tool, SourceText source) {
+final class GuardReader {
   /** The depth limit for expanding definitions and connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
+
+  private final FastTool tool;
+  private final SourceText source;
+
+  GuardReader(FastTool tool, SourceText source) {
+    this.tool = tool;
+    this.source = source;
+  }
 
   /** A formula with the bindings of its free names. */
   record Scoped(SemanticNode formula, Context names) {}

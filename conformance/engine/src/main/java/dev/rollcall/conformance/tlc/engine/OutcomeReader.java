@@ -257,8 +257,14 @@ public final class OutcomeReader {
    * Converts TLC's error trace into a behaviour with action labels. Under symmetry, TLC's last state may be only a
    * permutation of a real successor. This class then substitutes the real successor, which has the same fingerprint.
    */
-  private record ErrorTraceBuilder(ActionTable actions) {
+  private static final class ErrorTraceBuilder {
     private record Step(TLCState state, Optional<ActionLabel> label) {}
+
+    private final ActionTable actions;
+
+    ErrorTraceBuilder(ActionTable actions) {
+      this.actions = actions;
+    }
 
     /** Rebuilds TLC's error trace from real spec steps. If the final step is ambiguous, {@code violates} selects it. */
     List<TLCState> follow(List<TLCState> shown, BiPredicate<TLCState, TLCState> violates) {
