@@ -54,12 +54,16 @@ final class ObjectInspector {
   }
 
   /**
-   * Returns a deep snapshot of an object. Also records which references are aliases, except in {@link MayDiffer}
-   * fields.
+   * Returns a deep snapshot of an object.
    *
    * @param path the object's name in error messages
    * @throws BadAdapterException if any reachable object cannot be inspected; the message gives one example per class
    */
+  Object snapshot(String path, Object object) {
+    return snapshot(path, object, null);
+  }
+
+  /** Returns a deep snapshot. Also records which references are aliases, except in {@link MayDiffer} fields. */
   Object snapshot(String path, Object object, Aliasing references) {
     return inspectRoot(path, object, false, false, references);
   }

@@ -30,10 +30,14 @@ import java.util.Random;
  */
 final class CoveringJob {
   /** The default number of sampled traces. The sample grows until it covers every action and refusal reason. */
-  static final int SAMPLE = 50;
+  private static final int SAMPLE = 50;
 
   private final VerifyOptions options;
   private final int sample;
+
+  CoveringJob(VerifyOptions options) {
+    this(options, SAMPLE);
+  }
 
   /** @param sample the minimum number of sampled traces, unless the suite has fewer */
   CoveringJob(VerifyOptions options, int sample) {

@@ -69,7 +69,7 @@ class JdkClassesTest {
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
   private Object snapshot(Object object) {
-    return inspector.snapshot("it", new Object[] {object}, null);
+    return inspector.snapshot("it", new Object[] {object});
   }
 
   private static <T> Arguments changing(Supplier<T> made, Consumer<T> change) {

@@ -79,8 +79,8 @@ class NestedStateTest {
   void the_hidden_state_check_ignores_exempt_fields_of_a_nested_object_but_compares_its_other_fields() {
     assertThat(hidden(new Counted(true, 1))).isEqualTo(hidden(new Counted(true, 2)))
         .isNotEqualTo(hidden(new Counted(false, 1)));
-    assertThat(inspector.snapshot("state", new Counted(true, 1), null))
-        .isNotEqualTo(inspector.snapshot("state", new Counted(true, 2), null));
+    assertThat(inspector.snapshot("state", new Counted(true, 1)))
+        .isNotEqualTo(inspector.snapshot("state", new Counted(true, 2)));
   }
 
   @Test
@@ -111,8 +111,8 @@ class NestedStateTest {
   @Test
   void a_subclass_of_a_stateless_jdk_class_is_compared_by_its_fields() {
     assertThat(hidden(new TestClock(1))).isEqualTo(hidden(new TestClock(1))).isNotEqualTo(hidden(new TestClock(2)));
-    assertThat(inspector.snapshot("state", new Silenced(new TestClock(1)), null))
-        .isEqualTo(inspector.snapshot("state", new Silenced(new TestClock(2)), null));
+    assertThat(inspector.snapshot("state", new Silenced(new TestClock(1))))
+        .isEqualTo(inspector.snapshot("state", new Silenced(new TestClock(2))));
   }
 
   @Test

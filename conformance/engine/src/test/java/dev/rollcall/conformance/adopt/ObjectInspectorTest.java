@@ -60,7 +60,7 @@ class ObjectInspectorTest {
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
   private Object snapshot(Object object) {
-    return inspector.snapshot("it", object, null);
+    return inspector.snapshot("it", object);
   }
 
   private void assertSame(Object one, Object other) {
@@ -219,11 +219,11 @@ class ObjectInspectorTest {
   void an_unreadable_object_in_an_exempt_field_is_compared_only_by_its_class() throws NoSuchFieldException {
     ObjectInspector lenient = new ObjectInspector(Set.of(Holder.class.getDeclaredField("held")), Set.of(), null);
     Thread thread = new Thread();
-    Object seen = lenient.snapshot("it", new Holder(new Pair(thread, 1)), null);
-    assertThat(seen).isEqualTo(lenient.snapshot("it", new Holder(new Pair(new Thread(), 1)), null));
-    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(new Odd(), 1)), null));
-    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(null, 1)), null));
-    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(thread, 2)), null));
+    Object seen = lenient.snapshot("it", new Holder(new Pair(thread, 1)));
+    assertThat(seen).isEqualTo(lenient.snapshot("it", new Holder(new Pair(new Thread(), 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(new Odd(), 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(null, 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(thread, 2))));
     assertThat(lenient.hidden("it", new Holder(thread))).isEqualTo(lenient.hidden("it", new Holder("a")))
         .hasToString("Holder(held = (may differ), passing = 0, inherited = 0)");
   }
@@ -233,11 +233,10 @@ class ObjectInspectorTest {
   void a_class_declared_immutable_is_compared_with_equals() {
     ObjectInspector trusting = new ObjectInspector(Set.of(), Set.of(CharSequence.class, Base.class), null);
     StringBuilder one = new StringBuilder("a");
-    assertThat(trusting.snapshot("it", one, null)).isSameAs(one);
+    assertThat(trusting.snapshot("it", one)).isSameAs(one);
     Holder holder = new Holder("a");
-    assertThat(trusting.snapshot("it", new Pair(holder, 1), null))
-        .isEqualTo(trusting.snapshot("it", new Pair(holder, 1), null))
-        .isNotEqualTo(trusting.snapshot("it", new Pair(new Holder("a"), 1), null));
+    assertThat(trusting.snapshot("it", new Pair(holder, 1))).isEqualTo(trusting.snapshot("it", new Pair(holder, 1)))
+        .isNotEqualTo(trusting.snapshot("it", new Pair(new Holder("a"), 1)));
   }
 
   @Test

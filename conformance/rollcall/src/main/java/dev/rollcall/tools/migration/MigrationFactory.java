@@ -24,11 +24,15 @@ public final class MigrationFactory extends MembershipFactory {
 
   /** Creates a factory for the given actions, which may include a mutant. */
   public MigrationFactory(ActorActions actions) {
-    this(Protocol.standard(), actions, Journal.OFF);
+    this(actions, Journal.OFF);
   }
 
-  /** Creates a factory that may keep a journal. Do not enable the journal for state exploration. */
-  public MigrationFactory(Protocol protocol, ActorActions actions, Journal journal) {
+  /** Creates a factory with journaling enabled. Do not use it for state exploration. */
+  public MigrationFactory(ActorActions actions, Journal journal) {
+    this(Protocol.standard(), actions, journal);
+  }
+
+  MigrationFactory(Protocol protocol, ActorActions actions, Journal journal) {
     super(protocol, journal);
     this.actions = actions;
   }

@@ -63,7 +63,7 @@ final class DeepExploration {
         .filter(read -> read.fits(factory)).orElseThrow(() -> new BadInputException(
             model.name() + " cannot be explored without TLC; take it out of the set \"deep\""));
     Set<String> properties = model.config(workspace.specDir()).properties();
-    Exploration found = Workspace.show("deep", model.name(), shown -> Explorer.run(closed, factory,
+    Exploration found = Workspace.show("deep", model, shown -> Explorer.run(closed, factory,
         ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT
             .withThreads(workspace.threads()).withTime(time).withProperties(properties).withProgress(shown)));
     print(model, found);

@@ -130,7 +130,7 @@ class JournalMutantsTest {
   }
 
   private static Start migration(ActorActions actions) {
-    return (trace, store) -> new MigrationFactory(Protocol.standard(), actions, TraceJournals.JOURNAL)
+    return (trace, store) -> new MigrationFactory(actions, TraceJournals.JOURNAL)
         .starting(trace.header(), trace.states().get(0)).apply(store);
   }
 

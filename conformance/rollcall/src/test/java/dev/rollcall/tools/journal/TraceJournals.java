@@ -5,7 +5,6 @@ import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.migration.ActorActions;
-import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.JournalEvent;
@@ -42,7 +41,7 @@ final class TraceJournals {
   /** Replays a trace of actors or elections, and returns the resulting journal. */
   static List<JournalEvent> of(ActorActions actions, Trace trace) {
     SharedStore store = SharedStore.embedded();
-    try (ExplorableSystem system = new MigrationFactory(Protocol.standard(), actions, JOURNAL)
+    try (ExplorableSystem system = new MigrationFactory(actions, JOURNAL)
         .starting(trace.header(), trace.states().get(0)).apply(store)) {
       for (TraceState state : trace.states().subList(1, trace.states().size())) {
         system.perform(state.action(), state.params());

@@ -29,6 +29,10 @@ import java.util.stream.Stream;
  */
 public record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed) {
 
+  public Successors(Transition only) {
+    this(only, Map.of());
+  }
+
   /** Returns one transition for each distinct target state. */
   public static Map<Map<String, Value>, Transition> byState(List<Transition> steps) {
     Map<Map<String, Value>, Transition> states = new HashMap<>();
