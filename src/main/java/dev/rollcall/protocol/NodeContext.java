@@ -41,11 +41,17 @@ public record NodeContext(
         ActorStepListener.NONE);
   }
 
-  /** Creates the context of a node that has no tags and accepts all actors. */
+  /** Creates the context of a node that accepts all actors. */
+  public NodeContext(
+      NodeId self, String address, Tags tags, Keys keys, Store store, LongSupplier clock, InstantSource wallClock,
+      Reachability reachability, MembershipConfig config, Supplier<UUID> tokens, Journal journal) {
+    this(self, address, tags, Hosting.ANY, keys, store, clock, wallClock, reachability, config, tokens, journal);
+  }
+
   public NodeContext(
       NodeId self, String address, Keys keys, Store store, LongSupplier clock, InstantSource wallClock,
       Reachability reachability, MembershipConfig config, Supplier<UUID> tokens, Journal journal) {
-    this(self, address, Tags.NONE, Hosting.ANY, keys, store, clock, wallClock, reachability, config, tokens, journal);
+    this(self, address, Tags.NONE, keys, store, clock, wallClock, reachability, config, tokens, journal);
   }
 
   public ClockReading reading() {

@@ -29,7 +29,7 @@ public record Platform(EventLoop loop, EventLoop timer, Executor listener, Funct
 
   /** Creates the executor for a purpose. Call it only once per purpose, because each executor has a full quota. */
   Executor executor(Purpose purpose) {
-    TaskQueue queue = new TaskQueue(purpose.quota);
+    TaskQueue queue = new TaskQueue(purpose.quota());
     Executor threads = pool.apply(purpose);
     return task -> queue.add(task, threads).run();
   }

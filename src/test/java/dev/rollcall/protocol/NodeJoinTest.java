@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.Tags;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.NodeRecord;
 import java.util.Map;
 import java.util.Optional;
@@ -57,8 +56,7 @@ class NodeJoinTest {
   @Test
   void a_join_stores_the_lease_duration_and_the_tags_and_the_protocol_level_in_the_node_record() {
     TestProcess n1 = cluster.process("n1");
-    NodeContext tagged = new NodeContext(n1.id, "h:1", Tags.of(Map.of("rack", "r7")), Hosting.ANY, cluster.keys,
-        cluster.store,
+    NodeContext tagged = new NodeContext(n1.id, "h:1", Tags.of(Map.of("rack", "r7")), cluster.keys, cluster.store,
         n1.context.clock(), n1.context.wallClock(), peer -> true, cluster.config, n1.context.tokens(), cluster.journal);
     assertThat(new NodeJoin().perform(tagged, ProcessState.NEW, null)).isInstanceOf(StepOutcome.Performed.class);
     assertThat(cluster.registry().record(n1.id)).isEqualTo(new NodeRecord(NodeState.ACTIVE, 2, "h:1",

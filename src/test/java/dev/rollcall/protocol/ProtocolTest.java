@@ -10,17 +10,18 @@ import org.junit.jupiter.api.Test;
 class ProtocolTest {
 
   @Test
-  void actions_can_be_looked_up_by_class() {
+  void actions_can_be_looked_up_by_name() {
     Protocol protocol = Protocol.standard();
     assertThat(protocol.actions()).hasSizeGreaterThanOrEqualTo(14).doesNotHaveDuplicates()
-        .allSatisfy(action -> assertThat(protocol.action(action.getClass())).isSameAs(action));
+        .allSatisfy(action -> assertThat(protocol.action(action.name())).isSameAs(action));
+    assertThat(protocol.action("NodeCrash")).isNull();
   }
 
   @Test
   void replacing_an_action_keeps_the_order_of_actions() {
     ElectPrimary other = new ElectPrimary();
     Protocol changed = Protocol.standard().with(other);
-    assertThat(changed.action(ElectPrimary.class)).isSameAs(other);
+    assertThat(changed.action("ElectPrimary")).isSameAs(other);
     assertThat(changed.actions().stream().map(ProtocolAction::name))
         .containsExactlyElementsOf(Protocol.standard().actions().stream().map(ProtocolAction::name).toList());
   }

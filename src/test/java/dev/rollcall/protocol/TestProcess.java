@@ -6,7 +6,6 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
@@ -38,7 +37,7 @@ public final class TestProcess {
 
   /** Returns this process's context with a different store. */
   public NodeContext contextWith(Store other) {
-    return new NodeContext(id, context.address(), context.tags(), Hosting.ANY, context.keys(), other, context.clock(),
+    return new NodeContext(id, context.address(), context.tags(), context.keys(), other, context.clock(),
         context.wallClock(),
         context.reachability(), context.config(), context.tokens(), context.journal());
   }

@@ -19,8 +19,7 @@ public final class ActorContext {
   @GuardedBy("this")
   private final PlacementStrategy strategy;
 
-  public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy,
-      IntPredicate triesAgain) {
+  public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy, IntPredicate triesAgain) {
     NodeContext node = member.node;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());

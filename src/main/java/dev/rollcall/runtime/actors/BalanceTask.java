@@ -72,7 +72,7 @@ public final class BalanceTask extends MemberTask {
     super(member);
     this.balances = balances;
     this.actors = actors;
-    this.placer = new Placer(member, actors.context, member::process);
+    this.placer = new Placer(member, actors.context(), member::process);
     this.churn = new HostChurn(member);
   }
 
@@ -85,7 +85,7 @@ public final class BalanceTask extends MemberTask {
       return Deadline.NEVER;
     }
     MembershipView view = member.process().view();
-    if (!deadline.isSet() || (!churn.knows(view) && !actors.table().hasClaims())) {
+    if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
       // A member without actors has nothing to rebalance, so it need not read the records of new members.
       churn.skipTo(view);
       beginAgainIn(pause());
@@ -159,7 +159,7 @@ public final class BalanceTask extends MemberTask {
 
   /** Returns a random sample of the movable actors, so that the same ones do not always move. */
   private List<ActorId> movable(int limit) {
-    List<ActorId> movable = new ArrayList<>(actors.table().names(ActorPolicy::isMovable));
+    List<ActorId> movable = new ArrayList<>(actors.movable());
     Collections.rotate(movable, (int) (clock.random().getAsDouble() * movable.size()));
     return movable.subList(0, Math.min(limit, movable.size()));
   }

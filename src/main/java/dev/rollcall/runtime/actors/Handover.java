@@ -46,11 +46,11 @@ public final class Handover {
   public Handover(MemberContext member, ActorPolicy actors) {
     this.member = member;
     this.actors = actors;
-    this.placer = new Placer(member, actors.context, member::process);
+    this.placer = new Placer(member, actors.context(), member::process);
     this.limit = member.clock.deadline();
     this.retry = member.clock.deadline();
     this.backoff = member.clock.backoff();
-    this.done = !actors.table().hasClaims();
+    this.done = !actors.hasClaims();
   }
 
   /**

@@ -61,21 +61,21 @@ public final class Transactions {
 
   /** Returns the protocol step for an acquisition or a release. Actor moves are not supported. */
   public StepGroup.Step step(OwnershipTable.TxnAttempt attempt) {
-    Map<ActorId, NodeId> here = Map.of(attempt.name, member.self);
-    long epoch = attempt.entry.held();
-    return switch (attempt.entry.txn()) {
+    Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
+    long epoch = attempt.entry().held();
+    return switch (attempt.entry().txn()) {
       // Only elections are taken over from a dead holder. Actors are moved by the primary.
       case ACQUIRE -> new StepGroup.Step(actions.action(ActivateActor.class), here, 0,
           areOfElections() ? actions.action(TakeDueActor.class) : null, null, false);
       case ADOPT -> new StepGroup.Step(adopt, here, 0);
       case VACATE -> new StepGroup.Step(actions.action(DeactivateActor.class), here, epoch);
       case ABANDON -> new StepGroup.Step(actions.action(ReleaseActor.class), here, epoch);
-      case MOVE, NONE -> throw new IllegalArgumentException(attempt.entry.txn() + " has no step without a target");
+      case MOVE, NONE -> throw new IllegalArgumentException(attempt.entry().txn() + " has no step without a target");
     };
   }
 
   public StepGroup.Step move(OwnershipTable.TxnAttempt attempt, NodeId target, Limits limits) {
-    return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name, target), 0);
+    return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name(), target), 0);
   }
 
   private boolean areOfElections() {
@@ -89,7 +89,7 @@ public final class Transactions {
     Map<OwnershipTable.TxnAttempt, OwnershipTable.Result> results = new LinkedHashMap<>();
     steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
     List<OwnershipTable.TxnAttempt> current =
-        steps.keySet().stream().filter(attempt -> attempt.host == process.incarnation()).toList();
+        steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
     List<StepGroup.Result> performed =
         StepGroup.perform(node, process, current.stream().map(steps::get).toList()).orElse(null);
     if (performed == null) {
@@ -101,7 +101,7 @@ public final class Transactions {
         member.damage.found(damaged);
       } else if (thrown != null) {
         String kind = areOfElections() ? "election" : "actor";
-        member.failures.error(kind + " failed", " " + kind + "=" + current.get(i).name + "; will retry", thrown);
+        member.failures.error(kind + " failed", " " + kind + "=" + current.get(i).name() + "; will retry", thrown);
       }
       results.put(current.get(i), new OwnershipTable.Result(performed.get(i).outcome(), thrown));
     }

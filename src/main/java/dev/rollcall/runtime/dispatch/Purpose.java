@@ -15,7 +15,9 @@ public enum Purpose {
   LOCKS(4, "locks' threads"),
   /** Runs the placement strategy for migration, rebalancing and handover, one call at a time. */
   PLACEMENT(1, "placement thread"),
+  /** Opens the workers of actors. */
   OPEN(16, "actors' executor"),
+  /** Closes the workers of actors. It is separate, so that closing never waits behind opening. */
   CLOSE(64, "executor that closes workers"),
   /** Runs the dependent stages of requests that have waited for an actor's worker. */
   HANDLERS(128, "executor of waiting requests"),
@@ -24,12 +26,21 @@ public enum Purpose {
   /** Runs callbacks and dependent stages when a leadership term ends. */
   LOST(64, "threads that end terms");
 
-  public final int quota;
-  /** The executor's name in health issues and in the log. */
-  final String label;
+  private final int quota;
+  private final String label;
 
   Purpose(int quota, String label) {
     this.quota = quota;
     this.label = label;
+  }
+
+  /** Returns the maximum number of threads. */
+  public int quota() {
+    return quota;
+  }
+
+  /** Returns the executor's name in health issues and in the log. */
+  String label() {
+    return label;
   }
 }

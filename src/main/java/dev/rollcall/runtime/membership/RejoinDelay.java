@@ -12,8 +12,6 @@ import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -127,7 +125,7 @@ public final class RejoinDelay {
 
   private Duration left(Failures failures) {
     long doublings = Math.min(failures.count() - FAILURES_WITHOUT_DELAY - 1, MAX_DOUBLINGS);
-    Duration delay = Collections.min(List.of(maxDelay, member.config.failureTimeout().multipliedBy(1L << doublings)));
+    Duration delay = shorter(maxDelay, member.config.failureTimeout().multipliedBy(1L << doublings));
     Duration since = Duration.ofMillis(Math.max(0, nowMillis() - failures.atMillis()));
     return since.compareTo(delay) > 0 ? Duration.ZERO : delay.minus(since);
   }
@@ -143,5 +141,9 @@ public final class RejoinDelay {
 
   private long nowMillis() {
     return member.node.wallClock().millis();
+  }
+
+  private static Duration shorter(Duration a, Duration b) {
+    return a.compareTo(b) < 0 ? a : b;
   }
 }

@@ -44,12 +44,12 @@ final class ActorLocations {
    */
   static final Duration QUIET = Duration.ofMillis(100);
 
-  final PlacementWatches watches;
   private final Store store;
   private final Keys keys;
   private final LongSupplier clock;
   private final ObserverDriver driver;
   private final Executor background;
+  private final PlacementWatches watches;
   private final BoundedCache<ActorId, Found> cache = new BoundedCache<>(CAPACITY);
   private final Map<ActorId, CompletableFuture<Found>> reads = new ConcurrentHashMap<>();
 
@@ -72,6 +72,10 @@ final class ActorLocations {
     this.watches = new PlacementWatches(keys.actors(), clock, budget);
   }
 
+  Optional<ActorLocation> locate(ActorId actor) {
+    return locateAfter(actor, 0);
+  }
+
   /** Locates an actor, using the cache only if the cached epoch is later than the given one. */
   Optional<ActorLocation> locateAfter(ActorId actor, long epoch) {
     Found last = cache.get(actor);
@@ -79,10 +83,10 @@ final class ActorLocations {
       return fetch(actor, epoch, false).location;
     } else if (isTrusted(last, epoch)) {
       return last.location;
-    } else if (driver.outage.isOngoing()) {
+    } else if (driver.outage().isOngoing()) {
       // Check here whether the store has recovered. The observer's thread may notice late, because it backs off and its
       // listener may block.
-      if (driver.outage.claimTrial()) {
+      if (driver.outage().claimTrial()) {
         CompletableFuture<Found> trial = new CompletableFuture<>();
         if (reads.putIfAbsent(actor, trial) == null) {
           start(actor, trial, background);
@@ -181,7 +185,7 @@ final class ActorLocations {
         try {
           Found found = read(actor);
           cache.put(actor, found);
-          driver.outage.end();
+          driver.outage().end();
           // Unregister the read before completing it, so that a caller can reject the result and start a new read.
           reads.remove(actor, result);
           result.complete(found);
@@ -224,5 +228,13 @@ final class ActorLocations {
       boolean firedSpuriously = before != null && before.watch.hasFired() && before.location.equals(location);
       return new Found(location, viewNumber, watch, firedSpuriously ? began + QUIET.toNanos() : began);
     }
+  }
+
+  void cancelExpiredWatches() {
+    watches.cancelExpired();
+  }
+
+  void close() {
+    watches.close();
   }
 }

@@ -40,7 +40,7 @@ final class FrameCodec {
    */
   byte[] encode(ProbeFrame frame) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
-    bytes.putInt(MAGIC).put((byte) VERSION).put((byte) frame.kind().code).putShort((short) 0);
+    bytes.putInt(MAGIC).put((byte) VERSION).put((byte) frame.kind().code()).putShort((short) 0);
     bytes.putLong(frame.nonce().high()).putLong(frame.nonce().low()).putLong(frame.incarnation());
     putName(bytes, frame.cluster());
     putName(bytes, frame.from().value());
@@ -84,7 +84,7 @@ final class FrameCodec {
   }
 
   private static ProbeFrame.Kind kind(int code) throws FrameRefusedException {
-    return Arrays.stream(ProbeFrame.Kind.values()).filter(kind -> kind.code == code).findFirst()
+    return Arrays.stream(ProbeFrame.Kind.values()).filter(kind -> kind.code() == code).findFirst()
         .orElseThrow(() -> new FrameRefusedException(ProbeRefusal.MALFORMED));
   }
 

@@ -5,7 +5,7 @@ package dev.rollcall.runtime.probe;
  * can trigger it at any rate.
  */
 final class FrameRefusedException extends Exception {
-  final ProbeRefusal reason;
+  private final ProbeRefusal reason;
 
   FrameRefusedException(ProbeRefusal reason) {
     super(reason.name(), null, false, false);
@@ -16,5 +16,9 @@ final class FrameRefusedException extends Exception {
     if (!holds) {
       throw new FrameRefusedException(reason);
     }
+  }
+
+  ProbeRefusal reason() {
+    return reason;
   }
 }

@@ -22,6 +22,10 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
     return new ProbeFrame(ProbeFrame.Kind.PROBE, nonce, incarnation.getAsLong(), cluster, self, node);
   }
 
+  byte[] encode(ProbeFrame frame) {
+    return codec.encode(frame);
+  }
+
   /** Validates a peer's probe request and returns the encoded answer. */
   byte[] answer(byte[] sent) throws FrameRefusedException {
     ProbeFrame probe = codec.decode(sent);
@@ -30,8 +34,7 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
     FrameRefusedException.unless(probe.cluster().equals(cluster), ProbeRefusal.OTHER_CLUSTER);
     FrameRefusedException.unless(probe.to().equals(self), ProbeRefusal.OTHER_NODE);
     FrameRefusedException.unless(answering > 0, ProbeRefusal.NOT_JOINED);
-    ProbeFrame.Kind kind = unanswered.test(probe.from()) ? ProbeFrame.Kind.ONE_WAY_ANSWER : ProbeFrame.Kind.ANSWER;
-    return codec.encode(probe.answer(kind, answering));
+    return codec.encode(unanswered.test(probe.from()) ? probe.oneWayAnswer(answering) : probe.answer(answering));
   }
 
   /** Validates a peer's answer against the request. Returns false if the peer reports one-way connectivity. */

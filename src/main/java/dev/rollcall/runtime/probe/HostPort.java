@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.probe;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -30,6 +31,10 @@ record HostPort(String host, int port) {
     return isValid ? Optional.of(found) : Optional.empty();
   }
 
+  static HostPort of(InetSocketAddress address) {
+    return new HostPort(address.getAddress().getHostAddress(), address.getPort());
+  }
+
   /** Returns the address if the host is an IP literal; empty if it is a name that must be resolved. */
   Optional<InetAddress> literal() {
     if (!isBracketed() && !IPV4.matcher(host).matches()) {
@@ -41,6 +46,10 @@ record HostPort(String host, int port) {
     } catch (UnknownHostException e) {
       return Optional.empty();
     }
+  }
+
+  HostPort withPort(int other) {
+    return new HostPort(host, other);
   }
 
   private boolean isBracketed() {

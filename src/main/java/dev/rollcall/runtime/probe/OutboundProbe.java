@@ -39,7 +39,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
     this.request = request;
     this.handshake = handshake;
     this.callback = callback;
-    this.toSend = ByteBuffer.wrap(handshake.codec().encode(request));
+    this.toSend = ByteBuffer.wrap(handshake.encode(request));
     this.channel = SocketChannel.open();
     this.key = loop.register(channel, 0, this);
     try {
@@ -61,7 +61,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
         }
       }
     } catch (FrameRefusedException e) {
-      callback.unanswered(e.reason);
+      callback.unanswered(e.reason());
     } catch (IOException e) {
       callback.unanswered(connected ? ProbeRefusal.CUT_OFF : ProbeRefusal.NO_CONNECTION);
     }

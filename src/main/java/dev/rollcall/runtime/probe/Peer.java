@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /** A node at an address, and the results of its latest probes. Thread-safe; compared by identity. */
 final class Peer {
-  final NodeId node;
-  final String address;
+  private final NodeId node;
+  private final String address;
   private volatile Optional<Boolean> reached = Optional.empty();
   private volatile Optional<Result> latest = Optional.empty();
 
@@ -21,6 +21,14 @@ final class Peer {
   Peer(NodeId node, String address) {
     this.node = node;
     this.address = address;
+  }
+
+  NodeId node() {
+    return node;
+  }
+
+  String address() {
+    return address;
   }
 
   /** Returns whether this process and the peer can reach each other; empty until a probe is conclusive. */

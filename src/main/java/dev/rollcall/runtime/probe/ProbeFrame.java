@@ -21,10 +21,14 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
      */
     ONE_WAY_ANSWER(3);
 
-    final int code;
+    private final int code;
 
     Kind(int code) {
       this.code = code;
+    }
+
+    int code() {
+      return code;
     }
   }
 
@@ -32,7 +36,16 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
   record Nonce(long high, long low) {}
 
   /** Creates the answer to this request, as sent by the given incarnation of the probed node. */
-  ProbeFrame answer(Kind kind, long answering) {
+  ProbeFrame answer(long answering) {
+    return answer(Kind.ANSWER, answering);
+  }
+
+  /** Returns an answer which reports that the probed node cannot reach the prober. */
+  ProbeFrame oneWayAnswer(long answering) {
+    return answer(Kind.ONE_WAY_ANSWER, answering);
+  }
+
+  private ProbeFrame answer(Kind kind, long answering) {
     return new ProbeFrame(kind, nonce, answering, cluster, to, from);
   }
 }

@@ -75,17 +75,17 @@ final class Prober {
 
     Probing(Peer peer) {
       this.peer = peer;
-      this.address = new PeerAddress(peer.address);
+      this.address = new PeerAddress(peer.address());
     }
 
     void start() {
-      next = loop.timers.at(loop.now() + schedule.firstPauseNanos(probed.size()), this::begin);
+      next = loop.timers().at(loop.now() + schedule.firstPauseNanos(probed.size()), this::begin);
     }
 
     void stop() {
       inFlight = false;
       if (next != null) {
-        loop.timers.cancel(next);
+        loop.timers().cancel(next);
       }
       if (connection != null) {
         connection.close();
@@ -96,7 +96,7 @@ final class Prober {
     private void begin() {
       begunNanos = loop.now();
       inFlight = true;
-      next = loop.timers.at(begunNanos + timeoutNanos, () -> unanswered(ProbeRefusal.TOO_SLOW));
+      next = loop.timers().at(begunNanos + timeoutNanos, () -> unanswered(ProbeRefusal.TOO_SLOW));
       // The lookup runs on a resolver thread, which posts its result back to the selector thread.
       address.beginLookup().ifPresent(host -> resolver.lookUp(host, found -> loop.post(() -> {
         address.found(found);
@@ -110,13 +110,13 @@ final class Prober {
     private void connect() {
       Optional<InetSocketAddress> to = address.known();
       if (to.isEmpty()) {
-        if (!address.lookingUp) {
+        if (!address.isLookingUp()) {
           unanswered(ProbeRefusal.NO_ADDRESS);
         }
         return;
       }
       try {
-        connection = new OutboundProbe(to.get(), handshake.request(peer.node), handshake, loop, this);
+        connection = new OutboundProbe(to.get(), handshake.request(peer.node()), handshake, loop, this);
       } catch (IOException e) {
         unanswered(ProbeRefusal.NO_CONNECTION);
       }
@@ -146,7 +146,7 @@ final class Prober {
       stop();
       ProbeSchedule pace = schedule.of(probed.size());
       long pause = peer.recordResult(result) ? pace.pauseNanos() : pace.recheckPauseNanos();
-      next = loop.timers.at(begunNanos + pause, this::begin);
+      next = loop.timers().at(begunNanos + pause, this::begin);
     }
   }
 
@@ -169,6 +169,10 @@ final class Prober {
 
     Optional<InetSocketAddress> known() {
       return host.map(found -> new InetSocketAddress(found, address.orElseThrow().port()));
+    }
+
+    boolean isLookingUp() {
+      return lookingUp;
     }
 
     /** Returns the host to look up, if a lookup is needed and none is running. The caller must then do the lookup. */

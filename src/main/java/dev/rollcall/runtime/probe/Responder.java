@@ -62,7 +62,7 @@ final class Responder implements SelectorLoop.Handler {
   @Override
   public void failed() {
     key.interestOps(0);
-    loop.timers.at(loop.now() + PAUSE_NANOS, () -> key.interestOps(SelectionKey.OP_ACCEPT));
+    loop.timers().at(loop.now() + PAUSE_NANOS, () -> key.interestOps(SelectionKey.OP_ACCEPT));
   }
 
   private void admit(SocketChannel channel) throws IOException {
@@ -89,7 +89,7 @@ final class Responder implements SelectorLoop.Handler {
       this.channel = channel;
       this.events = loop.register(channel, SelectionKey.OP_READ, this);
       this.deadline =
-          loop.timers.at(loop.now() + settings.timeout().toNanos(), () -> refuse(ProbeRefusal.TOO_SLOW));
+          loop.timers().at(loop.now() + settings.timeout().toNanos(), () -> refuse(ProbeRefusal.TOO_SLOW));
     }
 
     @Override
@@ -110,7 +110,7 @@ final class Responder implements SelectorLoop.Handler {
           end();
         }
       } catch (FrameRefusedException e) {
-        refuse(e.reason);
+        refuse(e.reason());
       } catch (IOException e) {
         refuse(ProbeRefusal.CUT_OFF);
       }
@@ -128,7 +128,7 @@ final class Responder implements SelectorLoop.Handler {
 
     private void end() {
       open.remove(this);
-      loop.timers.cancel(deadline);
+      loop.timers().cancel(deadline);
       SelectorLoop.close(channel);
     }
   }

@@ -23,9 +23,9 @@ final class SelectorLoop implements AutoCloseable {
   /** The delay between recovery attempts after a failure of the loop. */
   private static final long RECOVERY_DELAY_NANOS = 500_000_000;
 
-  final TimerQueue timers = new TimerQueue();
   private final Selector selector;
   private final LongSupplier clock;
+  private final TimerQueue timers = new TimerQueue();
   private final Queue<Runnable> posted = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private final Runnable recover;
@@ -80,6 +80,10 @@ final class SelectorLoop implements AutoCloseable {
     } catch (IOException e) {
       // A channel counts as closed even if closing it has failed.
     }
+  }
+
+  TimerQueue timers() {
+    return timers;
   }
 
   long now() {

@@ -8,7 +8,17 @@ final class TimerQueue {
   private long added;
 
   /** A task that runs once, at or after its deadline. */
-  record ScheduledTask(long atNanos, long number, Runnable task) implements Comparable<ScheduledTask> {
+  static final class ScheduledTask implements Comparable<ScheduledTask> {
+    private final long atNanos;
+    private final long number;
+    private final Runnable task;
+
+    private ScheduledTask(long atNanos, long number, Runnable task) {
+      this.atNanos = atNanos;
+      this.number = number;
+      this.task = task;
+    }
+
     /** Orders deadlines by their difference, because a monotonic clock may overflow. */
     @Override
     public int compareTo(ScheduledTask other) {

@@ -182,7 +182,7 @@ class BlockedWorkersTest {
 
   @Test
   void a_member_with_one_thread_left_to_close_workers_stays_ready() throws InterruptedException {
-    hangCloses(Purpose.CLOSE.quota - 1);
+    hangCloses(Purpose.CLOSE.quota() - 1);
     n1.advance(LIMIT);
 
     assertThat(health().isReady()).isTrue();
@@ -192,7 +192,7 @@ class BlockedWorkersTest {
   @Test
   void a_member_that_cannot_close_workers_takes_no_work_and_needs_a_restart_until_a_close_returns()
       throws InterruptedException {
-    hangCloses(Purpose.CLOSE.quota);
+    hangCloses(Purpose.CLOSE.quota());
     n1.advance(LIMIT);
     assertThat(health().needsRestart()).isTrue();
     assertThat(health().isReady()).isFalse();
@@ -217,7 +217,7 @@ class BlockedWorkersTest {
 
   @Test
   void other_members_place_no_actors_on_a_member_that_cannot_close_workers() throws InterruptedException {
-    hangCloses(Purpose.CLOSE.quota);
+    hangCloses(Purpose.CLOSE.quota());
     n1.advance(LIMIT);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
@@ -227,7 +227,7 @@ class BlockedWorkersTest {
 
   @Test
   void closes_that_block_during_an_outage_cause_no_restart() throws InterruptedException {
-    hangCloses(Purpose.CLOSE.quota);
+    hangCloses(Purpose.CLOSE.quota());
     link.cut();
     n1.advance(LIMIT.multipliedBy(2));
 

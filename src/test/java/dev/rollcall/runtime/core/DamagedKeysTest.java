@@ -15,7 +15,6 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Damage;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.loop.Deadline;
@@ -45,9 +44,8 @@ class DamagedKeysTest {
   private final List<String> logged = new ArrayList<>();
   private final List<Runnable> callbacks = new ArrayList<>();
   private long nowNanos;
-  private final NodeContext node =
-      new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, Hosting.ANY, keys, store, () -> nowNanos,
-          () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
+  private final NodeContext node = new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, keys, store, () -> nowNanos,
+      () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
   private final MemberBasics basics =
       new MemberBasics(node, MemberSettings.of(CONFIG), MemberMetrics.NONE, () -> 0.5, () -> {},
           new Supervisor(failure -> {}),

@@ -70,44 +70,44 @@ class ActorLocationsTest {
 
   @Test
   void repeated_lookups_of_an_actor_read_the_store_once() {
-    ActorLocation location = actors.locateAfter(CART, 0).orElseThrow();
+    ActorLocation location = actors.locate(CART).orElseThrow();
     assertThat(location.host().address()).isEqualTo("n2:1");
     assertThat(location.epoch()).isEqualTo(1);
-    assertThat(actors.locateAfter(CART, 0)).contains(location);
+    assertThat(actors.locate(CART)).contains(location);
     assertThat(reads).hasValue(1);
     link.cut();
-    assertThat(actors.locateAfter(CART, 0)).contains(location);
-    assertThatThrownBy(() -> actors.locateAfter(ActorId.of("other"), 0)).isInstanceOf(StoreUnavailableException.class);
+    assertThat(actors.locate(CART)).contains(location);
+    assertThatThrownBy(() -> actors.locate(ActorId.of("other"))).isInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
   void a_cached_location_is_read_again_after_its_host_has_left() {
-    actors.locateAfter(CART, 0);
+    actors.locate(CART);
     n2.driver().leave();
     ManualMember.timeUntil(() -> n2.driver().state() == NodeState.LEFT, POLL, n1, n2);
     observer.run();
-    assertThat(actors.locateAfter(CART, 0)).map(location -> location.host().address()).contains("n1:1");
+    assertThat(actors.locate(CART)).map(location -> location.host().address()).contains("n1:1");
   }
 
   @Test
   void a_lookup_that_rejects_a_stale_epoch_reads_the_store_until_the_cache_holds_a_later_epoch() {
-    ActorLocation wrong = actors.locateAfter(CART, 0).orElseThrow();
+    ActorLocation wrong = actors.locate(CART).orElseThrow();
     assertThat(actors.locateAfter(CART, wrong.epoch())).as("it has not started yet").contains(wrong);
     place(n1, 2);
-    assertThat(actors.locateAfter(CART, 0)).as("the host lives on").contains(wrong);
+    assertThat(actors.locate(CART)).as("the host lives on").contains(wrong);
     ActorLocation next = actors.locateAfter(CART, wrong.epoch()).orElseThrow();
     assertThat(next.host().address()).isEqualTo("n1:1");
     assertThat(actors.locateAfter(CART, wrong.epoch())).contains(next);
-    assertThat(actors.locateAfter(CART, 0)).contains(next);
+    assertThat(actors.locate(CART)).contains(next);
     assertThat(reads).hasValue(3);
   }
 
   @Test
   void a_cached_location_expires_after_the_refresh_interval() {
-    actors.locateAfter(CART, 0);
+    actors.locate(CART);
     place(n1, 2);
     nowNanos += ObserverDriver.REFRESH.toNanos() + 1;
-    assertThat(actors.locateAfter(CART, 0)).map(ActorLocation::epoch).contains(2L);
+    assertThat(actors.locate(CART)).map(ActorLocation::epoch).contains(2L);
   }
 
   @Test
@@ -115,20 +115,20 @@ class ActorLocationsTest {
     ManualMember n3 = new ManualMember("n3", store);
     ManualMember.join(n3);
     place(n3, 2);
-    ActorLocation location = actors.locateAfter(CART, 0).orElseThrow();
+    ActorLocation location = actors.locate(CART).orElseThrow();
     assertThat(location.host().address()).isEqualTo("n3:1");
-    assertThat(actors.locateAfter(CART, 0)).contains(location);
+    assertThat(actors.locate(CART)).contains(location);
     assertThat(reads).hasValue(1);
   }
 
   @Test
   void an_actor_without_a_host_has_no_location() {
-    assertThat(actors.locateAfter(ActorId.of("other"), 0)).isEmpty();
+    assertThat(actors.locate(ActorId.of("other"))).isEmpty();
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);
       placements.move(CART, host(n2).released());
       placements.count();
     });
-    assertThat(actors.locateAfter(CART, 0)).as("released").isEmpty();
+    assertThat(actors.locate(CART)).as("released").isEmpty();
   }
 }

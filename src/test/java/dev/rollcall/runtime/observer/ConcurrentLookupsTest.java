@@ -52,7 +52,7 @@ class ConcurrentLookupsTest {
   private List<FutureTask<String>> locate(int callers) {
     List<FutureTask<String>> answers = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
-      FutureTask<String> answer = new FutureTask<>(() -> node(router.actors.locateAfter(CART, 0)));
+      FutureTask<String> answer = new FutureTask<>(() -> node(router.actors.locate(CART)));
       Thread caller = new Thread(answer);
       caller.setDaemon(true);
       caller.start();
@@ -101,6 +101,6 @@ class ConcurrentLookupsTest {
         .hasCauseInstanceOf(StoreUnavailableException.class));
     assertThat(router.transactions).hasValue(1);
     router.link.heal();
-    assertThat(router.actors.locateAfter(CART, 0)).isEmpty();
+    assertThat(router.actors.locate(CART)).isEmpty();
   }
 }

@@ -45,13 +45,13 @@ class PlacementWatchesTest {
   }
 
   private String leader() {
-    return node(router.leaders.locateAfter(REPORTS, 0));
+    return node(router.leaders.locate(REPORTS));
   }
 
   private void locateMany(ActorLocations locations, Keys keys, int count) {
     for (int i = 0; i < count; i++) {
       Router.place(store, keys, ActorId.of("other-" + i), n1);
-      assertThat(locations.locateAfter(ActorId.of("other-" + i), 0)).isPresent();
+      assertThat(locations.locate(ActorId.of("other-" + i))).isPresent();
     }
   }
 
@@ -83,12 +83,12 @@ class PlacementWatchesTest {
   void an_observer_sees_the_move_or_deactivation_of_an_actor_immediately() {
     ActorId cart = ActorId.of("cart");
     n1.advanceUntilDone(n1.driver().actors().activate(cart));
-    assertThat(node(router.actors.locateAfter(cart, 0))).isEqualTo("n1");
+    assertThat(node(router.actors.locate(cart))).isEqualTo("n1");
     n1.advanceUntilDone(n1.driver().actors().move(cart, NodeId.of("n2")));
-    assertThat(node(router.actors.locateAfter(cart, 0))).isEqualTo("n2");
+    assertThat(node(router.actors.locate(cart))).isEqualTo("n2");
     ManualMember.timeUntil(() -> n2.driver().actors().runs(cart), STEP, n2);
     n2.advanceUntilDone(n2.driver().actors().deactivate(cart));
-    assertThat(node(router.actors.locateAfter(cart, 0))).isEqualTo("none");
+    assertThat(node(router.actors.locate(cart))).isEqualTo("none");
   }
 
   @ParameterizedTest
@@ -120,12 +120,12 @@ class PlacementWatchesTest {
     locateMany(router.leaders, KEYS.elections(), 1_000);
     assertThat(router.openWatches() - driverWatches - 2L * PlacementWatches.MAX_WATCHES)
         .isBetween(1L, (long) ActorKeys.GROUPS);
-    router.leaders.watches.close();
+    router.leaders.close();
     leader();
-    router.actors.watches.cancelExpired();
+    router.actors.cancelExpiredWatches();
     assertThat(router.openWatches() - driverWatches).isEqualTo(PlacementWatches.MAX_WATCHES);
     router.pass(ObserverDriver.REFRESH.plusNanos(1));
-    router.actors.watches.cancelExpired();
+    router.actors.cancelExpiredWatches();
     assertThat(router.openWatches()).isEqualTo(driverWatches);
     for (int i = 0; i < 3; i++) {
       router.actors.locateAfter(ActorId.of("other-999"), 1);
@@ -163,9 +163,9 @@ class PlacementWatchesTest {
   void a_lookup_takes_three_round_trips_whether_it_sets_a_dedicated_or_a_shared_watch() {
     Router far = delayedRouter();
     Router.place(store, KEYS, REPORTS, n1);
-    assertThat(roundTripsOf(() -> far.actors.locateAfter(REPORTS, 0))).isEqualTo(3);
+    assertThat(roundTripsOf(() -> far.actors.locate(REPORTS))).isEqualTo(3);
     locateMany(far.leaders, KEYS.elections(), PlacementWatches.MAX_WATCHES);
-    assertThat(roundTripsOf(() -> far.leaders.locateAfter(REPORTS, 0))).isEqualTo(3);
+    assertThat(roundTripsOf(() -> far.leaders.locate(REPORTS))).isEqualTo(3);
   }
 
   @Test

@@ -32,18 +32,18 @@ class StoreOutageTest {
     ManualMember.join(n1, n2);
     Router.place(store, KEYS, CART, n2);
     Router.place(store, KEYS.elections(), CART, n1);
-    router.actors.locateAfter(CART, 0);
-    router.actors.locateAfter(VACANT, 0);
-    router.leaders.locateAfter(CART, 0);
+    router.actors.locate(CART);
+    router.actors.locate(VACANT);
+    router.leaders.locate(CART);
     router.pass(ObserverDriver.REFRESH.plusNanos(1));
     router.driver.run();
   }
 
   private void assertServesCachedLocations() {
-    assertThat(node(router.actors.locateAfter(CART, 0))).isEqualTo("n2");
+    assertThat(node(router.actors.locate(CART))).isEqualTo("n2");
     assertThat(node(router.actors.locateAfter(CART, 1))).isEqualTo("n2");
-    assertThat(node(router.actors.locateAfter(VACANT, 0))).isEqualTo("none");
-    assertThat(node(router.leaders.locateAfter(CART, 0))).isEqualTo("n1");
+    assertThat(node(router.actors.locate(VACANT))).isEqualTo("none");
+    assertThat(node(router.leaders.locate(CART))).isEqualTo("n1");
   }
 
   @Test
@@ -53,8 +53,7 @@ class StoreOutageTest {
     assertThat(router.transactionsOf(this::assertServesCachedLocations)).isOne();
     assertThat(router.driver.isCurrent()).isFalse();
     assertThat(router.driver.complaint()).map(Complaint::code).contains(Complaint.Code.STORE_UNREACHABLE);
-    assertThatThrownBy(() -> router.actors.locateAfter(ActorId.of("unknown"), 0))
-        .isInstanceOf(StoreUnavailableException.class);
+    assertThatThrownBy(() -> router.actors.locate(ActorId.of("unknown"))).isInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
@@ -91,7 +90,7 @@ class StoreOutageTest {
     Router.place(store, KEYS, CART, n1);
     hanging.forEach(Runnable::run);
     assertThat(router.driver.isCurrent()).isTrue();
-    assertThat(node(router.actors.locateAfter(CART, 0))).isEqualTo("n1");
+    assertThat(node(router.actors.locate(CART))).isEqualTo("n1");
   }
 
   @Test
@@ -110,8 +109,8 @@ class StoreOutageTest {
     Router.place(store, KEYS, CART, n1);
     router.link.heal();
     router.pass(StoreOutage.TRIAL_INTERVAL);
-    router.actors.locateAfter(CART, 0);
-    assertThat(node(router.actors.locateAfter(CART, 0))).isEqualTo("n1");
+    router.actors.locate(CART);
+    assertThat(node(router.actors.locate(CART))).isEqualTo("n1");
     assertThat(router.driver.isCurrent()).isTrue();
   }
 
@@ -121,6 +120,6 @@ class StoreOutageTest {
     ManualMember.advance(ManualMember.CONFIG.leaseDuration(), n1, n2);
     router.driver.run();
     router.link.cut();
-    assertThat(router.actors.locateAfter(CART, 0)).isEmpty();
+    assertThat(router.actors.locate(CART)).isEmpty();
   }
 }

@@ -76,7 +76,7 @@ class WatchBudgetTest {
 
   private static void locateAll(Router... routers) {
     for (Router router : routers) {
-      assertThat(NAMES).allMatch(name -> router.actors.locateAfter(name, 0).isPresent());
+      assertThat(NAMES).allMatch(name -> router.actors.locate(name).isPresent());
     }
   }
 
@@ -93,7 +93,7 @@ class WatchBudgetTest {
     locateAll(early, late);
     assertThat(List.of(early.openWatches(), late.openWatches())).containsExactly(50L, 50L);
 
-    early.actors.watches.close();
+    early.actors.close();
     late.pass(ObserverDriver.REFRESH.plusNanos(1));
     locateAll(early, late);
     assertThat(List.of(early.openWatches(), late.openWatches())).containsExactly(0L, 100L);
@@ -104,8 +104,8 @@ class WatchBudgetTest {
     Election reports = n1.driver().election("reports");
     n1.advanceUntilDone(reports.campaign());
     Router router = new Router(store, new Budget(2));
-    Supplier<String> leader = () -> Router.node(router.leaders.locateAfter(ActorId.of("reports"), 0));
-    assertThat(NAMES.subList(0, 10)).allMatch(name -> router.leaders.locateAfter(name, 0).isPresent());
+    Supplier<String> leader = () -> Router.node(router.leaders.locate(ActorId.of("reports")));
+    assertThat(NAMES.subList(0, 10)).allMatch(name -> router.leaders.locate(name).isPresent());
     assertThat(List.of(leader.get(), leader.get())).containsOnly("n1");
     assertThat(router.transactionsOf(() -> assertThat(leader.get()).isEqualTo("n1"))).isZero();
     assertThat(router.openWatches()).as("the budget, and the first watch of a group").isEqualTo(3);

@@ -33,7 +33,7 @@ class FrameCodecTest {
 
   private static ProbeRefusal refusal(ThrowingCallable call) {
     ProbeRefusal[] reason = new ProbeRefusal[1];
-    assertThatThrownBy(call).isInstanceOfSatisfying(FrameRefusedException.class, e -> reason[0] = e.reason);
+    assertThatThrownBy(call).isInstanceOfSatisfying(FrameRefusedException.class, e -> reason[0] = e.reason());
     return reason[0];
   }
 
@@ -70,7 +70,7 @@ class FrameCodecTest {
     try {
       assertThat(codec.encode(codec.decode(bytes))).isEqualTo(bytes);
     } catch (FrameRefusedException e) {
-      assertThat(e.reason).isEqualTo(ProbeRefusal.MALFORMED);
+      assertThat(e.reason()).isEqualTo(ProbeRefusal.MALFORMED);
     }
   }
 

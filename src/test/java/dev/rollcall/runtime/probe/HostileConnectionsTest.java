@@ -36,7 +36,7 @@ class HostileConnectionsTest {
 
   private static byte[] probe() {
     Handshake a = Members.handshake(A, 1);
-    return a.codec().encode(a.request(B));
+    return a.encode(a.request(B));
   }
 
   private void assertDropped(TcpProbes b, ProbeRefusal reason, byte[] sent) throws IOException {

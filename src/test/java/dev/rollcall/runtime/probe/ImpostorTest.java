@@ -130,7 +130,7 @@ class ImpostorTest {
 
   @Test
   void an_answer_from_a_node_that_has_not_joined_is_rejected() throws IOException {
-    assertRejected(ProbeRefusal.NOT_JOINED, probe -> probe.answer(ProbeFrame.Kind.ANSWER, 0));
+    assertRejected(ProbeRefusal.NOT_JOINED, probe -> probe.answer(0));
   }
 
   @Test
@@ -143,7 +143,7 @@ class ImpostorTest {
   @Test
   void a_correct_answer_from_a_fake_peer_is_accepted() throws IOException {
     TcpProbes a = members.joined(A);
-    try (FakePeer honest = liar(probe -> probe.answer(ProbeFrame.Kind.ANSWER, 1))) {
+    try (FakePeer honest = liar(probe -> probe.answer(1))) {
       a.probe(Map.of(B, honest.address()));
       awaitAnswer(a, B, true);
     }

@@ -31,7 +31,7 @@ class ManyPeersTest {
     FrameCodec codec = new FrameCodec(Members.SECRET);
     return new FakePeer(connection -> {
       ProbeFrame probe = codec.decode(FakePeer.readFrame(connection));
-      connection.getOutputStream().write(codec.encode(probe.answer(ProbeFrame.Kind.ANSWER, 1)));
+      connection.getOutputStream().write(codec.encode(probe.answer(1)));
       connection.close();
     });
   }
@@ -64,7 +64,7 @@ class ManyPeersTest {
       }
       for (int i = 0; i < PEERS; i++) {
         Handshake handshake = Members.handshake(peer(i), 1);
-        peers[i].send(handshake.codec().encode(handshake.request(A)));
+        peers[i].send(handshake.encode(handshake.request(A)));
       }
       for (RawClient peer : peers) {
         assertThat(peer.readAll()).isNotEmpty();

@@ -87,7 +87,7 @@ class OneWayTest {
       ProbeFrame probe = codec.decode(FakePeer.readFrame(connection));
       ProbeFrame.Kind kind = kinds.get(Math.min(next.getAndIncrement(), kinds.size() - 1));
       connection.getOutputStream().write(codec.encode(
-          probe.answer(kind, 1)));
+          kind == ProbeFrame.Kind.ANSWER ? probe.answer(1) : probe.oneWayAnswer(1)));
     });
   }
 
@@ -150,7 +150,7 @@ class OneWayTest {
     TcpProbes a = members.joined(A);
     FrameCodec codec = new FrameCodec(Members.SECRET);
     try (FakePeer newer = new FakePeer(connection -> {
-      byte[] answer = codec.encode(codec.decode(FakePeer.readFrame(connection)).answer(ProbeFrame.Kind.ANSWER, 1));
+      byte[] answer = codec.encode(codec.decode(FakePeer.readFrame(connection)).answer(1));
       answer[5] = 4;
       FrameCodecTest.sign(answer);
       connection.getOutputStream().write(answer);

@@ -49,8 +49,8 @@ class ProbesPageTest {
   @Test
   void encoded_frames_match_the_documented_examples() {
     assertThat(encoded(secret(), PROBE)).isEqualTo(shown(2));
-    assertThat(encoded(secret(), PROBE.answer(ProbeFrame.Kind.ANSWER, 9))).isEqualTo(shown(3));
-    assertThat(encoded(secret(), PROBE.answer(ProbeFrame.Kind.ONE_WAY_ANSWER, 9))).isEqualTo(shown(4));
+    assertThat(encoded(secret(), PROBE.answer(9))).isEqualTo(shown(3));
+    assertThat(encoded(secret(), PROBE.oneWayAnswer(9))).isEqualTo(shown(4));
   }
 
   @Test

@@ -47,9 +47,9 @@ class ResponderTest {
         return server.accept();
       }, loop, Members.longTimeouts(), counters);
       loop.start();
-      try (RawClient member = new RawClient(addressOf(server))) {
+      try (RawClient member = new RawClient(HostPort.of((InetSocketAddress) server.getLocalAddress()).toString())) {
         Handshake a = Members.handshake(A, 1);
-        member.send(a.codec().encode(a.request(B)));
+        member.send(a.encode(a.request(B)));
         Await.until("the first try has failed", () -> tries.get() == 1);
         for (int turn = 0; turn < 10; turn++) {
           awaitIteration(loop);
@@ -67,9 +67,5 @@ class ResponderTest {
     CountDownLatch passed = new CountDownLatch(1);
     loop.post(passed::countDown);
     passed.await();
-  }
-
-  private static String addressOf(ServerSocketChannel server) {
-    return new HostPort(server.socket().getInetAddress().getHostAddress(), server.socket().getLocalPort()).toString();
   }
 }

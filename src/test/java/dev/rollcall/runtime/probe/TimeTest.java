@@ -121,7 +121,7 @@ class TimeTest {
   void a_client_cannot_extend_its_connection_timeout_by_sending_one_byte_at_a_time() throws IOException {
     TcpProbes b = open(B);
     Handshake a = Members.handshake(A, 1);
-    byte[] probe = a.codec().encode(a.request(B));
+    byte[] probe = a.encode(a.request(B));
     try (RawClient slow = new RawClient(b); RawClient member = new RawClient(b)) {
       slow.send(Arrays.copyOf(probe, 4));
       member.send(probe);
@@ -147,7 +147,7 @@ class TimeTest {
   private static void assertAnswered(TcpProbes b) throws IOException {
     Handshake a = Members.handshake(A, 1);
     try (RawClient member = new RawClient(b)) {
-      member.send(a.codec().encode(a.request(B)));
+      member.send(a.encode(a.request(B)));
       assertThat(member.readAll()).isNotEmpty();
     }
   }

@@ -17,7 +17,6 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberDriver;
@@ -162,7 +161,7 @@ final class NetworkedCluster implements AutoCloseable {
     private boolean isDead;
 
     Member(NodeId node) {
-      context = new NodeContext(node, "", Tags.NONE, Hosting.ANY, new Keys("test"), this, time::nowNanos,
+      context = new NodeContext(node, "", Tags.NONE, new Keys("test"), this, time::nowNanos,
           () -> Instant.EPOCH.plusNanos(time.nowNanos()), peer -> true, config,
           () -> new UUID(random.nextLong(), random.nextLong()), journal);
       MembershipListener listener = new MembershipListener() {

@@ -8,7 +8,6 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
 import dev.rollcall.protocol.NodeContext;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.status.ClusterStatus;
@@ -112,7 +111,6 @@ class UpgradeTest {
       NodeContext context = assembly.context();
       return FIRST.start(new Assembly(
           new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
-              Hosting.ANY,
               context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
               context.config(), context.tokens(), context.journal()),
           assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));

@@ -22,7 +22,6 @@ import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Availability;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
@@ -214,8 +213,7 @@ public final class CommandFixture implements CommandClock, Operator {
   }
 
   private NodeContext context(String node) {
-    return new NodeContext(NodeId.of(node), "host-of-" + node, TAGS, Hosting.ANY, KEYS, store, this::nanos, this::now,
-        peer -> true,
+    return new NodeContext(NodeId.of(node), "host-of-" + node, TAGS, KEYS, store, this::nanos, this::now, peer -> true,
         MembershipConfig.DEFAULT, UUID::randomUUID, journal);
   }
 

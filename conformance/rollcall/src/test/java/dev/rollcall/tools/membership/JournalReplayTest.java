@@ -138,7 +138,7 @@ class JournalReplayTest {
 
     /** Returns whether the step writes to the store, according to the specification. */
     private boolean writes(TraceState before, TraceState step) {
-      ProtocolAction action = actionOf(step).orElse(null);
+      ProtocolAction action = PROTOCOL.action(step.action());
       if (action == null || action.name().equals("SyncViews")) {
         return false;
       } else if (action.name().equals("NodeRecover")) {
@@ -148,13 +148,9 @@ class JournalReplayTest {
           || !((Value.Set) before.vars().get("cut")).contains(Value.of(actor(step)));
     }
 
-    private static Optional<ProtocolAction> actionOf(TraceState step) {
-      return PROTOCOL.actions().stream().filter(action -> action.name().equals(step.action())).findFirst();
-    }
-
     private int timesApplied(TraceState step) {
       boolean twice = fault.equals(Optional.of(StoreFault.UNKNOWN_COMMITTED))
-          && actionOf(step).orElseThrow().isRepeatable();
+          && PROTOCOL.action(step.action()).isRepeatable();
       return twice ? 2 : 1;
     }
 
