@@ -20,29 +20,67 @@ import org.jspecify.annotations.Nullable;
  */
 public record Wait(State state, Latest latest, boolean expectsToWrite, @Nullable KeyRange entry,
     @Nullable Position seen, long turnEndsNanos) {
+  /** The initial state: the member does not wait for the name, and is not in its queue. */
   public static final Wait NONE = new Wait(State.NONE, Latest.OTHER, true, null, null, 0);
+  /** The step that ends a wait. The caller discards the wait and its timer. */
   public static final Step ENDED = new Step(NONE, Effect.NONE);
 
-  /**
-   * A wait is DUE if the queue may have changed since the latest visit began. Otherwise it is VISITING until that visit
-   * ends, and then WAITING. Once the member no longer wants the name, it is LINGERING for the grace period, if any, and
-   * then WITHDRAWING.
-   */
-  public enum State { NONE, DUE, VISITING, WAITING, LINGERING, WITHDRAWING }
+  /** The phase of a wait. */
+  public enum State {
+    /** The member does not wait for the name. */
+    NONE,
+    /** The queue may have changed since the latest visit began, so another visit must follow. */
+    DUE,
+    /** A visit is in flight, and no change of the queue has been signalled since it began. */
+    VISITING,
+    /** The member is queued and knows its position. It needs no visit until it is notified, or a turn ends. */
+    WAITING,
+    /** The member no longer wants the lock, but keeps its position for the grace period, in case a caller returns. */
+    LINGERING,
+    /** A visit that leaves the queue is pending or in flight. No other visit begins until it ends. */
+    WITHDRAWING
+  }
 
-  /** How the latest transaction ended: with a conflict, as a {@code tryAcquire} that failed, or in another way. */
+  /** How the latest transaction ended. */
   public enum Latest {
-    CONFLICT, TRIED, OTHER
+    /** It conflicted, so the next one must not conflict on the queue again. */
+    CONFLICT,
+    /** It was a {@code tryAcquire} that failed, possibly because the name is reserved for a hung waiter. */
+    TRIED,
+    /** There was none, or its outcome does not affect the next visit. */
+    OTHER
   }
 
-  /** LINGER is WITHDRAW after a grace period. LEAVE skips no hung waiter, and FORGET does not use the store. */
+  /** What the member wants to do with the name when the timer fires. */
   public enum Intent {
-    ACQUIRE, LINGER, WITHDRAW, LEAVE, FORGET
+    /** Acquire the name, or queue for it. */
+    ACQUIRE,
+    /** Withdraw after a grace period, so that a series of short lock requests can reach its turn. */
+    LINGER,
+    /** Leave the queue. After a failed {@code tryAcquire}, visit once more to skip a hung waiter. */
+    WITHDRAW,
+    /** Leave the queue without waiting to skip a hung waiter, because the member is leaving or closing. */
+    LEAVE,
+    /** End the wait without using the store, because the member has no incarnation, or is closed and has no lease. */
+    FORGET
   }
 
-  /** The caller must start a visit, or replace the timer that calls {@link #check}. */
+  /** What the caller must do after a step. Each {@code CHECK} effect replaces the timer that calls {@link #check}. */
   public enum Effect {
-    NONE, VISIT, WITHDRAW, CHECK_NOW, CHECK_AFTER_BACKOFF, CHECK_AFTER_GRACE, CHECK_AFTER_TURN
+    /** Do nothing, and keep the timer. */
+    NONE,
+    /** Start a visit that may acquire the name. */
+    VISIT,
+    /** Start a visit that leaves the queue. */
+    WITHDRAW,
+    /** Check without delay. */
+    CHECK_NOW,
+    /** Check with exponential backoff, because the visit has failed. */
+    CHECK_AFTER_BACKOFF,
+    /** Check when the grace period ends. */
+    CHECK_AFTER_GRACE,
+    /** Check when the next waiter's turn ends, because that waiter may then be skipped. */
+    CHECK_AFTER_TURN
   }
 
   public record Step(Wait next, Effect effect) {}
