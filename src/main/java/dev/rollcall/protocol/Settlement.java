@@ -1,13 +1,11 @@
 package dev.rollcall.protocol;
 
-import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Receipt;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves an unknown commit outcome: checks whether the action was applied, and retries it if not. The action is
- * either applied exactly once or refused. Stateless and thread-safe.
+ * Decides whether an action with an unknown commit outcome was applied. {@link ProtocolAction#settle} retries it if
+ * not, so the action is either applied exactly once or refused. Stateless and thread-safe.
  *
  * <p>A late resolution is safe, because it is equivalent to a process pause after the action. The process takes no step
  * in between, its lease starts before the first attempt, and its view is at worst stale. If the process was superseded
@@ -34,18 +32,6 @@ public final class Settlement {
   /** @param applied tests whether an attempt committed, given its receipt (a unique token) */
   public Settlement(BiPredicate<Attempt, Receipt> applied) {
     this.applied = applied;
-  }
-
-  /**
-   * Tries to resolve an unknown outcome in one transaction.
-   *
-   * @param action the action whose outcome is unknown
-   * @return the outcome now; still unknown if the store cannot be reached, or if the outcome of this transaction is
-   *     also unknown
-   */
-  public StepOutcome settle(
-      ProtocolAction action, NodeContext context, StepOutcome.OutcomeUnknown unknown, @Nullable NodeId target) {
-    return action.settle(context, target, unknown, this, cause -> {});
   }
 
   boolean wasApplied(Attempt attempt, StepOutcome.OutcomeUnknown unknown) {

@@ -24,7 +24,8 @@ public sealed interface StepOutcome {
   record Refused(Refusal reason, ProcessState process) implements StepOutcome {}
 
   /**
-   * The transaction may or may not have committed. {@link Settlement} must resolve the outcome before any other step.
+   * The transaction may or may not have committed. {@link ProtocolAction#settle} must resolve the outcome before any
+   * other step.
    * For example, a heartbeat after an unresolved election could clear the primary record. Resolving the election
    * afterwards would wrongly make the process act as primary.
    *

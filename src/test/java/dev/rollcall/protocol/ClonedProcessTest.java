@@ -73,8 +73,8 @@ class ClonedProcessTest {
     StepOutcome unknown = n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
-    n1.state = new Settlement().settle(
-        new SendHeartbeat(), n1.context, (StepOutcome.OutcomeUnknown) unknown, null).process();
+    n1.state = new SendHeartbeat().settle(
+        n1.context, null, (StepOutcome.OutcomeUnknown) unknown, new Settlement(), cause -> {}).process();
     n1.does(new SendHeartbeat());
     clone.isRefused(new SendHeartbeat(), Refusal.FENCED);
   }
@@ -91,11 +91,11 @@ class ClonedProcessTest {
       StepOutcome outcome = joining.withFault(lost).tries(action);
       for (Fault next : List.of(Fault.UNKNOWN_NOT_COMMITTED, Fault.UNKNOWN_COMMITTED, Fault.unavailableAt(1), lost)) {
         if (outcome instanceof StepOutcome.OutcomeUnknown unknown) {
-          outcome = new Settlement().settle(action, joining.withFault(next).context, unknown, null);
+          outcome = action.settle(joining.withFault(next).context, null, unknown, new Settlement(), cause -> {});
         }
       }
       if (outcome instanceof StepOutcome.OutcomeUnknown unknown) {
-        outcome = new Settlement().settle(action, joining.withFault(Fault.NONE).context, unknown, null);
+        outcome = action.settle(joining.withFault(Fault.NONE).context, null, unknown, new Settlement(), cause -> {});
       }
       assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
       joining.state = outcome.process();

@@ -78,8 +78,8 @@ class JournalTest {
     StepOutcome outcome = ready.perform(faults[0]);
     for (int i = 1; outcome instanceof StepOutcome.OutcomeUnknown unknown; i++) {
       ready.process().withFault(i < faults.length ? faults[i] : Fault.NONE);
-      outcome = new Settlement().settle(ready.action(), ready.process().context, unknown,
-          ready.target() == null ? null : ready.target().id);
+      outcome = ready.action().settle(ready.process().context,
+          ready.target() == null ? null : ready.target().id, unknown, new Settlement(), cause -> {});
     }
     assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
     SteppedCluster cluster = ready.cluster();

@@ -142,8 +142,8 @@ class SendHeartbeatTest {
       next.does(new ElectPrimary());
       StepOutcome unknown = former.withFault(fault).tries(new SendHeartbeat());
       assertThat(former.isPrimary()).as("%s", fault).isFalse();
-      StepOutcome settled = new Settlement().settle(
-          new SendHeartbeat(), former.context, (StepOutcome.OutcomeUnknown) unknown, null);
+      StepOutcome settled = new SendHeartbeat().settle(
+          former.context, null, (StepOutcome.OutcomeUnknown) unknown, new Settlement(), cause -> {});
       assertThat(settled).isInstanceOf(StepOutcome.Performed.class);
       assertThat(settled.process().believesPrimary()).as("%s", fault).isFalse();
     }

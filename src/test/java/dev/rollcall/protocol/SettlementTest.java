@@ -23,8 +23,8 @@ class SettlementTest {
   }
 
   private static StepOutcome settle(Ready ready, StepOutcome unknown, Settlement settlement) {
-    StepOutcome outcome = settlement.settle(
-        ready.action(), ready.process().context, (StepOutcome.OutcomeUnknown) unknown, target(ready));
+    StepOutcome outcome = ready.action().settle(
+        ready.process().context, target(ready), (StepOutcome.OutcomeUnknown) unknown, settlement, cause -> {});
     ready.process().state = outcome.process();
     return outcome;
   }
@@ -126,8 +126,8 @@ class SettlementTest {
     successor.does(new TakeOver());
     successor.does(new NodeRecover());
     successor.does(new NodeJoin());
-    StepOutcome outcome = SETTLEMENT.settle(
-        new NodeLeave(), old.context, (StepOutcome.OutcomeUnknown) unknown, null);
+    StepOutcome outcome = new NodeLeave().settle(
+        old.context, null, (StepOutcome.OutcomeUnknown) unknown, SETTLEMENT, cause -> {});
     assertThat(outcome).isInstanceOf(StepOutcome.Refused.class)
         .extracting(refused -> ((StepOutcome.Refused) refused).reason()).isEqualTo(Refusal.FENCED);
   }

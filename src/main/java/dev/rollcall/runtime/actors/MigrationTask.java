@@ -44,9 +44,18 @@ public final class MigrationTask extends MemberTask {
   private int members;
   /** Whether the latest poll found nothing to do. */
   private boolean isIdle;
-  /** The result of the latest batch, as worded in the log; empty if there was nothing to move. */
-  private String logged = "";
+  private BatchResult latest = new BatchResult.None();
   private Optional<Complaint> noHost = Optional.empty();
+
+  /** How a batch ended. */
+  private sealed interface BatchResult {
+    /** There was nothing to move. */
+    record None() implements BatchResult {}
+
+    record Performed() implements BatchResult {}
+
+    record Refused(Refusal reason) implements BatchResult {}
+  }
 
   public MigrationTask(MemberContext member, ActorContext context) {
     super(member);
@@ -62,7 +71,7 @@ public final class MigrationTask extends MemberTask {
 
   /** Returns whether the latest batch failed because the store did not answer. */
   public boolean hasTimedOut() {
-    return logged.equals(StepRunner.result(Refusal.STORE_UNAVAILABLE));
+    return latest instanceof BatchResult.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE;
   }
 
   @Override
@@ -93,7 +102,7 @@ public final class MigrationTask extends MemberTask {
   protected long run() {
     if (!member.process().believesPrimary() || !member.hasLease()) {
       term = 0;
-      logged = "";
+      latest = new BatchResult.None();
       noHost = Optional.empty();
       placer.reset();
       waiting.forget();
@@ -132,7 +141,7 @@ public final class MigrationTask extends MemberTask {
       }
       placer.begin(new PlacementBatch(restartDelay.ready(all), all.loads()), plan -> move(due, plan));
     } catch (StoreUnavailableException e) {
-      logBatch(0, "unknown", StepRunner.result(Refusal.STORE_UNAVAILABLE));
+      batchEnded(0, "unknown", new BatchResult.Refused(Refusal.STORE_UNAVAILABLE));
       deadline.in(backoff.next());
     }
   }
@@ -168,17 +177,17 @@ public final class MigrationTask extends MemberTask {
     }
     if (!(outcome instanceof ActorOutcome.Performed)) {
       Refusal why = outcome instanceof ActorOutcome.Refused refused ? refused.reason() : Refusal.CONFLICT;
-      logBatch(0, left, StepRunner.result(why));
+      batchEnded(0, left, new BatchResult.Refused(why));
       deadline.in(backoff.next());
     } else if (tried.isEmpty() && due.damaged().isEmpty()) {
-      logged = "";
+      latest = new BatchResult.None();
       // If all actors in this batch are in restart backoff, those in the next batch probably are too.
       deadline.in(settings.pollInterval().dividedBy(due.isLast() ? 1 : WAITING_BATCHES));
     } else if (moved.isEmpty()) {
-      logBatch(0, left, "performed");
+      batchEnded(0, left, new BatchResult.Performed());
       deadline.in(settings.pollInterval());
     } else {
-      logBatch(moved.size(), left, "performed");
+      batchEnded(moved.size(), left, new BatchResult.Performed());
       // Leave the task's deadline in the past, so that the next batch runs at once.
       backoff.reset();
     }
@@ -190,11 +199,12 @@ public final class MigrationTask extends MemberTask {
     waiting.polled(due.isLast(), left);
   }
 
-  /** Logs the result of a migration batch. If a retry moves no actors for an unchanged reason, nothing is logged. */
-  private void logBatch(long moved, Object left, String result) {
-    if (moved > 0 || !result.equals(logged)) {
-      log.info("migration {} moved={} left={} result={}", member.logId(), moved, left, result);
+  /** Records and logs the result of a batch. If a retry moves no actors for an unchanged reason, nothing is logged. */
+  private void batchEnded(long moved, Object left, BatchResult result) {
+    if (moved > 0 || !result.equals(latest)) {
+      String label = result instanceof BatchResult.Refused refused ? StepRunner.result(refused.reason()) : "performed";
+      log.info("migration {} moved={} left={} result={}", member.logId(), moved, left, label);
     }
-    logged = result;
+    latest = result;
   }
 }

@@ -76,6 +76,14 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
     return claim == Claim.HELD && ending == Ending.NONE;
   }
 
+  /**
+   * Returns whether the transaction in flight is an acquisition of which no earlier attempt can have been applied. It
+   * may therefore be delayed or dropped without leaving a claim in the store.
+   */
+  public boolean isNewAcquisition() {
+    return txn == Txn.ACQUIRE && !doubt;
+  }
+
   /** Returns whether a failed transaction is waiting for its retry. TLA+: {@code IsPaused}. */
   public boolean isPaused() {
     return (claim == Claim.ACQUIRING || claim == Claim.RELEASING) && txn == Txn.NONE;

@@ -89,7 +89,7 @@ final class ProtocolProcess {
   }
 
   StepOutcome settles() {
-    return ended(unsettled, target, SETTLEMENT.settle(unsettled, context, unknown, target));
+    return ended(unsettled, target, unsettled.settle(context, target, unknown, SETTLEMENT, cause -> {}));
   }
 
   /** Polls the heartbeats of other nodes or, before joining, of this node's previous incarnation. */
