@@ -2,9 +2,27 @@ package dev.rollcall.runtime.dispatch;
 
 import dev.rollcall.Complaint;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.ownership.Owner;
 
-/** The health issue about an exception from application code, with its monotonic timestamp. */
-public record CallbackFailure(Complaint issue, long atNanos) {
+/**
+ * An exception from application code, with its monotonic timestamp.
+ *
+ * @param summary what has failed, and with which consequence
+ */
+public record CallbackFailure(String summary, Throwable thrown, long atNanos) {
+  public static CallbackFailure now(Owner owner, String summary, Throwable thrown) {
+    return new CallbackFailure(summary, thrown, owner.nanos());
+  }
+
+  /** Returns the health issue. An exception's message is application code too, so it may throw. */
+  public Complaint issue(Complaint.Code code) {
+    try {
+      return new Complaint(code, summary + ": " + thrown);
+    } catch (RuntimeException e) {
+      return new Complaint(code, summary + ": " + thrown.getClass().getName());
+    }
+  }
+
   /** Returns whether the exception is still reported as a health issue. It is reported for one failure timeout. */
   public boolean isRecent(MemberBasics member) {
     return member.clock.since(atNanos).compareTo(member.config.failureTimeout()) <= 0;

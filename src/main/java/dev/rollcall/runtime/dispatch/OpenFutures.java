@@ -88,6 +88,10 @@ public final class OpenFutures {
     open.forEach(future -> supervisor.run(() -> cancel(future)));
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   /** Cancels the future because the member was closed, unless it is already complete. */
   public void cancel(CompletableFuture<?> future) {
     future.completeExceptionally(new CancellationException(node + " was closed"));

@@ -11,6 +11,7 @@ import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.store.memory.MemoryStore;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,15 @@ class FailureLogTest {
     assertThat(lines).containsExactly("warn listener failed cluster=orders node=n1 event=left",
         "warn listener failed cluster=orders node=n1 event=left",
         "warn listener failed cluster=orders node=n1 event=left", "warn metrics failed cluster=orders node=n1");
+  }
+
+  @Test
+  void a_member_that_waits_only_for_a_wake_up_never_reports_a_pause() {
+    ManualMember n1 = new ManualMember("n1", new MemoryStore());
+    assertThat(n1.driver().run()).isEqualTo(Deadline.NEVER);
+    n1.pauseFor(Duration.ofNanos(Deadline.NEVER - 1));
+    n1.driver().run();
+    assertThat(n1.recordedMetrics()).noneMatch(line -> line.startsWith("paused"));
   }
 
   @Test
