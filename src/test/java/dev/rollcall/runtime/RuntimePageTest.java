@@ -7,6 +7,8 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -44,10 +46,15 @@ class RuntimePageTest {
   }
 
   @Test
-  void the_manual_lists_every_health_issue_code() throws IOException {
+  void the_manual_lists_every_health_issue_code_in_the_reported_order() throws IOException {
     List<String> listed = rows("guides/health-and-metrics.md", "## Health").stream().map(row -> row.split("`")[1])
         .filter(name -> name.matches("[A-Z_]+")).toList();
-    assertThat(listed).isEqualTo(Stream.of(Complaint.Code.values()).map(Complaint.Code::name).toList());
+    ManualMember n1 = new ManualMember("n1", new MemoryStore());
+    MemberContext member = n1.core();
+    HealthReport withAllIssues = new HealthReport(member, List.of(), () -> false,
+        () -> Stream.of(Complaint.Code.values()).map(code -> new Complaint(code, "")));
+    assertThat(withAllIssues.read(member.process()).complaints()).extracting(issue -> issue.code().name())
+        .containsExactlyElementsOf(listed);
   }
 
   @Test

@@ -111,7 +111,7 @@ class ReliableExecutorTest {
     StoreFixture.commit(store, transaction -> transaction.set(new Keys("test").primary(), Bytes.of((byte) 99)));
     n1.advance(LEASE);
     assertThat(n1.driver().health().complaints()).extracting(Complaint::code)
-        .contains(Code.EXECUTOR_REFUSING, Code.DAMAGED_KEY).isSorted();
+        .containsSubsequence(Code.DAMAGED_KEY, Code.EXECUTOR_REFUSING);
   }
 
   @Test
