@@ -9,14 +9,12 @@ import dev.rollcall.NodeState;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests what a member's health and log say during an outage, in virtual time. */
 class OutageDiagnosticsTest {
@@ -28,14 +26,7 @@ class OutageDiagnosticsTest {
 
   private final MemoryStore store = new MemoryStore();
   private final HookedLink link = new HookedLink(store);
-  private final List<String> warnings = new ArrayList<>();
-  private final Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
-      new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-        if (method.getName().equals("warn")) {
-          warnings.add(arguments[0].toString());
-        }
-        return method.getReturnType() == boolean.class ? false : null;
-      });
+  private final RecordingLogger log = new RecordingLogger();
   private final ManualMember n1 = new ManualMember("n1", link, log, all -> all);
   private int failedCalls;
 
@@ -57,16 +48,12 @@ class OutageDiagnosticsTest {
         .map(Complaint::text).findAny().orElse("");
   }
 
-  private List<String> logged(String event) {
-    return warnings.stream().filter(line -> line.startsWith(event)).toList();
-  }
-
   private void assertNamesTheLockUntilItEnds() {
     for (int i = 0; i < 10; i++) {
       n1.advance(LEASE.dividedBy(2));
       assertThat(storeIssue()).startsWith("the store is unavailable: ").endsWith(LOCKED);
     }
-    assertThat(logged("store unavailable")).singleElement().asString().contains("node=n1").endsWith(LOCKED);
+    assertThat(log.warnings("store unavailable")).singleElement().asString().contains("node=n1").endsWith(LOCKED);
     link.onCall(call -> {});
     n1.advance(LEASE.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).isEmpty();
@@ -125,7 +112,7 @@ class OutageDiagnosticsTest {
       n1.advance(LEASE);
       assertThat(storeIssue()).endsWith(cause);
     }
-    assertThat(logged("store unavailable")).satisfiesExactly(
+    assertThat(log.warnings("store unavailable")).satisfiesExactly(
         first -> assertThat(first).endsWith(TIMED_OUT), second -> assertThat(second).endsWith(LOCKED));
   }
 
@@ -163,7 +150,7 @@ class OutageDiagnosticsTest {
 
     assertThat(reportsUnplaced(host, member, workers, true)).isFalse();
     assertThat(failedCalls).isPositive();
-    assertThat(logged("request given up")).isEmpty();
+    assertThat(log.warnings("request given up")).isEmpty();
 
     host.advanceUntilDone(host.driver().actors().deactivate(SHARD));
     assertThat(reportsUnplaced(host, member, workers, false)).isFalse();
@@ -191,6 +178,6 @@ class OutageDiagnosticsTest {
     ManualMember.join(n1);
     fails(LOCKED);
     assertThat(n1.driver().actors().place(SHARD)).isCompletedExceptionally();
-    assertThat(logged("request given up")).hasSize(1);
+    assertThat(log.warnings("request given up")).hasSize(1);
   }
 }

@@ -13,22 +13,20 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests when a member creates and closes the workers of an actor factory. Runs in virtual time. */
 class ActorFactoryTest {
@@ -39,12 +37,7 @@ class ActorFactoryTest {
   private final HookedLink link = new HookedLink(store);
   private final List<String> calls = new ArrayList<>();
   private final List<Fence> fences = new ArrayList<>();
-  private final List<String> logged = new ArrayList<>();
-  private final Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
-      new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-        logged.add(Arrays.deepToString(arguments));
-        return method.getReturnType() == boolean.class ? false : null;
-      });
+  private final RecordingLogger log = new RecordingLogger();
   private final Queue<Runnable> dueCloses = new ArrayDeque<>();
   private boolean areClosesHeld;
   private ActorFactory factory = this::open;
@@ -241,7 +234,7 @@ class ActorFactoryTest {
     expireLease();
     regainLease();
 
-    assertThat(logged).anyMatch(line -> line.contains("worker failed to close") && line.contains("actor=cart"));
+    assertThat(log.warnings("worker failed to close")).anyMatch(line -> line.contains("actor=cart"));
     assertThat(calls).containsExactly("open 1", "open 1");
   }
 

@@ -12,13 +12,12 @@ import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -26,7 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests how the primary migrates actors, including when the placement strategy misbehaves. */
 class MigrationTaskTest {
@@ -269,18 +267,15 @@ class MigrationTaskTest {
 
   @Test
   void the_migration_log_reports_an_unknown_number_of_remaining_actors_during_an_outage() {
-    List<Object> logged = new ArrayList<>();
-    Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
-        new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-          logged.addAll(Arrays.asList((Object[]) arguments[1]));
-          return null;
-        });
+    RecordingLogger log = new RecordingLogger();
     MigrationTask task = n1.part(log, (member, reachability, actors) -> {
       member.take(NodeJoin.class, outcome -> {});
       return new MigrationTask(member, actors);
     });
     link.cut();
     task.run();
-    assertThat(logged).containsExactly("cluster=test node=n1", 0L, "unknown", "store_unavailable");
+    assertThat(log.lines())
+        .containsExactly("INFO migration cluster=test node=n1 moved=0 left=unknown result=store_unavailable");
+    assertThat(task.hasTimedOut()).isTrue();
   }
 }

@@ -16,6 +16,7 @@ import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
@@ -23,7 +24,6 @@ import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests that callbacks, log lines and health issues for damaged keys are deduplicated and bounded. */
 class DamagedKeysTest {
@@ -41,19 +40,14 @@ class DamagedKeysTest {
   private final Keys keys = new Keys("test");
   private final MemoryStore store = new MemoryStore();
   private final List<String> reported = new ArrayList<>();
-  private final List<String> logged = new ArrayList<>();
+  private final RecordingLogger log = new RecordingLogger();
   private final List<Runnable> callbacks = new ArrayList<>();
   private long nowNanos;
   private final NodeContext node = new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, keys, store, () -> nowNanos,
       () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
   private final MemberBasics basics =
       new MemberBasics(node, MemberSettings.of(CONFIG), MemberMetrics.NONE, () -> 0.5, () -> {},
-          new Supervisor(failure -> {}),
-          (Logger) Proxy.newProxyInstance(
-              Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-                logged.add(method.getName());
-                return null;
-              }));
+          new Supervisor(failure -> {}), log);
   private final MembershipListener listener = new MembershipListener() {
     @Override
     public void damaged(String key, String problem) {
@@ -96,7 +90,7 @@ class DamagedKeysTest {
       pass(CONFIG.leaseDuration().dividedBy(100));
     }
     assertThat(reported).hasSize(DamagedKeys.MAX_KEYS).doesNotHaveDuplicates().contains(Keys.describe(placement(0)));
-    assertThat(logged).hasSize((leases + 1) * DamagedKeys.MAX_KEYS).containsOnly("error");
+    assertThat(log.lines()).hasSize((leases + 1) * DamagedKeys.MAX_KEYS).allMatch(line -> line.startsWith("ERROR "));
     assertThat(damaged.complaints()).hasSize(DamagedKeys.MAX_KEYS + 1);
     polls(1);
     assertThat(damaged.complaints()).as("a step may refuse what can be decoded").hasSize(DamagedKeys.MAX_KEYS + 1);

@@ -9,31 +9,18 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.MemberDriver;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests that a repeated failure does not flood the log. */
 class FailureLogTest {
-  private final List<String> lines = new ArrayList<>();
+  private final RecordingLogger logger = new RecordingLogger();
   private long nowNanos = Long.MAX_VALUE - 1;
-  private final FailureLog log = new FailureLog(logger(lines), "cluster=orders node=n1", () -> nowNanos);
-
-  private static Logger logger(List<String> lines) {
-    return (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(), new Class<?>[] {Logger.class},
-        (proxy, method, arguments) -> {
-          if (!method.getName().equals("debug")) {
-            lines.add(method.getName() + " " + arguments[0]);
-          }
-          return null;
-        });
-  }
+  private final FailureLog log = new FailureLog(logger, "cluster=orders node=n1", () -> nowNanos);
 
   private static IllegalStateException thrownHere() {
     return new IllegalStateException("at " + System.nanoTime());
@@ -44,13 +31,13 @@ class FailureLogTest {
     for (int i = 0; i < 100; i++) {
       log.error("run failed", "; will retry", thrownHere());
     }
-    assertThat(lines).containsExactly("error run failed cluster=orders node=n1; will retry");
+    assertThat(logger.lines()).containsExactly("ERROR run failed cluster=orders node=n1; will retry");
     nowNanos += FailureLog.PAUSE.toNanos();
     log.error("run failed", "; will retry", thrownHere());
     log.error("run failed", "; will retry", thrownHere());
-    assertThat(lines).hasSize(2)
+    assertThat(logger.lines()).hasSize(2)
         .endsWith(
-            "error run failed cluster=orders node=n1; will retry; happened 99 more times since the last such line");
+            "ERROR run failed cluster=orders node=n1; will retry; happened 99 more times since the last such line");
   }
 
   @Test
@@ -59,9 +46,9 @@ class FailureLogTest {
     log.warn("listener failed", " event=left", new IllegalStateException("from another line"));
     log.warn("listener failed", " event=left", new AssertionError("of another class"));
     log.warn("metrics failed", "", thrownHere());
-    assertThat(lines).containsExactly("warn listener failed cluster=orders node=n1 event=left",
-        "warn listener failed cluster=orders node=n1 event=left",
-        "warn listener failed cluster=orders node=n1 event=left", "warn metrics failed cluster=orders node=n1");
+    assertThat(logger.lines()).containsExactly("WARN listener failed cluster=orders node=n1 event=left",
+        "WARN listener failed cluster=orders node=n1 event=left",
+        "WARN listener failed cluster=orders node=n1 event=left", "WARN metrics failed cluster=orders node=n1");
   }
 
   @Test

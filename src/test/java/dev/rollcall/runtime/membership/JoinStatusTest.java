@@ -6,28 +6,20 @@ import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.memory.MemoryStore;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 /** Tests how often the reason for a waiting join is logged. */
 class JoinStatusTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
-  private final List<String> logged = new ArrayList<>();
-  private final JoinStatus status = n1.part(
-      (Logger) Proxy.newProxyInstance(
-          Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-            logged.add(arguments[2].toString());
-            return null;
-          }),
-      (member, reachability, actors) -> new JoinStatus(member, reachability));
+  private final RecordingLogger log = new RecordingLogger();
+  private final JoinStatus status =
+      n1.part(log, (member, reachability, actors) -> new JoinStatus(member, reachability));
 
   private void waitsForIncarnation(long incarnation) {
     status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, "", Optional.empty(), Tags.NONE));
@@ -38,10 +30,11 @@ class JoinStatusTest {
     status.waitsForStore();
     n1.pauseFor(LEASE);
     status.waitsForStore();
-    assertThat(logged).containsExactly("the store, which is unavailable");
+    assertThat(log.lines())
+        .containsExactly("INFO waiting cluster=test node=n1 for=\"the store, which is unavailable\"");
     status.waitsForNothing();
     status.waitsForStore();
-    assertThat(logged).hasSize(2);
+    assertThat(log.lines()).hasSize(2);
   }
 
   @Test
@@ -51,7 +44,7 @@ class JoinStatusTest {
       waitsForIncarnation(i);
       n1.pauseFor(LEASE.dividedBy(10));
     }
-    assertThat(logged).hasSizeBetween(4, 5);
+    assertThat(log.lines()).hasSizeBetween(4, 5);
   }
 
   @Test
@@ -59,6 +52,6 @@ class JoinStatusTest {
     waitsForIncarnation(1);
     n1.pauseFor(LEASE);
     waitsForIncarnation(2);
-    assertThat(logged).hasSize(2).last().asString().contains("incarnation 2");
+    assertThat(log.lines()).hasSize(2).last().asString().contains("incarnation 2");
   }
 }

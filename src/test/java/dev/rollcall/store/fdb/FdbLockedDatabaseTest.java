@@ -13,33 +13,23 @@ import dev.rollcall.Complaint;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
 
 /** Locks a private FoundationDB, and checks that health and the log name the lock. */
 @Tag("realtime")
 class FdbLockedDatabaseTest {
   private static final String LOCKED = "Database is locked (1038)";
 
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
-  private final Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
-      new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-        if (method.getName().equals("warn")) {
-          warnings.add(arguments[0].toString());
-        }
-        return method.getReturnType() == boolean.class ? false : null;
-      });
+  private final RecordingLogger log = new RecordingLogger();
 
   private static FdbStore open(Database database) {
     return FdbStore.open(database, FdbOptions.DEFAULT.withDirectory("locked").withTimeout(Duration.ofSeconds(30)));
@@ -77,7 +67,7 @@ class FdbLockedDatabaseTest {
       joining.driver().join();
       joining.advance(Duration.ofSeconds(2));
       assertThat(namesTheLock(joining.driver().health().complaints().stream())).isTrue();
-      assertThat(warnings).filteredOn(line -> line.startsWith("store unavailable")).singleElement().asString()
+      assertThat(log.warnings("store unavailable")).singleElement().asString()
           .contains("commits of unknown outcome", LOCKED);
 
       FdbDatabaseOptionsTest.setLocked(database, false);
