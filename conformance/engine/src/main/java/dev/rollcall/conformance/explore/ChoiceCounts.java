@@ -2,6 +2,7 @@ package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.TraceState;
@@ -39,7 +40,7 @@ public final class ChoiceCounts {
   /** Records the number of initial states in the spec, and how many of them the system produced. */
   void countInitial(int allowed, int started) {
     add(TraceState.INIT, new Choice(allowed, started,
-        allowed == started ? "" : "it starts in " + started + " of " + allowed + " initial states"));
+        allowed == started ? "" : "it starts in " + started + " of " + TextLayout.count(allowed, "initial state")));
   }
 
   private void add(String action, Choice more) {

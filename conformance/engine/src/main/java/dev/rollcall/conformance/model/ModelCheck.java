@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.model;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.compare.SpecDigest;
 import dev.rollcall.conformance.tlc.CheckResult;
@@ -120,7 +122,7 @@ public final class ModelCheck {
     var stats = result.stats();
     if (result.outcome() instanceof Outcome.Cancelled) {
       problems
-          .add(describe(result.outcome()) + ": found " + stats.distinct() + " distinct states by then, "
+          .add(describe(result.outcome()) + ": found " + count(stats.distinct(), "distinct state") + " by then, "
               + (model.isPinned() ? "the manifest says " + model.distinct()
                   : "and it is not pinned. Lower its bounds, or write an estimate as \"distinct\" in " + Pins.FILE));
     } else if (!result.passed()) {
@@ -150,7 +152,7 @@ public final class ModelCheck {
     } else if (outcome instanceof Outcome.Violated violated) {
       String finding =
           violated.kind() == Outcome.Kind.DEADLOCK ? "no step is possible" : violated.property() + " is violated";
-      return finding + " after " + (violated.counterexample().steps().size() - 1) + " steps";
+      return finding + " after " + count(violated.counterexample().steps().size() - 1, "step");
     } else if (outcome instanceof Outcome.SpecError error) {
       String line = error.line() > 0 ? ", line " + error.line() : "";
       String place = error.file().map(file -> file + line + ": ").orElse("");

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.model;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -67,10 +69,10 @@ public final class Witnesses {
       trace = Optional.of(new Trace(witness.header(result.spec()), violated.counterexample().steps()));
       int depth = trace.get().states().size();
       if (depth != witness.depth()) {
-        problems.add("reached in " + depth + " states, the manifest says " + witness.depth());
+        problems.add("reached in " + count(depth, "state") + ", the manifest says " + witness.depth());
       }
     } else if (result.passed()) {
-      problems.add("not reachable: TLC explored all " + result.stats().distinct() + " states");
+      problems.add("not reachable: TLC explored all " + count(result.stats().distinct(), "state"));
     } else {
       problems.add(ModelCheck.describe(result.outcome()));
     }

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.mutate;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
@@ -48,13 +50,14 @@ public final class SpecMutants {
         return "inconclusive: the unmutated spec does not pass " + mutant.cfg() + " either: "
             + ModelCheck.describe(unmutated.get()) + ". Correct the spec or the configuration first";
       } else if (result.outcome() instanceof Outcome.Violated violated) {
-        return "TLC refuted " + violated.property() + " in " + violated.counterexample().steps().size() + " states";
+        return "TLC refuted " + violated.property() + " in " + count(violated.counterexample().steps().size(), "state");
       } else if (result.outcome() instanceof Outcome.SpecError error) {
         return "TLC could not check it: " + error.message();
       } else if (!result.passed()) {
         return ModelCheck.describe(result.outcome());
       }
-      return "survived: TLC found nothing wrong in " + result.stats().distinct() + " states. Either the guard is "
+      return "survived: TLC found nothing wrong in " + count(result.stats().distinct(), "state")
+          + ". Either the guard is "
           + "redundant, or a property is missing or vacuous";
     }
   }

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.preflight;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.explore.ChoiceCounts.Choice;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
@@ -78,8 +80,8 @@ public final class Preflight {
     }
     List<String> lines = new ArrayList<>();
     RunStats stats = found.tlc().stats();
-    lines.add(String.format(Locale.ROOT, "%s: %,d initial, %,d states and %,d steps in %.1f s%s", module,
-        stats.initial(), stats.distinct(), found.performed(), stats.seconds(),
+    lines.add(String.format(Locale.ROOT, "%s: %,d initial, %s and %s in %.1f s%s", module,
+        stats.initial(), count(stats.distinct(), "state"), count(found.performed(), "step"), stats.seconds(),
         found.tlc().passed() ? ", fully explored" : fits() ? ", partly explored" : ""));
     if (!fits()) {
       lines.add(problem());

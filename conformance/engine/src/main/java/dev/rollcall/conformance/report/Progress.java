@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.report;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.tlc.ProgressListener;
 import java.util.Locale;
 
@@ -25,8 +27,8 @@ public interface Progress extends AutoCloseable {
 
   /** Returns a listener that reports TLC's progress as the job's status. */
   default ProgressListener tlc(String job) {
-    return p -> at(job, String.format(Locale.ROOT, "%,d states, %,.0f/s, queue %,d, depth %d",
-        p.distinct(), p.seconds() > 0 ? p.generated() / p.seconds() : 0, p.queued(), p.depth()));
+    return p -> at(job, String.format(Locale.ROOT, "%s, %,.0f/s, queue %,d, depth %d",
+        count(p.distinct(), "state"), p.seconds() > 0 ? p.generated() / p.seconds() : 0, p.queued(), p.depth()));
   }
 
   /** Ends the progress display for this stage of the verification. */

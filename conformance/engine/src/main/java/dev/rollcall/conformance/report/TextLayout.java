@@ -80,7 +80,8 @@ public final class TextLayout {
 
   /** Formats a number with its noun, in the plural if needed. */
   public static String count(long number, String noun) {
-    String plural = noun.endsWith("y") ? noun.replaceFirst("y$", "ies") : noun + (noun.endsWith("s") ? "es" : "s");
+    String plural =
+        noun.matches(".*[^aeou]y") ? noun.replaceFirst("y$", "ies") : noun + (noun.endsWith("s") ? "es" : "s");
     return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? noun : plural);
   }
 

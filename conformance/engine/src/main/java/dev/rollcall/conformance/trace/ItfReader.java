@@ -251,7 +251,8 @@ public final class ItfReader implements TraceStream {
     loop = trailer.loop.or(() -> loop);
     Value end = Value.of(states.count());
     if (loop.isPresent() && (loop.get().compareTo(Value.of(0)) < 0 || loop.get().compareTo(end) >= 0)) {
-      throw in.fail("\"loop\" is " + loop.get() + ", but the trace has " + end + " states, counted from 0",
+      throw in.fail("\"loop\" is " + loop.get() + ", but the trace has " + end
+          + (end.equals(Value.of(1)) ? " state" : " states") + ", counted from 0",
           "Let it be the index of the state that follows the last one, or remove it");
     }
     if (in.next() != null) {

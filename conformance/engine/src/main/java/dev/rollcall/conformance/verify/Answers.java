@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.verify;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
@@ -197,7 +199,7 @@ final class Answers {
           .map(each -> counts("  " + each.getKey(), each.getValue())).toList();
       lines.addAll(rows.subList(0, Math.min(MAX_NAMES, rows.size())));
       if (rows.size() > MAX_NAMES) {
-        lines.add("      and " + (rows.size() - MAX_NAMES) + " more actions");
+        lines.add("      and " + count(rows.size() - MAX_NAMES, "more action"));
       }
     }
     List<String> witnesses =
@@ -222,7 +224,7 @@ final class Answers {
       return lines;
     }
     List<String> kept = new ArrayList<>(lines.subList(0, max / 3));
-    kept.add("    ... " + (lines.size() - max + 1) + " lines left out");
+    kept.add("    ... " + count(lines.size() - max + 1, "line") + " left out");
     kept.addAll(lines.subList(lines.size() - (max - kept.size()), lines.size()));
     return kept;
   }

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.verify;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.DivergenceReport;
 import dev.rollcall.conformance.replay.PrefixShrinker;
@@ -65,7 +67,7 @@ public final class SuiteReplayer {
     progress.at(name, "");
     ReplaySuite suite = new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, false));
     ReplaySuite.Summary summary = suite.run(traces, (done, steps, failures) -> progress.at(name,
-        String.format(Locale.ROOT, "%,d of %,d traces, %,d steps", done, traces.size(), steps)));
+        String.format(Locale.ROOT, "%,d of %s, %s", done, count(traces.size(), "trace"), count(steps, "step"))));
     progress.done(name);
     coverage.add(summary.coverage());
     rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),
@@ -80,8 +82,9 @@ public final class SuiteReplayer {
     Files.createDirectories(failuresDir);
     Path prefix = prefix(suite);
     report.writePrefix(prefix);
-    String found = summary.failures().size() + " of " + summary.traces() + " traces of suite '" + suite
-        + "' diverge; the shortest, cut to where it fails, is " + prefix;
+    String found = summary.failures().size() + " of " + count(summary.traces(), "trace") + " of suite '" + suite
+        + (summary.failures().size() == 1 ? "' diverges" : "' diverge") + "; the shortest, cut to where it fails, is "
+        + prefix;
     boolean isFirst = !hasDiverged;
     hasDiverged = true;
     return isFirst ? found + "\n\n" + report.text() : found;

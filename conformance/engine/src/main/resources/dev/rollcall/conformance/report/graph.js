@@ -26,7 +26,7 @@ function graph(of) {
   const line = (a, b) => `M${places[a].x.toFixed()} ${places[a].y.toFixed()}L${places[b].x.toFixed()} ${places[b].y.toFixed()}`;
   const way = drawn("path", {class: "way"});
   const picture = drawn("svg", {viewBox: `0 0 1000 ${height}`, tabindex: 0, role: "application",
-    "aria-label": `State graph with ${of.states.length} states; use the arrow keys to select a state`},
+    "aria-label": `State graph with ${counted(of.states.length, "state")}; use the arrow keys to select a state`},
     drawn("path", {class: "edges", d: of.edges.map(([a, b]) => line(a, b)).join("")}), way,
     ...places.map(({x, y}, i) => drawn("circle", {cx: x.toFixed(1), cy: y.toFixed(1), r: 3, "data-state": i})));
   const player = createPlayer(`Path in ${of.name}`);
@@ -60,6 +60,6 @@ function graph(of) {
     }
   });
   queueMicrotask(() => choose(0));
-  return [element("h4", {}, of.name), element("p", {}, `${of.states.length} states, in columns by their distance `
+  return [element("h4", {}, of.name), element("p", {}, `${counted(of.states.length, "state")}, in columns by their distance `
     + "from the initial state. Select a state to play the path to it."), element("div", {class: "graph"}, picture), player.element];
 }

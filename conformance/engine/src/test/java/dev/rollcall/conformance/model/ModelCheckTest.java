@@ -98,7 +98,7 @@ class ModelCheckTest {
   @Test
   void the_message_for_a_false_assume_statement_does_not_mention_a_trace_length() {
     door.replacing("Door.tla", "Init ==", "ASSUME Small == MaxUses < 2\nInit ==");
-    assertThat(check().problems()).singleElement().asString().contains("Door", "is false").doesNotContain("-1 steps");
+    assertThat(check().problems()).singleElement().asString().contains("Door", "is false").doesNotContain("-1 step");
   }
 
   @Test

@@ -78,7 +78,7 @@ class SpecMutantsTest {
     SpecMutants.Result verdict = run("Acquire.free", "MutualExclusion");
     assertThat(verdict.killed()).isFalse();
     assertThat(verdict.finding()).startsWith(
-        "inconclusive: the unmutated spec does not pass Small.cfg either: MutualExclusion is violated after 1 steps");
+        "inconclusive: the unmutated spec does not pass Small.cfg either: MutualExclusion is violated after 1 step");
   }
 
   @Test

@@ -142,7 +142,7 @@ class UnstatedHypothesesTest {
         """, """
         CONSTANTS Nodes = {n1} Standby = n2 None = None Nil = None Max = 1 Floor = 0 Drift = 1 Unused = 1
           Nat <- Few Step = 2
-        INVARIANT Positive""").text()).startsWith("1 of 1 properties proved for any Drift, Max, Nodes, where "
+        INVARIANT Positive""").text()).startsWith("1 of 1 property proved for any Drift, Max, Nodes, where "
         + "Floor and Max are in Nat, Nil and Standby are distinct model values outside Nodes, "
         + "Nodes is a finite set of model values, None equals Nil, Nat <- Few, Step = 2, ASSUME ");
   }
@@ -154,6 +154,6 @@ class UnstatedHypothesesTest {
         VARIABLE x
         Spec == x = 0 /\\ [][x' \\in Nat]_x
         Small == x <= 3
-        """, "CONSTANT Nat <- Few INVARIANT Small").text()).startsWith("1 of 1 properties proved where Nat <- Few; ");
+        """, "CONSTANT Nat <- Few INVARIANT Small").text()).startsWith("1 of 1 property proved where Nat <- Few; ");
   }
 }

@@ -58,7 +58,7 @@ class GitHubActionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Safe is violated after 1 steps, line=3", "no step is possible after 2 steps, line=2"})
+  @CsvSource({"Safe is violated after 1 step, line=3", "no step is possible after 2 steps, line=2"})
   void the_annotation_for_a_model_without_a_manifest_points_into_its_own_modules(String problem, String line)
       throws IOException {
     write("team/Another.tla", "Safe == TRUE\n");

@@ -99,7 +99,7 @@ class ItfMalformedTest {
             "3:32: state 1, #meta",
             "the enabled step \"A\" is listed twice"),
         arguments("loop", "{'vars': ['v'], 'loop': 'v'", "1:25", "the index of a state, found \"v\""),
-        arguments("loop beyond", "{'vars': ['v'], 'states': [{'v': 1}], 'loop': 1}", "1:48", "the trace has 1 states"),
+        arguments("loop beyond", "{'vars': ['v'], 'states': [{'v': 1}], 'loop': 1}", "1:48", "the trace has 1 state"),
         arguments("loop before", "{'vars': ['v'], 'loop': -1, 'states': [{'v': 1}]}", "1:49", "\"loop\" is -1"),
         arguments(
             "trailing", FIRST.replace("},", "}]}") + "{", "3:1", "follows the end of the trace"),

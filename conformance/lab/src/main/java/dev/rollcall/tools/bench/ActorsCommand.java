@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
@@ -70,7 +71,8 @@ public final class ActorsCommand extends MeasuringCommand {
   }
 
   private void print(String storeName, ActorLoad.Result result) {
-    printf("%,d actors on %d members, on %s; %d processors, lease %d ms%n", actors, members, storeName, PROCESSORS,
+    printf("%s on %s, on %s; %s, lease %d ms%n", count(actors, "actor"), count(members, "member"), storeName,
+        count(PROCESSORS, "processor"),
         lease);
     printTable(new TextTable().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s"),
         result.phases(), phase -> List.of(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
@@ -79,7 +81,7 @@ public final class ActorsCommand extends MeasuringCommand {
     printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), result.bytesPerActor() == null
         ? "measured with " + decimal(ActorLoad.MIN_ACTORS_FOR_HEAP, 0) + " actors or more"
         : decimal(result.bytesPerActor(), 0) + " bytes an actor");
-    printf("%s %d s after the restarts, each member has %,d to %,d actors%n",
-        verdict(result.isEven()), rest, result.fewest(), result.most());
+    printf("%s %d s after the restarts, each member has %,d to %s%n",
+        verdict(result.isEven()), rest, result.fewest(), count(result.most(), "actor"));
   }
 }

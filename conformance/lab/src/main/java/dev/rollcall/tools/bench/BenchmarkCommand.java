@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.conformance.explore.Check;
@@ -83,11 +84,12 @@ public final class BenchmarkCommand implements Callable<Integer> {
         new Contender("exploring with failing stores", () -> explore(model, failing))));
     if (model.digestOf(workspace.specDir()).isPresent()) {
       contenders.add(new Contender("implementation alone", () -> exploreAlone(model, 1)));
-      contenders.add(new Contender("implementation alone, " + workspace.threads() + " threads",
+      contenders.add(new Contender("implementation alone, " + count(workspace.threads(), "thread"),
           () -> exploreAlone(model, workspace.threads())));
     }
-    MeasuringCommand.printf("%s: %,d states, %,d transitions, %d workers; %d processors, heap of %,d MiB, Java %s%n",
-        model.name(), model.distinct(), model.transitions(), workers, MeasuringCommand.PROCESSORS,
+    MeasuringCommand.printf("%s: %s, %s, %s; %s, heap of %,d MiB, Java %s%n",
+        model.name(), count(model.distinct(), "state"), count(model.transitions(), "transition"),
+        count(workers, "worker"), count(MeasuringCommand.PROCESSORS, "processor"),
         Runtime.getRuntime().maxMemory() >> 20, System.getProperty("java.version"));
     List<Comparison.Row> rows =
         MeasuringCommand.runJob("benchmark", name, phase -> new Comparison(contenders, phase).run(rounds));

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.TextTable;
@@ -71,14 +73,14 @@ public final class FailoverCommand extends MeasuringCommand {
   public Integer call() throws IOException {
     Failover.Options options = options();
     MemberSettings settings = options.settings();
-    printf("%d nodes on the embedded store, %s time; lease %s ms, failure timeout %s ms, a "
-        + "heartbeat each %s ms, a poll each %s ms, slots of %s ms, votes %d, seed %d%n", nodes,
+    printf("%s on the embedded store, %s time; lease %s ms, failure timeout %s ms, a "
+        + "heartbeat each %s ms, a poll each %s ms, slots of %s ms, votes %d, seed %d%n", count(nodes, "node"),
         virtual ? "virtual" : "real", millis(options.config().leaseDuration()),
         millis(options.config().failureTimeout()), millis(settings.heartbeatInterval()),
         millis(settings.pollInterval()), millis(settings.electionSlot()), votes.votes, random.seed);
     try (Store store = new MemoryStore()) {
       Failover failover = virtual ? Failover.virtual(options) : Failover.real(store, options);
-      return report(options, runJob("failover", nodes + " nodes",
+      return report(options, runJob("failover", count(nodes, "node"),
           phase -> failover.run(round -> phase.accept("round " + (round + 1) + " of " + rounds))));
     }
   }
@@ -96,8 +98,9 @@ public final class FailoverCommand extends MeasuringCommand {
     Duration limit = virtual ? bound.plus(Failover.TICK) : bound.plus(options.settings().heartbeatInterval());
     Duration judged = virtual ? result.max() : result.percentile(0.99);
     boolean within = judged.compareTo(limit) <= 0;
-    printf("%,d times from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
-        result.sorted().size(), millis(result.percentile(0.5)), millis(result.percentile(0.99)), millis(result.max()));
+    printf("%s from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
+        count(result.sorted().size(), "time"), millis(result.percentile(0.5)), millis(result.percentile(0.99)),
+        millis(result.max()));
     printf("bound %s ms: the end of the lease, a poll interval, four slots; %d of %d took longer%n",
         millis(bound), result.countAbove(virtual ? limit : bound), result.sorted().size());
     printf("%s %s is %s %s ms, the bound and %s%n", verdict(within),

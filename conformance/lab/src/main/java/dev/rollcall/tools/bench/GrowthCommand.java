@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
@@ -74,8 +75,9 @@ public final class GrowthCommand extends MeasuringCommand {
       throw new BadInputException("--actors needs two different numbers to compare, such as 1000,10000");
     }
     return ScratchStore.use(store, scratch -> {
-      printf("%d members and %d locks, on %s; %d processors, lease %d ms, seed %d%n", members, locks, scratch.name(),
-          PROCESSORS, lease, random.seed);
+      printf("%s and %s, on %s; %s, lease %d ms, seed %d%n", count(members, "member"), count(locks, "lock"),
+          scratch.name(),
+          count(PROCESSORS, "processor"), lease, random.seed);
       List<Growth.Result> results = measure(scratch, sizes);
       List<Growth.Ratio> ratios = results.get(results.size() - 1).over(results.get(0));
       print(results, ratios);
@@ -99,7 +101,7 @@ public final class GrowthCommand extends MeasuringCommand {
 
   private static void print(List<Growth.Result> results, List<Growth.Ratio> ratios) {
     for (Growth.Result result : results) {
-      TextTable table = new TextTable().texts(decimal(result.actors(), 0) + " actors")
+      TextTable table = new TextTable().texts(count(result.actors(), "actor"))
           .numbers("s", "trans", "conflicts", "keys rd", "KiB rd", "keys w", "KiB w", "failed starts", "moves");
       printTable(table, result.rows(), r -> List.of(r.name(), decimal(r.seconds(), 2), r.counts().transactions(),
           r.counts().conflicts(), r.counts().keysRead(), r.counts().bytesRead() / 1024, r.counts().keysWritten(),

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
@@ -77,7 +78,8 @@ public final class LoadCommand extends MeasuringCommand {
     Load.Options options =
         new Load.Options(MembershipConfig.DEFAULT, threads, Duration.ofSeconds(seconds), !unpaced, random.seed);
     return ScratchStore.use(store, scratch -> {
-      printf("On %s; %d processors, %d threads, %d s each, %s, seed %d%n", scratch.name(), PROCESSORS, threads, seconds,
+      printf("On %s; %s, %s, %d s each, %s, seed %d%n", scratch.name(), count(PROCESSORS, "processor"),
+          count(threads, "thread"), seconds,
           unpaced ? "unpaced" : "a heartbeat each " + options.interval().toMillis() + " ms", random.seed);
       List<Load.Result> results;
       try (Progress progress = Workspace.progress("load", nodes.size())) {
@@ -92,7 +94,7 @@ public final class LoadCommand extends MeasuringCommand {
   }
 
   private static void print(Load.Result result) {
-    TextTable table = new TextTable().texts(decimal(result.nodes(), 0) + " nodes").numbers("steps/s", "trans/s",
+    TextTable table = new TextTable().texts(count(result.nodes(), "node")).numbers("steps/s", "trans/s",
         "commits/s", "conflicts", "keys rd/s", "KiB rd/s", "keys w/s", "KiB w/s", "p50 ms", "p99 ms");
     printTable(table, result.rows(), LoadCommand::cells);
     Load.Row heartbeats = result.heartbeats();
@@ -103,13 +105,13 @@ public final class LoadCommand extends MeasuringCommand {
       printf("     capacity: %,.0f idle members%n", result.membersServed());
     }
     result.rows().stream().filter(row -> row.failed() > 0)
-        .forEach(row -> printf("     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));
+        .forEach(row -> printf("     %,d of %s '%s' failed%n", row.failed(), count(row.steps(), "step"), row.name()));
     printf("%s conflicts for each commit: heartbeats %.3f, one key for all %.3f%n",
         verdict(!result.heartbeatsConflicted()), heartbeats.conflictsPerCommit(),
         result.sharedKey().conflictsPerCommit());
     if (result.heartbeatsConflicted()) {
-      printf("     %,d heartbeats conflicted, though each node has a key of its own and nobody "
-          + "joined or died%n", heartbeats.counts().conflicts());
+      printf("     %s conflicted, though each node has a key of its own and nobody "
+          + "joined or died%n", count(heartbeats.counts().conflicts(), "heartbeat"));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.cli.BadInputException;
@@ -105,8 +107,9 @@ public final class RecoverCommand extends MeasuringCommand {
   @Override
   public Integer call() throws IOException {
     RecoveryOptions options = options();
-    printf("%,d histories on the embedded store, virtual time; nodes %s, probes %s, votes %s; "
-        + "lease %,d ms, failure timeout %,d ms, a poll each %,d ms, slots of %,d ms, seed %d%n", histories,
+    printf("%s on the embedded store, virtual time; nodes %s, probes %s, votes %s; "
+        + "lease %,d ms, failure timeout %,d ms, a poll each %,d ms, slots of %,d ms, seed %d%n",
+        count(histories, "history"),
         join(nodes), probes.name().toLowerCase(Locale.ROOT), join(votes), times.lease.toMillis(),
         times.failureTimeout.toMillis(), options.settings().pollInterval().toMillis(),
         options.settings().electionSlot().toMillis(), random.seed);
@@ -193,7 +196,8 @@ public final class RecoverCommand extends MeasuringCommand {
   }
 
   private static String describe(Schedule schedule) {
-    return "seed " + schedule.seed() + ", " + schedule.nodes() + " nodes, probes " + (schedule.probes() ? "on" : "off")
+    return "seed " + schedule.seed() + ", " + count(schedule.nodes(), "node") + ", probes "
+        + (schedule.probes() ? "on" : "off")
         + ", votes " + schedule.votes();
   }
 

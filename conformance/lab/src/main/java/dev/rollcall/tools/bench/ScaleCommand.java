@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.conformance.report.Progress;
@@ -120,8 +121,8 @@ public final class ScaleCommand extends MeasuringCommand {
   private int report(
       List<Scale.Result> results, List<IdleMembers.Result> idle, IdleObservers.Result observers) throws IOException {
     printClusters(results);
-    printf("%ncalm: each of %,d observers: %.2f transactions and %.2f keys read a second%n",
-        observers.observers(), observers.transactions(), observers.keysRead());
+    printf("%ncalm: each of %s: %.2f transactions and %.2f keys read a second%n",
+        count(observers.observers(), "observer"), observers.transactions(), observers.keysRead());
     printIdle(idle);
     Flatness flatness = Flatness.of(results);
     printf("%n%s a member of %,d costs at most %.1f times what one of %,d does:%n",
@@ -152,7 +153,7 @@ public final class ScaleCommand extends MeasuringCommand {
   }
 
   private static String members(Scale.Result result) {
-    return decimal(result.members(), 0) + " members";
+    return count(result.members(), "member");
   }
 
   private static String kib(long bytes) {

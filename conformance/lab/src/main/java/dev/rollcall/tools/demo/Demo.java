@@ -1,5 +1,7 @@
 package dev.rollcall.tools.demo;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.TextTable;
@@ -63,8 +65,9 @@ public final class Demo {
   /** Plays a randomized fault schedule. Returns whether all invariants held. */
   public boolean playRandom(Duration time) {
     view.open();
-    view.say("Random faults for " + time.toMinutes() + " minutes: members are killed, paused, and cut off from the "
-        + "store and from each other. They also leave, join, and start and stop actors.");
+    view.say(
+        "Random faults for " + count(time.toMinutes(), "minute") + ": members are killed, paused, and cut off from the "
+            + "store and from each other. They also leave, join, and start and stop actors.");
     ScheduleSteps steps = new ScheduleSteps(fleet);
     fleet.members().forEach(member -> member.start());
     fleet.time().allowSleep();
@@ -81,12 +84,12 @@ public final class Demo {
   private boolean verdict() {
     out.println();
     out.println(theme.paint(Style.HEADER, String.format(Locale.ROOT,
-        "Checked in %,d states, each time a member ran", invariants.checked())));
+        "Checked in %s, each time a member ran", count(invariants.checked(), "state"))));
     TextTable table = new TextTable().texts("").numbers("").texts("");
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
       long broken = invariants.broken(property);
-      table.row(property, String.format(Locale.ROOT, broken == 0 ? "%2$,d times" : "%,d of %,d times", broken,
-          invariants.evaluations(property)), property.description());
+      table.row(property, String.format(Locale.ROOT, broken == 0 ? "%2$s" : "%,d of %s", broken,
+          count(invariants.evaluations(property), "time")), property.description());
     }
     Iterator<String> lines = table.lines().iterator();
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.interleave;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
@@ -71,8 +73,9 @@ public final class InterleaveCommand implements Callable<Integer> {
       System.out.println("     repeat with: scripts/rollcall interleave --replay " + run.choices());
     });
     System.out.printf(Locale.ROOT,
-        "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
-        interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), interleavings.runs(), exhausted, calls,
+        "%s %,d of %s failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
+        interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), count(interleavings.runs(), "run"),
+        exhausted, calls,
         deviations, stalls);
     return Rollcall.exitCode(interleavings.failed() == 0);
   }

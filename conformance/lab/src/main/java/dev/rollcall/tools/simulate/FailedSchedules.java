@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +27,9 @@ public record FailedSchedules(MemberActions actions, String options, Path direct
       tried.incrementAndGet();
       return same.test(new Simulation(smaller, actions, false).run());
     });
-    System.out.printf(Locale.ROOT, "     minimized in %d runs: %d of %d entries, %d of %d nodes%n", tried.get(),
-        smallest.entries().size(), schedule.entries().size(), smallest.nodes(), schedule.nodes());
+    System.out.printf(Locale.ROOT, "     minimized in %s: %d of %s, %d of %s%n", count(tried.get(), "run"),
+        smallest.entries().size(), count(schedule.entries().size(), "entry"), smallest.nodes(),
+        count(schedule.nodes(), "node"));
     print(new Simulation(smallest, actions, true).run());
     String saved = save(smallest);
     System.out.println("     repeat with: " + saved);

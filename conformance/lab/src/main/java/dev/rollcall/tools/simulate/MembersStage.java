@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextLayout;
@@ -128,8 +130,8 @@ public final class MembersStage implements SimulationStage {
           Comparator.<Run>comparingInt(run -> rank(first(run))).thenComparing(run -> run.schedule().entries().size()));
       failure = failed.isPresent() ? Optional.of(explain(failed.get(), options)) : validate(runs, options);
     }
-    String note = runs.stream().filter(Run::isReached).count() + " of " + traces.size() + " witnesses reached; "
-        + runs.stream().filter(run -> run.journal().isPresent()).count() + " journals";
+    String note = runs.stream().filter(Run::isReached).count() + " of " + count(traces.size(), "witness") + " reached; "
+        + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal");
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
         runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
         failure);

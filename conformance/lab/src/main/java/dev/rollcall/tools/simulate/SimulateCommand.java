@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.trace.TextFile;
@@ -175,8 +177,9 @@ public final class SimulateCommand implements Callable<Integer> {
       System.out.println("Journal: " + journal);
     }
     FailedSchedules.print(result);
-    System.out.printf(Locale.ROOT, "%s %d entries, of which %d found nothing to do; %,d states checked%n",
-        result.passed() ? "ok  " : "FAIL", schedule.entries().size(), result.idle(), result.checked());
+    System.out.printf(Locale.ROOT, "%s %s, of which %d found nothing to do; %s checked%n",
+        result.passed() ? "ok  " : "FAIL", count(schedule.entries().size(), "entry"), result.idle(),
+        count(result.checked(), "state"));
     return Rollcall.exitCode(result.passed());
   }
 
@@ -194,7 +197,7 @@ public final class SimulateCommand implements Callable<Integer> {
         Stream.generate(() -> uniform ? generator.generate(last.incrementAndGet()) : guided.next())
             .takeWhile(next -> System.nanoTime() < end);
     int exit = report(new SimulationRuns(actions, true), 0, schedules, actions, guided::ran);
-    System.out.printf(Locale.ROOT, "     %,d abstract states visited%n", guided.states());
+    System.out.printf(Locale.ROOT, "     %s visited%n", count(guided.states(), "abstract state"));
     return exit;
   }
 
@@ -225,9 +228,10 @@ public final class SimulateCommand implements Callable<Integer> {
     runs.missing().forEach(action -> System.out.println("FAIL " + action + " was asked for, but never happened"));
     boolean passed = runs.failures().isEmpty() && runs.missing().isEmpty();
     System.out.printf(Locale.ROOT,
-        "%s %,d of %,d schedules failed; %,d states checked, %,d stale writes refused%n"
+        "%s %,d of %s failed; %s checked, %s refused%n"
             + "     %,.1f hours of virtual time in %,.1f s: %,.0f times faster than real time%n",
-        passed ? "ok  " : "FAIL", runs.failures().size(), runs.done(), runs.checked(), runs.refused(),
+        passed ? "ok  " : "FAIL", runs.failures().size(), count(runs.done(), "schedule"),
+        count(runs.checked(), "state"), count(runs.refused(), "stale write"),
         runs.simulated().toSeconds() / 3600.0, seconds, runs.simulated().toSeconds() / seconds);
     return Rollcall.exitCode(passed);
   }

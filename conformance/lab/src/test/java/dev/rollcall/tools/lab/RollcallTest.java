@@ -277,7 +277,7 @@ class RollcallTest {
   @Test
   void a_valid_trace_replays_successfully() {
     assertThat(run("replay", WITNESS)).isZero();
-    assertThat(out).startsWith("ok   1 traces, ");
+    assertThat(out).startsWith("ok   1 trace, ");
   }
 
   @Test
@@ -302,7 +302,7 @@ class RollcallTest {
     assertThat(run("replay", file)).isEqualTo(2);
     assertInputError("only in the trace: clock, last");
     assertThat(run("replay", file, "--action-from", "last", "--ignore", "clock")).isZero();
-    assertThat(out).startsWith("ok   1 traces, ");
+    assertThat(out).startsWith("ok   1 trace, ");
   }
 
   @Test
@@ -353,7 +353,7 @@ class RollcallTest {
   void an_altered_trace_state_is_reported_as_a_divergence() throws IOException {
     assertThat(run("replay", altered("\"term\": {\"#bigint\": \"1\"}", "\"term\": {\"#bigint\": \"9\"}"))).isEqualTo(1);
     Path prefix = temp.resolve("out/failures/replay.itf.json");
-    assertThat(out).contains("1 of 1 traces", "term", "9", prefix.toString(), "FAIL 1 traces");
+    assertThat(out).contains("1 of 1 trace", "term", "9", prefix.toString(), "FAIL 1 trace");
     assertThat(prefix).isRegularFile();
   }
 
@@ -410,7 +410,7 @@ class RollcallTest {
   @Test
   void replay_succeeds_when_the_store_option_selects_the_memory_store() {
     assertThat(run("replay", "--store", "memory", WITNESS)).isZero();
-    assertThat(out).startsWith("ok   1 traces, ");
+    assertThat(out).startsWith("ok   1 trace, ");
   }
 
   @Test

@@ -58,7 +58,7 @@ class MembersStageTest {
     SimulationStage.Result result = run(MemberActions.STANDARD, "PrimaryCrashesAndSuccessorIsElected");
 
     assertThat(result.failure()).isEmpty();
-    assertThat(result.row().note()).isEqualTo("1 of 1 witnesses reached; 1 journals");
+    assertThat(result.row().note()).isEqualTo("1 of 1 witness reached; 1 journal");
   }
 
   @Test
@@ -66,7 +66,7 @@ class MembersStageTest {
     SimulationStage.Result result = run(MemberActions.STANDARD, "FailedRecordIsForgotten");
 
     assertThat(result.failure()).isEmpty();
-    assertThat(result.row().note()).startsWith("0 of 1 witnesses reached");
+    assertThat(result.row().note()).startsWith("0 of 1 witness reached");
   }
 
   @Test

@@ -30,7 +30,8 @@ public final class DoctorReport {
 
   /** Returns a line with the number of defects. */
   public static String summary(String cluster, Examination examination) {
-    return "Cluster " + cluster + ": " + examination.entries() + " entries read, " + counts(examination.defects());
+    return "Cluster " + cluster + ": " + examination.entries() + (examination.entries() == 1 ? " entry" : " entries")
+        + " read, " + counts(examination.defects());
   }
 
   private static String counts(List<Defect> defects) {

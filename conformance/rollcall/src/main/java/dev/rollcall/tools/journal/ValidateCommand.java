@@ -184,9 +184,8 @@ public final class ValidateCommand implements Callable<Integer> {
       throw new BadInputException("there are no events; check that the nodes have the journal enabled");
     }
     String filled = OwnLogs.formatCounts(found.unlogged());
-    System.out.printf(Locale.ROOT, "VERIFIED  %,d events are a behaviour of the specification with --votes %d%s%n",
-        found.accepted(),
-        votes.votes,
+    System.out.printf(Locale.ROOT, "VERIFIED  %,d %s a behaviour of the specification with --votes %d%s%n",
+        found.accepted(), found.accepted() == 1 ? "event is" : "events are", votes.votes,
         filled.isEmpty() ? "" : ", with these steps that leave no event: " + filled);
     return Rollcall.VERIFIED;
   }

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.spec;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.diagram.SequenceDiagram;
 import dev.rollcall.conformance.diagram.ShivizLog;
 import dev.rollcall.conformance.explore.graph.CoveringSuite;
@@ -130,7 +132,7 @@ public final class ExportCommand implements Callable<Integer> {
       Witnesses.Result found = committed.find(search, witness);
       if (found.trace().isPresent()) {
         Path file = files.write(witness, found.trace().get());
-        System.out.printf(Locale.ROOT, "%s: %d steps%n", file, found.trace().get().steps());
+        System.out.printf(Locale.ROOT, "%s: %s%n", file, count(found.trace().get().steps(), "step"));
       }
       found.problems().forEach(problem -> System.out.println("FAIL " + witness.name() + ": " + problem));
       all &= found.passed();
@@ -169,7 +171,7 @@ public final class ExportCommand implements Callable<Integer> {
           + "CONSTRAINT");
     }
     CoveringSuite suite = traces.suite();
-    Path directory = workspace.outDir().resolve("traces").resolve("covering-" + name);
+    Path directory = workspace.coveringDir(name);
     traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
     System.out.println(directory + ": " + suite);
     if (isOwn && !result.neverTaken().isEmpty()) {

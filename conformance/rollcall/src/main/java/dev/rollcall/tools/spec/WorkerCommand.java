@@ -1,5 +1,7 @@
 package dev.rollcall.tools.spec;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.tlc.Distributed;
 import dev.rollcall.conformance.tlc.Distributed.ClusterListener;
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
@@ -59,7 +61,7 @@ public final class WorkerCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     long states = Distributed.work(run());
-    System.out.printf(Locale.ROOT, "done: %,d states expanded; the server has the result%n", states);
+    System.out.printf(Locale.ROOT, "done: %s expanded; the server has the result%n", count(states, "state"));
     return Rollcall.VERIFIED;
   }
 

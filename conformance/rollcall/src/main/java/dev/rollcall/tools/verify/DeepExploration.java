@@ -1,5 +1,7 @@
 package dev.rollcall.tools.verify;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ClosedExplorer;
 import dev.rollcall.conformance.explore.ClosedModel;
@@ -86,10 +88,10 @@ final class DeepExploration {
     RunStats stats = found.tlc().stats();
     double missed = Math.pow((double) stats.distinct(), 2) / Math.pow(2, BITS + 1.0);
     System.out.printf(Locale.ROOT,
-        "%s %s (%s): %,d states, %,d steps performed, %,d refused, %d steps deep, %s; %.0f s%n",
-        found.divergence().isEmpty() ? "ok  " : "FAIL", model.name(), model.about(), stats.distinct(),
-        found.performed(),
-        found.coverage().refusals().total(), stats.depth() - 1,
+        "%s %s (%s): %s, %s performed, %,d refused, %s deep, %s; %.0f s%n",
+        found.divergence().isEmpty() ? "ok  " : "FAIL", model.name(), model.about(), count(stats.distinct(), "state"),
+        count(found.performed(), "step"),
+        found.coverage().refusals().total(), count(stats.depth() - 1, "step"),
         found.passed() ? "explored exhaustively" : "not explored exhaustively", stats.seconds());
     System.out.printf(Locale.ROOT,
         "     the probability that a state was missed is %.1e, since states are identified by %d-bit hashes%n",

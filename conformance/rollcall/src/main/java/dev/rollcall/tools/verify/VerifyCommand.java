@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
+import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.SimulationStage;
@@ -26,6 +27,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -207,9 +209,17 @@ final class VerifyCommand implements Callable<Integer> {
       return;
     }
     List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
-    String properties = stage.properties().isEmpty() ? "" : "; " + (named.isEmpty()
-        ? stage.properties().size() + " properties hold"
-        : String.join(", ", named) + " and " + (stage.properties().size() - named.size()) + " more properties hold");
+    int others = stage.properties().size() - named.size();
+    List<String> parts = new ArrayList<>();
+    if (!named.isEmpty()) {
+      parts.add(String.join(", ", named));
+    }
+    if (others > 0) {
+      parts.add(TextLayout.count(others, named.isEmpty() ? "property" : "more property"));
+    }
+    String properties =
+        parts.isEmpty() ? ""
+            : "; " + String.join(" and ", parts) + (stage.properties().size() == 1 ? " holds" : " hold");
     System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds, stage.stage(),
         stage.evidence(), properties);
   }

@@ -112,7 +112,7 @@ class ProveCommandTest {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
     assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved")
-        .contains("TLC finds that FewHolders is violated after 1 steps", "Acquire(c = c1)", "counterexample: ");
+        .contains("TLC finds that FewHolders is violated after 1 step", "Acquire(c = c1)", "counterexample: ");
   }
 
   @Test

@@ -77,7 +77,7 @@ class OtherLanguagesTest {
   @Test
   void the_python_example_refuses_disabled_steps_during_replay() throws InterruptedException {
     CommandRun run = python("replay", PYTHON, ROOT.resolve("conformance/traces/MemberLeaves.itf.json").toString());
-    assertRun(run, 0, "ok   1 traces");
+    assertRun(run, 0, "ok   1 trace");
     assertThat(run.out()).doesNotContain(" 0 refused");
   }
 

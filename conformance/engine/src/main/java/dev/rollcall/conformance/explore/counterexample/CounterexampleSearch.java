@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.explore.counterexample;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
@@ -92,7 +94,7 @@ public final class CounterexampleSearch {
       for (Move move : moves) {
         if (steps > MAX_STEPS || System.nanoTime() - start > MAX_TIME.toNanos() || cancelled.getAsBoolean()) {
           return markNotMinimal(found, "the search for one reached its limit after all paths of up to "
-              + path.moves.size() + " steps");
+              + count(path.moves.size(), "step"));
         }
         Optional<Divergence> shorter = extend(path, move);
         if (shorter.isPresent()) {

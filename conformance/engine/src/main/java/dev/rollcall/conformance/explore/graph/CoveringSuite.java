@@ -81,8 +81,13 @@ public final class CoveringSuite {
   @Override
   public String toString() {
     double stepsPerEdge = graph.edges() == 0 ? 1 : (double) steps() / graph.edges();
-    return String.format(Locale.ROOT, "%d walks, %d steps for %d edges (%.2f steps an edge; at least %d steps needed)",
-        walks.size(), steps(), graph.edges(), stepsPerEdge, minSteps());
+    return String.format(Locale.ROOT, "%s, %s for %s (%.2f steps an edge; at least %s needed)",
+        count(walks.size(), "walk"), count(steps(), "step"), count(graph.edges(), "edge"), stepsPerEdge,
+        count(minSteps(), "step"));
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** A sequence of consecutive edges that starts at an initial state. Immutable. */

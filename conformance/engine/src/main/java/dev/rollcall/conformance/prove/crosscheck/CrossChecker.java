@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.prove.crosscheck;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.CrossCheck.Effort;
 import dev.rollcall.conformance.prove.CrossCheck.Instance;
@@ -22,7 +24,6 @@ import dev.rollcall.conformance.trace.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -115,7 +116,7 @@ public final class CrossChecker {
 
   /** Describes how far TLC got in a run that ended with the given result. */
   public static String progress(CrossCheck run, Result end) {
-    String counts = String.format(Locale.ROOT, "%,d states and %,d transitions", run.states(), run.transitions());
+    String counts = count(run.states(), "state") + " and " + count(run.transitions(), "transition");
     return switch (end) {
       case COMPLETE -> "no violation in all " + counts;
       case BOUNDED -> "no violation in the first " + counts;

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.prove.infer;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.CrossCheck;
@@ -102,7 +104,8 @@ public final class Inferrer {
   private Proof prove(TlcRun model, String activity) {
     progress.accept(activity);
     Proof proof =
-        Prover.prove(model, workers, (done, all) -> progress.accept(activity + ", " + done + " of " + all + " steps"));
+        Prover.prove(model, workers,
+            (done, all) -> progress.accept(activity + ", " + done + " of " + count(all, "step")));
     progress.accept("cross-checking with TLC");
     return CrossChecker.check(proof, model, CrossCheck.Effort.FULL);
   }
@@ -122,10 +125,11 @@ public final class Inferrer {
     budget.report("sampling reachable states");
     List<StateSample> reachable = StateSample.reachable(run, vocabulary, budget);
     candidates =
-        String.format(Locale.ROOT, "Candidates: clauses over %d atoms, %s, that hold in %,d sampled states (seed %d).",
-            vocabulary.atoms.size(), vocabulary.ranges.isEmpty() ? "without quantifiers" : vocabulary.ranges.stream()
+        String.format(Locale.ROOT, "Candidates: clauses over %s, %s, that hold in %s (seed %d).",
+            count(vocabulary.atoms.size(), "atom"),
+            vocabulary.ranges.isEmpty() ? "without quantifiers" : vocabulary.ranges.stream()
                 .map(Range::text).collect(Collectors.joining(", ", "quantified over ", "")),
-            reachable.size(), StateSample.SEED) + "\n";
+            count(reachable.size(), "sampled state"), StateSample.SEED) + "\n";
     try (LemmaSearch search = new LemmaSearch(
         size -> new InductionCheck(new Encoding(spec, sorts, small.universe(size)), vocabulary, isOpen, size),
         Shape.all(vocabulary, reachable), reachable, budget)) {
@@ -158,7 +162,7 @@ public final class Inferrer {
       return Optional.of(without(Result.CROSS_CHECK_FAILED, proof, proof.crossCheck().problem(entry).orElseThrow()))
           .filter(failure -> proof.gaps().isEmpty());
     }
-    String text = "the proof holds with " + (lemmas.size() == 1 ? "1 lemma" : lemmas.size() + " lemmas")
+    String text = "the proof holds with " + count(lemmas.size(), "lemma")
         + (budget.isSpent() ? ", which were not minimized within the time limit\n" : "\n") + proof.text()
         + "\n\nAdd to " + run.rootModule() + ".tla, above its closing line (====):\n\n" + module
         + "\n\nAdd to the configuration " + run.model() + ":\n\n" + line;

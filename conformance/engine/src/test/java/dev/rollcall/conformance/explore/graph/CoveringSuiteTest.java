@@ -64,7 +64,7 @@ class CoveringSuiteTest {
     CoveringSuite suite = CoveringSuite.of(builder.build(), CoveringSuite.Options.DEFAULT);
     assertThat(suite)
         .hasToString(
-            "1 walks, 10 steps for 10 edges (1.00 steps an edge; at least 10 steps needed)");
+            "1 walk, 10 steps for 10 edges (1.00 steps an edge; at least 10 steps needed)");
   }
 
   @Test

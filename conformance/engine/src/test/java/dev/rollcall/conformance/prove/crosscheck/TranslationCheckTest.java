@@ -118,7 +118,7 @@ class TranslationCheckTest {
     Proof proof = CrossChecker.check(claimed, run(MODULE), () -> wrong, CrossCheck.Effort.QUICK);
 
     assertThat(proof.holds()).isFalse();
-    assertThat(proof.text()).startsWith("0 of 1 properties proved").endsWith("\ntranslation check: failed");
+    assertThat(proof.text()).startsWith("0 of 1 property proved").endsWith("\ntranslation check: failed");
     assertThat(proof.crossCheck().problem(ENTRY).orElseThrow())
         .startsWith("Count is not proved: the translation for Z3 excludes a step").contains("Reset:");
   }
