@@ -41,14 +41,13 @@ public record Claims(Map<String, String> hashes) {
     return new Claims(hashes);
   }
 
-  /** Describes what a pass does not cover although the files state it: theorems, and undeclared constants. */
-  public static Stream<String> ignored(Meaning module, String config) {
-    return Stream.concat(module.theorems().stream().map(theorem -> "THEOREM " + theorem),
-        ConfigSections.of(config).getOrDefault("CONSTANTS", Map.of()).entrySet().stream()
-            // "a = a" declares a model value, and "Op <- [M] Other" refers to another module.
-            .filter(each -> !module.definitions().containsKey(each.getKey().replaceFirst(" ?\\(.*", ""))
-                && !each.getValue().matches("(\\w+) ?= ?\\1|[^=]*(=|<-) ?\\[.*"))
-            .map(each -> "the undeclared CONSTANT " + each.getKey()));
+  /** Describes the constants that a configuration assigns but the module does not declare. TLC ignores them. */
+  public static Stream<String> undeclared(Meaning module, String config) {
+    return ConfigSections.of(config).getOrDefault("CONSTANTS", Map.of()).entrySet().stream()
+        // "a = a" declares a model value, and "Op <- [M] Other" refers to another module.
+        .filter(each -> !module.definitions().containsKey(each.getKey().replaceFirst(" ?\\(.*", ""))
+            && !each.getValue().matches("(\\w+) ?= ?\\1|[^=]*(=|<-) ?\\[.*"))
+        .map(each -> "the undeclared CONSTANT " + each.getKey());
   }
 
   /** Returns each claim that differs from the earlier version, prefixed with "changed", "dropped" or "new". */

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition. The hashes are recorded when the
@@ -29,7 +28,7 @@ public final class Definitions {
     List<Change> changes = new ArrayList<>();
     if (Files.exists(specDir.resolve(FILE))) {
       ObjectNode accepted = Pins.read(specDir.resolve(FILE), "verify --accept");
-      for (Path module : modules(specDir)) {
+      for (Path module : ModuleFiles.in(specDir)) {
         String file = String.valueOf(module.getFileName());
         JsonNode before = accepted.path(file);
         ObjectNode now = hashes(module);
@@ -46,7 +45,7 @@ public final class Definitions {
   /** Records the hashes of the current definitions, and returns the file. */
   public static Path write(Path specDir) throws IOException {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
-    modules(specDir).forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(module)));
+    ModuleFiles.in(specDir).forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(module)));
     return Pins.write(specDir.resolve(FILE), all);
   }
 
@@ -56,11 +55,5 @@ public final class Definitions {
         hashes.path(each.name()).asText() + each.text().replaceAll("(?s:\\(\\*.*?\\*\\))|\\\\\\*.*|\\s", ""))
         .substring(0, DIGITS)));
     return hashes;
-  }
-
-  private static List<Path> modules(Path specDir) throws IOException {
-    try (Stream<Path> files = Files.list(specDir)) {
-      return files.filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file)).sorted().toList();
-    }
   }
 }

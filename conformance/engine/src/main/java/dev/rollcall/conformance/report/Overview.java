@@ -4,17 +4,17 @@ import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextLayout.sum;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A short summary of a passed run. It shows the main properties with their evidence, a line for each kind of check, and
- * all caveats. {@link Summary} has the full tables.
+ * A short summary of a passed run. Its lines follow the path from the model to the implementation. Then come the other
+ * kinds of checks that the run had, and all caveats. {@link Summary} has the full tables.
  */
 final class Overview {
   private static final String OK = "ok   ";
@@ -22,7 +22,6 @@ final class Overview {
 
   private final Verdict verdict;
   private final TextTable table = new TextTable().texts("", "");
-  private final Set<String> assumed = new LinkedHashSet<>();
 
   private Overview(Verdict verdict) {
     this.verdict = verdict;
@@ -30,28 +29,58 @@ final class Overview {
 
   static List<String> lines(Verdict verdict, List<String> headline) {
     Overview overview = new Overview(verdict);
-    headline.forEach(overview::property);
-    overview.proofs();
     overview.models();
+    overview.exports();
+    overview.replays();
+    headline.forEach(overview::property);
     overview.conformance();
-    overview.traces();
+    overview.proofs();
+    overview.theorems();
     overview.mutants();
-    verdict.simulations().forEach(row -> overview.row(row.name(), true, row.evidence()));
+    verdict.simulations().forEach(row -> overview.row(row.name(), row.evidence()));
     List<String> lines = new ArrayList<>(overview.table.lines());
-    lines.addAll(overview.assumed);
     lines.addAll(overview.notes());
     return lines;
   }
 
+  private void models() {
+    List<Verdict.ModelRow> models = verdict.models();
+    long properties = models.stream().flatMap(row -> row.properties().stream()).distinct().count();
+    row("models checked", ifAny(models.size(), (properties == 0 ? "no property" : count(properties, "property"))
+        + " checked by TLC in " + states(models) + " of " + count(models.size(), "model")));
+  }
+
+  private void exports() {
+    row("traces exported", verdict.exports().stream()
+        .map(row -> count(row.traces(), "JSON trace") + " in " + row.directory()).toArray(String[]::new));
+  }
+
+  private void replays() {
+    List<Verdict.SuiteRow> rows = verdict.suites();
+    long samples = rows.stream().filter(row -> row.note().startsWith("a sample")).count();
+    row("traces replayed",
+        ifAny(rows.size(), count(sum(rows, Verdict.SuiteRow::traces), "replay") + " with "
+            + count(sum(rows, Verdict.SuiteRow::steps), "step") + " on the implementation"),
+        ifAny(samples, count(samples, "suite") + " sampled"));
+  }
+
+  /** The implementation asserts a headline property in every state of each explored model that has the property. */
   private void property(String name) {
-    List<Verdict.ModelRow> models = verdict.models().stream().filter(row -> row.properties().contains(name)).toList();
-    boolean isProved = verdict.proofs().stream().anyMatch(row -> row.proved().contains(name));
-    verdict.proofs().stream().filter(row -> row.proved().contains(name)).limit(1)
-        .flatMap(row -> row.hypotheses().stream()).filter(text -> text.startsWith("ASSUME "))
-        .forEach(text -> assumed.add(NOTE + "for any size only under " + text));
-    long kills = verdict.specMutants().stream().filter(row -> row.killed() && row.by().equals(name)).count();
-    row(name, isProved || !models.isEmpty(), (isProved ? "proved for any size" : "not proved") + "; holds in "
-        + states(models) + "; kills " + count(kills, "mutant"));
+    List<Verdict.ModelRow> checked = verdict.models().stream().filter(row -> row.properties().contains(name)).toList();
+    List<Verdict.ModelRow> asserted = checked.stream()
+        .filter(model -> verdict.explorations().stream().anyMatch(row -> row.name().equals(model.name()))).toList();
+    long proofs = verdict.proofs().stream().filter(row -> row.proved().contains(name)).count();
+    row(name, ifAny(asserted.size(), "asserted in " + states(asserted) + " of the implementation"),
+        ifAny(checked.size(), "TLC: " + states(checked)), ifAny(proofs, "proved for any size"));
+  }
+
+  private void conformance() {
+    List<Verdict.ExplorationRow> rows = verdict.explorations();
+    long failures = sum(rows, row -> row.unknown() + row.torn());
+    row("conformance",
+        ifAny(rows.size(),
+            count(sum(rows, Verdict.ExplorationRow::performed), "transition") + " of " + count(rows.size(), "model")),
+        ifAny(failures, count(failures, "injected store failure")));
   }
 
   private void proofs() {
@@ -59,46 +88,67 @@ final class Overview {
     Set<String> proved = proofs.stream().flatMap(row -> row.proved().stream()).collect(Collectors.toSet());
     long left = proofs.stream().flatMap(row -> row.properties().stream()).filter(Verdict.ProvedProperty::isLeft)
         .map(Verdict.ProvedProperty::name).filter(name -> !proved.contains(name)).distinct().count();
-    row("proofs", !proofs.isEmpty(), count(proved.size(), "property") + " of " + count(proofs.size(), "specification")
-        + " proved by Z3" + (left == 0 ? "" : "; " + left + " left to TLC")
-        + (proofs.stream().allMatch(row -> row.hypotheses().isEmpty()) ? "" : "; --details lists the hypotheses"));
+    row("proofs",
+        ifAny(proofs.size(),
+            count(proved.size(), "property") + " of " + count(proofs.size(), "specification") + " proved by Z3"),
+        ifAny(left, left + " left to TLC"));
   }
 
-  private void models() {
-    long properties = verdict.models().stream().flatMap(row -> row.properties().stream()).distinct().count();
-    row("models", !verdict.models().isEmpty(),
-        count(properties, "property") + " checked by TLC in " + states(verdict.models()));
+  private void theorems() {
+    long proved = countTheorems("proved");
+    long checked = countTheorems("checked");
+    long elsewhere = countTheorems("elsewhere");
+    if (proved + checked > 0) {
+      row("theorems", ifAny(proved, proved + " proved"), ifAny(checked, checked + " checked by TLC"),
+          ifAny(elsewhere, elsewhere + " left to checks outside this run"));
+    }
   }
 
-  private void conformance() {
-    List<Verdict.ExplorationRow> rows = verdict.explorations();
-    row("conformance", !rows.isEmpty(), count(sum(rows, Verdict.ExplorationRow::performed), "transition") + " of "
-        + count(rows.size(), "model") + "; "
-        + count(sum(rows, row -> row.unknown() + row.torn()), "injected store failure"));
-  }
-
-  private void traces() {
-    List<Verdict.SuiteRow> rows = verdict.suites();
-    long samples = rows.stream().filter(row -> row.note().startsWith("a sample")).count();
-    row("traces", !rows.isEmpty(), count(sum(rows, Verdict.SuiteRow::traces), "trace") + " with "
-        + count(sum(rows, Verdict.SuiteRow::steps), "step") + " replayed" + (samples == 0 ? "" : "; "
-            + count(samples, "suite") + " sampled"));
+  private long countTheorems(String status) {
+    return verdict.claims().theorems().stream().filter(row -> row.status().equals(status)).count();
   }
 
   private void mutants() {
-    row("mutants", !verdict.specMutants().isEmpty() || !verdict.productionMutants().isEmpty(),
-        killed(verdict.specMutants()) + " killed in the spec, " + killed(verdict.productionMutants())
-            + " in the implementation");
+    row("mutants", killed(verdict.specMutants(), "the spec"),
+        killed(verdict.productionMutants(), "the implementation"));
   }
 
-  private void row(String name, boolean wasChecked, String evidence) {
-    table.row((wasChecked ? OK : NOTE) + name, wasChecked ? evidence : "not checked in this run");
+  /** Adds a row with the parts that are not empty, if there are any. */
+  private void row(String name, String... parts) {
+    String evidence = Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    if (!evidence.isEmpty()) {
+      table.row(OK + name, evidence);
+    }
   }
 
-  /** Returns a note for each warning, and for checks that were skipped, incomplete or cached. */
+  private static String ifAny(long number, String text) {
+    return number == 0 ? "" : text;
+  }
+
+  /** Only counts pinned assumptions, because a change of one fails the run. Any other ASSUME is shown in full. */
+  private List<String> assumptions() {
+    List<String> all = verdict.proofs().stream().flatMap(row -> row.hypotheses().stream()).distinct().toList();
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    boolean isPinned = verdict.claims().pinned();
+    Stream<String> inFull = all.stream().filter(text -> !isPinned && text.startsWith("ASSUME "))
+        .map(text -> "for any size only under " + text);
+    return Stream.concat(Stream.of("what is proved rests on "
+        + count(all.size(), isPinned ? "pinned assumption" : "assumption") + "; --details has the list"), inFull)
+        .toList();
+  }
+
+  /** Returns a note for the assumptions, for each warning, and for checks that were skipped, incomplete or cached. */
   private List<String> notes() {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(assumptions());
     verdict.models().forEach(row -> row.warnings().forEach(text -> notes.add("warning: " + row.name() + ": " + text)));
+    List<Verdict.ModelRow> covered = verdict.models().stream().filter(row -> !row.skipped().isEmpty()).toList();
+    if (!covered.isEmpty()) {
+      long skipped = covered.stream().flatMap(row -> row.skipped().stream()).distinct().count();
+      notes.add("TLC skipped " + count(skipped, "proved property") + " in " + count(covered.size(), "model")
+          + " that a proof covers; --details has the list");
+    }
     Map<String, Long> incomplete = verdict.proofs().stream().map(row -> row.crossCheck().result())
         .filter(result -> !result.equals("complete"))
         .collect(Collectors.groupingBy(result -> result.replace('_', ' '), TreeMap::new, Collectors.counting()));
@@ -117,11 +167,11 @@ final class Overview {
   }
 
   private static String states(List<Verdict.ModelRow> models) {
-    return count(sum(models, Verdict.ModelRow::distinct), "state") + " of " + count(models.size(), "model");
+    return count(sum(models, Verdict.ModelRow::distinct), "state");
   }
 
-  private static String killed(List<Verdict.MutantRow> mutants) {
-    return String.format(Locale.ROOT, "%,d of %,d", mutants.stream().filter(Verdict.MutantRow::killed).count(),
-        mutants.size());
+  private static String killed(List<Verdict.MutantRow> mutants, String side) {
+    return ifAny(mutants.size(), String.format(Locale.ROOT, "%,d of %,d killed in %s",
+        mutants.stream().filter(Verdict.MutantRow::killed).count(), mutants.size(), side));
   }
 }

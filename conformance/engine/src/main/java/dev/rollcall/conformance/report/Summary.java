@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.report;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
 import java.io.PrintStream;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Summary {
   private static final String NOTE = "       ";
+  private static final int NOTE_WIDTH = 120 - NOTE.length();
 
   private final Verdict verdict;
   private final PrintStream out;
@@ -39,7 +42,7 @@ public final class Summary {
    * Prints a few lines instead of the tables: the evidence and conclusion of a passed run, or the root cause of a
    * failed one. Falls back to {@link #printProblems} if the verdict has no root cause.
    *
-   * @param headline the properties to show first, each with its own evidence
+   * @param headline the properties that get a line of their own; see {@link ReportPage.Guarantee}
    */
   public void printBrief(List<String> headline) {
     if (!verdict.verified() && verdict.answer().text().isEmpty()) {
@@ -104,8 +107,8 @@ public final class Summary {
   }
 
   private List<TextTable> tables() {
-    return Stream.of(models(), properties(), proofs(), explorations(), replays(), simulations(), coverage(), mutants())
-        .filter(table -> !table.isEmpty()).toList();
+    return Stream.of(models(), properties(), proofs(), theorems(), explorations(), replays(), simulations(), coverage(),
+        mutants()).filter(table -> !table.isEmpty()).toList();
   }
 
   private TextTable proofs() {
@@ -126,6 +129,27 @@ public final class Summary {
     return table;
   }
 
+  private TextTable theorems() {
+    TextTable table = new TextTable().texts("Theorems");
+    for (Verdict.TheoremRow row : verdict.claims().theorems()) {
+      boolean holds = row.status().equals("proved") || row.status().equals("checked");
+      table.row((holds ? "  ok   " : "  --   ") + "THEOREM " + row.name()
+          + (row.status().equals("unchecked") ? " lacks evidence" : ""));
+      note(table, "", List.of(row.statement()));
+      note(table, row.status().equals("proved") ? "proved in " : "partly proved in ", row.proofs());
+      note(table, "checked by TLC in ", row.models());
+      note(table, "outside this run: ", row.elsewhere());
+    }
+    return table;
+  }
+
+  /** Adds a list below a row, unless it is empty. */
+  private static void note(TextTable table, String lead, List<String> items) {
+    if (!items.isEmpty()) {
+      TextLayout.wrap(lead + String.join(", ", items), NOTE_WIDTH).forEach(line -> table.row(NOTE + line));
+    }
+  }
+
   /** Formats a job's duration, in parentheses if the result came from the cache. */
   private String time(String name, double seconds) {
     return verdict.kept().contains(name) ? "(" + seconds(seconds) + ")" : seconds(seconds);
@@ -138,15 +162,16 @@ public final class Summary {
       table.row(marked(row.passed(), row.name()), row.distinct(), row.transitions(), row.depth(),
           time(row.name(), row.seconds()), row.about());
       row.warnings().forEach(warning -> table.row(NOTE + "warning: " + warning));
+      note(table, "proved, so TLC skipped: ", row.skipped());
     }
     for (Verdict.WalkRow row : verdict.walks()) {
       table.row(marked(row.passed(), row.name()), "", "", "", "", String.format(Locale.ROOT,
-          "%,d random walks, %,d steps, seed %d", row.traces(), row.steps(), verdict.seed()));
+          "%s, %s, seed %d", count(row.traces(), "random walk"), count(row.steps(), "step"), verdict.seed()));
     }
     long reached = verdict.witnesses().stream().filter(Verdict.WitnessRow::passed).count();
     if (!verdict.witnesses().isEmpty()) {
       table.row(marked(reached == verdict.witnesses().size(), "witnesses"), "", "", "", "", reached + " of "
-          + verdict.witnesses().size() + " scenarios reached, each as its committed trace shows");
+          + count(verdict.witnesses().size(), "scenario") + " reached, each as its committed trace shows");
     }
     if (!verdict.kept().isEmpty()) {
       table.row(
@@ -182,8 +207,7 @@ public final class Summary {
       table.row(marked(row.passed(), row.name()), row.performed(), row.refused(), row.unknown(), row.torn(),
           row.hiddenStates());
       if (row.reachedAgain() > 0) {
-        table.row(String.format(Locale.ROOT, "%s%,d states were rebuilt by replay because the heap was too small", NOTE,
-            row.reachedAgain()));
+        table.row(NOTE + count(row.reachedAgain(), "state") + " rebuilt by replay because the heap was too small");
       }
     }
     return table;
@@ -197,6 +221,7 @@ public final class Summary {
         table.row(NOTE + row.note());
       }
     }
+    verdict.exports().forEach(row -> table.row(NOTE + count(row.traces(), "JSON trace") + " in " + row.directory()));
     verdict.notRun().forEach(part -> table.row(notRun(part)));
     return table;
   }

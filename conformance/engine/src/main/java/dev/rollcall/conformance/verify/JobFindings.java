@@ -104,6 +104,16 @@ record JobFindings(
         compared, cached);
   }
 
+  /** Returns the properties that hold, by the name of each model and proof that has passed. */
+  Map<String, Collection<String>> established() {
+    Map<String, Collection<String>> properties = new TreeMap<>();
+    models.stream().map(Model::row).filter(Verdict.ModelRow::explored)
+        .forEach(row -> properties.put(row.name(), row.properties()));
+    proofs.stream().map(Proof::row).filter(Verdict.ProofRow::passed)
+        .forEach(row -> properties.put(row.name(), row.proved()));
+    return properties;
+  }
+
   /** Returns the number of transitions of each action, summed over all models. */
   Map<String, Long> taken() {
     Map<String, Long> taken = new TreeMap<>();

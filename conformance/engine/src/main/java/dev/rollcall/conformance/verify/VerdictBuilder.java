@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
@@ -7,6 +8,7 @@ import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.report.Verdict.Answer;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ final class VerdictBuilder {
   private final Problems problems;
   private final Checkout checkout;
   private final List<Verdict.SimulationRow> simulations = new ArrayList<>();
+  private final List<Verdict.TheoremRow> theorems = new ArrayList<>();
   private final List<String> cachedStages = new ArrayList<>();
   private final List<Verdict.NotRun> skippedStages = new ArrayList<>();
 
@@ -48,7 +51,9 @@ final class VerdictBuilder {
       throws IOException {
     GeneratedFiles generated = new GeneratedFiles(options, manifest);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
-      problems.add(generated.compareClaims(this::skip));
+      Meanings meanings = new Meanings(options);
+      problems.add(generated.compareClaims(meanings, this::skip));
+      matchTheorems(manifest, meanings, jobs.findings());
     }
     boolean isComplete = !problems.shouldStop();
     if (isComplete) {
@@ -78,9 +83,35 @@ final class VerdictBuilder {
         found.explorations().stream().map(JobFindings.Explored::row).toList(), replays.suites(), notRun,
         completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),
         coverage.refusals().counts());
+    boolean isPinned = Files.exists(options.specDir().resolve(Claims.FILE));
     return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems), ofCode,
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
+        .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
         .withSimulations(simulations);
+  }
+
+  private void matchTheorems(Manifest manifest, Meanings meanings, JobFindings found) throws IOException {
+    Manifest whole = Manifest.read(options.specDir());
+    TheoremEvidence evidence = new TheoremEvidence(options.specDir(), manifest, whole, meanings, found.established());
+    theorems.addAll(evidence.rows((theorem, reason) -> {
+      if (whole.theoremsNeedEvidence()) {
+        problems.add(List.of(Kind.WEAK_SPEC.of("", "THEOREM " + theorem + " has no evidence in any set: " + reason
+            + "\nList its properties in the configuration of a model or proof, or delete the theorem.")));
+      } else {
+        skip(new Verdict.NotRun("THEOREM " + theorem, "no model or proof checks the whole statement"));
+      }
+    }));
+  }
+
+  /** Counts the walks and covering traces, and the committed witness traces that TLC has reproduced. */
+  private List<Verdict.ExportRow> exports(Manifest manifest, JobScheduler jobs) {
+    JobFindings found = jobs.findings();
+    long walks = found.walks().stream().mapToLong(walk -> walk.row().traces()).sum();
+    long covering = manifest.systems().stream().flatMap(system -> jobs.covering(system).stream())
+        .mapToLong(JobFindings.Covering::written).sum();
+    long witnesses = found.witnesses().stream().filter(witness -> witness.row().passed()).count();
+    return Stream.of(new Verdict.ExportRow(options.exportDir().toString(), walks + covering),
+        new Verdict.ExportRow(options.tracesDir().toString(), witnesses)).filter(row -> row.traces() > 0).toList();
   }
 
   private List<Verdict.NotRun> skipped(JobFindings found, Stream<Verdict.NotRun> pins, TraceReplays replays) {

@@ -41,12 +41,16 @@ public record VerifyOptions(
     return outDir.resolve("kept");
   }
 
+  Path exportDir() {
+    return outDir.resolve("traces");
+  }
+
   public Path walksDir(String model) {
-    return outDir.resolve("traces").resolve("walks-" + model);
+    return exportDir().resolve("walks-" + model);
   }
 
   public Path coveringDir(String model) {
-    return outDir.resolve("traces").resolve("covering-" + model);
+    return exportDir().resolve("covering-" + model);
   }
 
   public Path counterexamplesDir() {

@@ -55,16 +55,36 @@ function header() {
     element("p", {class: "facts quiet"}, commit(), [`${verdict.set} model set`, `seed ${verdict.seed}`,
       `${verdict.seconds.toFixed(1)} s` + (verdict.kept?.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
       .map(fact => element("span", {}, fact)), element("time", {datetime: data.ended}, ended)),
-    verdict.notRun.map(part => element("p", {class: "quiet"}, `Not run: ${part.name} (${part.reason}).`)));
+    notRunLine(), verdict.verified ? "" : guaranteesLine());
+}
+
+/** Names the first few skipped checks in one line, so that the guarantees stay on the first screen. */
+function notRunLine() {
+  const names = verdict.notRun.map(part => part.name);
+  const more = names.length > 3 ? ` and ${names.length - 3} more` : "";
+  return names.length ? element("p", {class: "quiet"},
+    element("a", {href: "#not-run", onclick: () => document.getElementById("not-run").open = true}, "Not run"),
+    `: ${names.slice(0, 3).join(", ")}${more}.`) : "";
+}
+
+/** A failed run may have skipped checks, so a property without a violation is undecided. */
+function holds({isOpen, violatedIn, isViolatedByImplementation}) {
+  return isOpen || violatedIn.length || isViolatedByImplementation ? false : verdict.verified || undefined;
+}
+
+/** Shows the guarantees of a failed run in the header, because the failure precedes their table. */
+function guaranteesLine() {
+  const named = result => (data.guarantees ?? []).map(each => each.property).filter(name => holds(evidenceOf(name)) === result);
+  return [[false, "Violated or not proved"], [undefined, "Not established by this run"]]
+    .filter(([result]) => named(result).length).map(([result, text]) =>
+      element("p", {}, mark(result), ` ${text}: `, element("strong", {}, named(result).join(", "))));
 }
 
 function guarantee({property, statement}, found) {
   const cell = (style, text, detail = "") => [element("span", {class: style}, text), " ", element("small", {}, detail)];
   const {violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
-  const hasFailed = isOpen || violatedIn.length > 0 || isViolatedByImplementation;
   return [
-    // A failed run may have skipped checks, so a property without a violation is shown as undecided.
-    [element("strong", {}, marked(hasFailed ? false : verdict.verified || undefined, property)),
+    [element("strong", {}, marked(holds(found), property)),
       element("span", {class: "statement"}, statement)],
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`
       + (provedIn.some(proof => proof.hypotheses?.length) ? ", under assumptions" : ""))

@@ -54,7 +54,6 @@ class ClaimsTest {
            /\\ used = 1
         \\/ TRUE
       Bound == used < 5
-      THEOREM Main == Spec => []Safe
       ====
       """;
   private static final String CONFIG = """
@@ -122,9 +121,9 @@ class ClaimsTest {
   }
 
   @Test
-  void theorems_and_undeclared_constants_are_listed_as_ignored() throws IOException {
-    assertThat(Claims.ignored(meaning(text -> text), CONFIG + "CONSTANTS Mxa = 3 a = a Nat <- [Pool] Twice"))
-        .containsExactly("THEOREM Main (M.tla, line 26)", "the undeclared CONSTANT Mxa");
+  void undeclared_constants_are_listed_as_ignored() throws IOException {
+    assertThat(Claims.undeclared(meaning(text -> text), CONFIG + "CONSTANTS Mxa = 3 a = a Nat <- [Pool] Twice"))
+        .containsExactly("the undeclared CONSTANT Mxa");
   }
 
   @Test

@@ -63,8 +63,28 @@ class SummaryTest {
     Verdict verdict = new Verdict(true, "quick", 1, Verdicts.verified().models(), List.of(), List.of(), List.of(),
         List.of(), List.of(), List.of(Verdict.NotRun.ofProof("A", "no Z3"), Verdict.NotRun.ofProof("B", "no Z3")),
         Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of(), 2);
-    assertThat(brief(verdict)).containsPattern("Safe +not proved; holds").containsPattern("-- +proofs +not checked")
+    assertThat(brief(verdict)).containsPattern("Safe +TLC: 1,001,234 states\n").doesNotContain("any size", "by Z3")
         .contains("proof of A, proof of B not run: no Z3");
+  }
+
+  @Test
+  void the_brief_summary_omits_the_kinds_of_checks_that_the_run_did_not_have() {
+    Verdict all = Verdicts.verified();
+    Verdict verdict = new Verdict(true, "quick", 1, all.models(), List.of(), List.of(), List.of(),
+        all.explorations().subList(1, 2), List.of(), List.of(), Map.of(), Map.of(), Map.of(), List.of(),
+        all.productionMutants(), List.of(), false, List.of(), 2);
+    assertThat(brief(verdict).lines().filter(line -> line.startsWith("ok"))).containsExactly(
+        "ok   models checked  2 properties checked by TLC in 1,001,234 states of 2 models",
+        "ok   Safe            asserted in 1,000,000 states of the implementation; TLC: 1,001,234 states",
+        "ok   conformance     2,100,000 transitions of 1 model",
+        "ok   mutants         1 of 1 killed in the implementation");
+  }
+
+  @Test
+  void the_brief_summary_shows_assumptions_in_full_unless_they_are_pinned() {
+    assertThat(brief(Verdicts.verified())).contains("2 pinned assumptions").doesNotContain("ASSUME");
+    assertThat(brief(Verdicts.verified().withEvidence(List.of(), Verdict.ClaimResults.NONE)))
+        .contains("for any size only under ASSUME Votes > 0").doesNotContain("pinned");
   }
 
   @Test

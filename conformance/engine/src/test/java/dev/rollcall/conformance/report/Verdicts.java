@@ -8,7 +8,13 @@ final class Verdicts {
   private Verdicts() {}
 
   static Verdict verified() {
-    return verdict(true, "", List.of());
+    return verdict(true, "", List.of()).withEvidence(
+        List.of(new Verdict.ExportRow("out/traces", 12), new Verdict.ExportRow("traces", 1)),
+        new Verdict.ClaimResults(true, List.of(
+            new Verdict.TheoremRow("Main (Cluster.tla, line 20)", "Spec => []Safe", "proved", List.of("Cluster"),
+                List.of("Small", "Large"), List.of()),
+            new Verdict.TheoremRow("(Cluster.tla, line 21)", "Spec => Live", "elsewhere", List.of(), List.of(),
+                List.of("Huge")))));
   }
 
   static Verdict failed() {
@@ -23,7 +29,7 @@ final class Verdicts {
             new Verdict.ModelRow("Small", "2 nodes", true, true, "", List.of("Safe", "Sound"), 1234, 56789, 9, 1.25,
                 List.of("Safe holds within Bounds only")),
             new Verdict.ModelRow("Large", "3 nodes", good, true, good ? "" : "Safe", List.of("Safe"), 1_000_000,
-                2_000_000, 8, 61)),
+                2_000_000, 8, 61, List.of(), List.of("Sound"))),
         good ? List.of() : List.of("Leave"),
         List.of(new Verdict.WitnessRow("Happens", true, 4), new Verdict.WitnessRow("Also", good, 0)),
         List.of(new Verdict.WalkRow("Wander", true, 40, 2400)),
@@ -50,7 +56,8 @@ final class Verdicts {
                 1234, 3.5,
                 new Verdict.CrossCheckRow("complete", 12, 34,
                     "TLC cross-check: no violation in all 12 states and 34 transitions",
-                    List.of("with Nodes = {a}: no violation in all 2 states and 2 transitions")))),
+                    List.of("with Nodes = {a}: no violation in all 2 states and 2 transitions")),
+                List.of("Votes is in Nat", "ASSUME Votes > 0"))),
         64.25);
   }
 }

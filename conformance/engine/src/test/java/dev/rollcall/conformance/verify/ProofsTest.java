@@ -162,7 +162,7 @@ class ProofsTest {
     assertThat(proof.row().proved()).isEmpty();
     assertThat(proof.mayBeCached()).isFalse();
     assertThat(proof.problems()).singleElement().asString()
-        .startsWith("Safety is not proved: TLC finds that Few is violated after 1 steps").endsWith("prove Safety");
+        .startsWith("Safety is not proved: TLC finds that Few is violated after 1 step").endsWith("prove Safety");
     assertThat(temp.resolve("out/counterexamples/Safety.Few.itf.json")).isRegularFile();
   }
 
@@ -245,6 +245,21 @@ class ProofsTest {
     assertThat(run(false).models().get(0).row().violated()).isEqualTo("HolderIsInside");
     write("models.json", manifest.replace("[\"Small\"]", "[\"Smal\"]"));
     assertThatThrownBy(() -> run(false)).hasMessageContaining("Safety covers Smal, which is not a model");
+  }
+
+  @Test
+  void tlc_checks_the_rechecked_properties_also_in_a_covered_model() throws IOException {
+    String manifest = """
+        {"models": [{"name": "Room", "system": "room", "module": "Room", "conformance": false}],
+         "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "covers": ["Room"], "rechecked": ["%s"]}]}
+        """;
+    write("models.json", manifest.formatted("HolderIsInside"));
+    assertThat(run(false).models()).singleElement().satisfies(model -> {
+      assertThat(model.row().properties()).containsExactly("HolderIsInside", "Few");
+      assertThat(model.row().skipped()).containsExactly("TypeOK");
+    });
+    write("models.json", manifest.formatted("Holder"));
+    assertThatThrownBy(() -> run(false)).hasMessageContaining("Holder is not a property of Room.cfg");
   }
 
   @Test

@@ -3,13 +3,18 @@ package dev.rollcall.tools.verify;
 import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.TheoremMatch;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Theorem;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TextFile;
+import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.tools.spec.CheckCommand;
 import dev.rollcall.tools.spec.ExportCommand;
@@ -47,6 +52,7 @@ final class ModuleVerification {
   private final List<String> problems = new ArrayList<>();
   private final List<Verdict.NotRun> notRun = new ArrayList<>();
   private final List<Verdict.ExplorationRow> explorations = new ArrayList<>();
+  private final List<Verdict.ExportRow> exports = new ArrayList<>();
   private ActionCoverage coverage = new ActionCoverage();
   private Verdict.Answer answer = Verdict.Answer.NONE;
 
@@ -63,7 +69,19 @@ final class ModuleVerification {
     Verdict.OfProduction ofProgram = new Verdict.OfProduction(explorations, List.of(), notRun, List.of(),
         coverage.counts(), coverage.refusals().counts());
     return new Verdict(ModelSet.STANDARD.toString(), seed, ofSpec(model, checked), ofProgram, problems,
-        (System.nanoTime() - start) / 1e9).with(checkout, answer);
+        (System.nanoTime() - start) / 1e9).with(checkout, answer)
+        .withEvidence(exports, problems.isEmpty() ? claims(model, checked) : Verdict.ClaimResults.NONE);
+  }
+
+  private static Verdict.ClaimResults claims(TlcRun model, CheckResult checked) throws IOException {
+    TheoremMatch match = new TheoremMatch(TextFile.read(model.configFile()), checked.spec().properties());
+    List<Verdict.TheoremRow> rows = new ArrayList<>();
+    for (Theorem theorem : Tlc.evaluate(model, Evaluator::meaning).theorems()) {
+      boolean isChecked = match.checks(theorem);
+      rows.add(new Verdict.TheoremRow(theorem.name(), theorem.statement(), isChecked ? "checked" : "unchecked",
+          List.of(), isChecked ? List.of(model.model()) : List.of(), List.of()));
+    }
+    return new Verdict.ClaimResults(false, rows);
   }
 
   private void refute(TlcRun model, CheckResult checked, Outcome.Violated violated, Path directory) throws IOException {
@@ -85,6 +103,9 @@ final class ModuleVerification {
           : transitions == 0 ? "the model has no step" : "the model is large; " + own.command("export", workspace)));
     } else if (ExportCommand.covering(workspace, model) != 0) {
       problems.add("the export of model " + model.model() + " failed, although its check passed");
+    } else {
+      Path directory = workspace.coveringDir(model.model());
+      exports.add(new Verdict.ExportRow(directory.toString(), TraceFiles.in(directory).size()));
     }
   }
 

@@ -50,35 +50,52 @@ class StockTlcTest {
   }
 
   @Test
-  void each_property_of_a_theorem_is_checked_for_the_same_specification() throws IOException {
+  void tlc_checks_both_invariants_in_every_membership_model() {
+    for (Manifest.Model model : manifest.models().stream().filter(each -> each.system().equals("membership"))
+        .toList()) {
+      ConfigFile config = model.config(SPEC);
+      assertThat(config.isInvariant("MembershipConsistency")).as(model.name()).isTrue();
+      // A clone can briefly be a second primary.
+      assertThat(config.isInvariant("NoSplitBrain")).as(model.name())
+          .isNotEqualTo(model.module().equals("ClonedMachines"));
+    }
+    assertThat(manifest.proofs()).filteredOn(proof -> !proof.covers().isEmpty()).isNotEmpty()
+        .allSatisfy(proof -> assertThat(proof.rechecked()).contains("NoSplitBrain", "MembershipConsistency"));
+  }
+
+  @Test
+  void a_verification_requires_evidence_for_each_theorem() {
+    assertThat(manifest.theoremsNeedEvidence()).isTrue();
+  }
+
+  @Test
+  void a_proof_has_each_property_of_a_theorem_whose_comment_says_that_it_is_proved() throws IOException {
     List<String> claimed = new ArrayList<>();
-    try (Stream<Path> files = Files.list(SPEC)) {
-      for (Path module : files.filter(file -> file.toString().endsWith(".tla")).toList()) {
-        String text = Files.readString(module);
+    for (Path module : ModuleFiles.in(SPEC)) {
+      String text = Files.readString(module);
+      if (text.contains("Proved by Z3")) {
         List<MatchResult> theorems = THEOREM.matcher(text).results().toList();
         assertThat(text.lines().filter(line -> line.startsWith("THEOREM"))).hasSameSizeAs(theorems);
         for (MatchResult theorem : theorems) {
           List<String> properties =
               Stream.of(theorem.group(2).split("/\\\\")).map(String::strip).filter(p -> !p.isEmpty()).toList();
-          assertThat(properties).as("a theorem of %s", module)
-              .isSubsetOf(checked(module, theorem.group(1), text.contains("Proved by Z3")));
+          assertThat(properties).as("a theorem of %s", module).isSubsetOf(proved(module, theorem.group(1)));
           claimed.addAll(properties);
         }
       }
     }
-    assertThat(claimed).contains("[]NoSplitBrain", "[]MembershipConsistency", "EventualPrimary");
+    assertThat(claimed).contains("[]NoSplitBrain", "[]MembershipConsistency");
   }
 
-  /** Returns the formulas that the proofs, or else the models, check for a specification in the module's scope. */
-  private List<String> checked(Path module, String specification, boolean isProved) {
-    List<? extends Manifest.Configured> entries = isProved ? manifest.proofs() : manifest.models();
+  /** Returns the formulas that the proofs establish for a specification in the module's scope. */
+  private List<String> proved(Path module, String specification) {
     List<String> formulas = new ArrayList<>();
-    for (Manifest.Configured entry : entries) {
+    for (Manifest.Proof entry : manifest.proofs()) {
       ConfigFile config = ConfigFile.of(configurations.text(entry.cfg()));
       if (config.specification().equals(Optional.of(specification))
           && ModuleFiles.of(SPEC, entry.module()).contains(module)) {
         config.properties().stream()
-            .filter(name -> !(entry instanceof Manifest.Proof proof && proof.left().contains(name)))
+            .filter(name -> !entry.left().contains(name))
             .forEach(name -> formulas.add(config.isInvariant(name) ? "[]" + name : name));
       }
     }

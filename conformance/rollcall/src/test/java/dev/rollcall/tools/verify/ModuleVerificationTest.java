@@ -59,7 +59,7 @@ class ModuleVerificationTest {
 
   @Test
   void a_conforming_program_gets_a_verdict_traces_and_a_report() throws IOException {
-    assertThat(run(0, "verify", "--exec", program("none"))).contains("ok   conformance  18 transitions",
+    assertThat(run(0, "verify", "--exec", program("none"))).contains("ok   conformance      18 transitions",
         "every checked step of production is a step of the spec");
 
     assertThat(verdict().verified()).isTrue();

@@ -133,7 +133,7 @@ class SingleModuleTest {
   void the_prove_command_fails_if_it_proves_none_of_the_properties() throws IOException {
     expect(run("prove"), 0, "1 of 2 properties proved");
     configure("PROPERTY Returns");
-    expect(run("prove"), 1, "FAIL Ring: 0 of 1 properties proved");
+    expect(run("prove"), 1, "FAIL Ring: 0 of 1 property proved");
   }
 
   @Test
@@ -211,11 +211,12 @@ class SingleModuleTest {
   void a_pass_says_what_it_checked_and_what_it_ignored() throws IOException {
     configure("INVARIANT NotFive CONSTANT Mxa = 1");
     for (String command : List.of("check", "prove")) {
-      expect(run(command), 0, "checked: NotFive\n", "ignored: THEOREM (Ring.tla, line 12)\n",
+      expect(run(command), 0, "checked: NotFive\n", "checked: THEOREM (Ring.tla, line 12)\n",
           "ignored: the undeclared CONSTANT Mxa\n");
     }
+    expect(run("verify"), 0, "ok   theorems         1 checked by TLC", "ok   traces exported  1 JSON trace in ");
     configure("");
-    expect(run("check"), 0, "checked: no property");
+    expect(run("check"), 0, "checked: no property", "ignored: THEOREM (Ring.tla, line 12)\n");
   }
 
   @Test

@@ -27,8 +27,7 @@ record MeaningReader(FastTool tool, SourceText source) {
   Meaning read() {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     Meaning meaning = new Meaning(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(),
-        Stream.of(root.getTheorems()).map(theorem -> (theorem.getDef() == null ? "(" : theorem.getName() + " (")
-            + theorem.getLocation().source() + ".tla, line " + theorem.getLocation().beginLine() + ")").toList());
+        new TheoremReader(tool, source).read());
     Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
         .forEach(symbol -> meaning.definitions().put(symbol.getName().toString(), hash(symbol)));
     Stream.of(root.getOpDefs()).forEach(each -> addFairness(each.getBody(),

@@ -1,0 +1,27 @@
+package dev.rollcall.conformance.tlc;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A THEOREM, read as {@code Hypotheses /\ Spec => Properties}. One of another form has no premises, so nothing matches
+ * it. Immutable.
+ *
+ * @param name the name, if any, and the location
+ * @param premises the definitions that the left side implies, by name; {@code [][Next]_v} appears as {@link #always}
+ * @param hypotheses the value of each constant conjunct on the left, in the configuration that was loaded
+ * @param conclusions the conjuncts on the right: the name of a property, {@link #always} an invariant, or source text
+ */
+public record Theorem(
+    String name, String statement, Set<String> premises, List<Boolean> hypotheses, List<String> conclusions) {
+
+  /** Returns the formula that says that a state predicate holds in every state, or an action in every step. */
+  public static String always(String definition) {
+    return "[]" + definition;
+  }
+
+  /** Returns the text with which the name of a theorem at this place ends. */
+  public static String location(String file, int line) {
+    return "(" + file + ", line " + line + ")";
+  }
+}
