@@ -54,6 +54,7 @@ final class JUnitReport {
         .map(row -> result(row.name(), 0, row.killed(), "spec mutant %s ")));
     add("production-mutants", verdict.productionMutants().stream()
         .map(row -> result(row.name(), 0, row.killed(), "implementation mutant %s ")));
+    add("left-out", verdict.scope().leftOut().stream().map(part -> new Case(part, 0, List.of(), "not selected")));
     add("other", unassigned.stream().map(problem -> new Case(firstLine(problem), 0, List.of(problem), "")));
   }
 
@@ -89,7 +90,7 @@ final class JUnitReport {
   private void write(XMLStreamWriter xml) throws XMLStreamException {
     xml.writeStartDocument("UTF-8", "1.0");
     xml.writeStartElement("testsuites");
-    xml.writeAttribute("name", "rollcall " + verdict.set());
+    xml.writeAttribute("name", "rollcall " + verdict.extent());
     xml.writeAttribute("time", seconds(verdict.seconds()));
     for (Suite suite : suites) {
       xml.writeCharacters("\n");

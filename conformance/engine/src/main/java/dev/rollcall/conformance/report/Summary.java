@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -71,6 +72,7 @@ public final class Summary {
     printAnswer();
     line("");
     line(conclusion());
+    leftOut().ifPresent(this::line);
     verdict.problems().forEach(problem -> line("  - " + problem.lines().findFirst().orElse("")));
   }
 
@@ -88,6 +90,7 @@ public final class Summary {
   public void printMarkdown() {
     line("### " + conclusion());
     line("");
+    leftOut().ifPresent(text -> out.println(text + "\n"));
     Stream.concat(Stream.of(verdict.answer().text()).filter(text -> !text.isEmpty()), verdict.problems().stream())
         .forEach(problem -> line("<pre>" + TextTable.escapedHtml(problem.strip()) + "</pre>\n"));
     if (verdict.models().isEmpty()) {
@@ -273,9 +276,15 @@ public final class Summary {
     boolean lacksProgram = verdict.notRun().stream().anyMatch(part -> part.name().equals("conformance"));
     String claim = lacksProgram ? "TLC found no violation" : "every checked step of production is a step of the spec";
     String line = String.format(Locale.ROOT, "%sVERIFIED (%s) in %.1f s:%s", verdict.verified() ? "" : "NOT ",
-        verdict.set(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
+        verdict.extent(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
     return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()
         .map(proof -> " The proofs did not run: " + proof.reason() + ".").orElse("");
+  }
+
+  /** Lists what a pass of some systems or models does not apply to. */
+  private Optional<String> leftOut() {
+    return Optional.of(verdict.scope().leftOut()).filter(parts -> verdict.verified() && !parts.isEmpty())
+        .map(parts -> "Left out: " + String.join(", ", parts) + ".");
   }
 
   private static String marked(boolean good, String name) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.ReportPage;
 import dev.rollcall.conformance.report.ReportPage.Comment;
 import dev.rollcall.conformance.report.ReportPage.Excerpt;
@@ -94,15 +95,17 @@ public final class RunPage {
     Instant ended = Files.getLastModifiedTime(file).toInstant();
     page.put("verdict", verdict);
     page.put("ended", ended.toString());
+    List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
+    Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {
-      addGraphs(outDir);
+      addGraphs(selected, outDir);
     } else {
       // Ignore failure traces that earlier runs left behind.
       Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));
       addFailures(outDir.resolve("failures"), begun);
       addFailures(outDir.resolve("counterexamples"), begun);
     }
-    for (Manifest.Witness witness : manifest.witnesses()) {
+    for (Manifest.Witness witness : selected.witnesses()) {
       Path trace = new WitnessFiles(tracesDir).file(witness);
       if (Files.isRegularFile(trace)) {
         add(witness.name(), read(trace), "Witnesses of " + witness.system());
@@ -110,7 +113,7 @@ public final class RunPage {
     }
     List<String> actions = new ArrayList<>();
     verdict.get("specTaken").fieldNames().forEachRemaining(actions::add);
-    page.put("actionsWith", manifest.mutants().stream().map(Manifest.Mutant::action).distinct()
+    page.put("actionsWith", selected.mutants().stream().map(Manifest.Mutant::action).distinct()
         .collect(Collectors.toMap(name -> name, name -> text.actionsWith(name, actions))));
   }
 
@@ -136,10 +139,10 @@ public final class RunPage {
     page.put("text", Map.of("heading", heading, "text", text));
   }
 
-  private void addGraphs(Path outDir) throws IOException {
+  private void addGraphs(Manifest selected, Path outDir) throws IOException {
     // Draw the state graphs of the small models. Include the model of the first witness, which is usually small.
-    Stream<Manifest.Configured> small = Stream.concat(manifest.witnesses().stream().limit(1),
-        manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
+    Stream<Manifest.Configured> small = Stream.concat(selected.witnesses().stream().limit(1),
+        selected.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
     ResultCache cache = new ResultCache(outDir.resolve("kept"));
     CacheKeys keys = new CacheKeys(specDir);
     for (Manifest.Configured model : small.toList()) {

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
  * A stage that tests the whole implementation in a simulation, including the code that chooses the verified steps. It
- * runs in every set. Its result may depend only on the class path, the spec, the witnesses and the set.
+ * runs in every set. Its result may depend only on the class path, the spec, the witnesses, the set and the selected
+ * systems.
  */
 public interface SimulationStage {
   String name();
@@ -26,10 +28,15 @@ public interface SimulationStage {
     return List.of();
   }
 
+  /** Returns the part of this stage that tests some of the manifest's systems. By default, that is all of it. */
+  default SimulationStage shareOf(Set<String> systems) {
+    return this;
+  }
+
   /**
    * Runs the simulations.
    *
-   * @param witnesses the current witness traces of all systems
+   * @param witnesses the current witness traces of the selected systems
    * @param progress opens the progress display, given the number of jobs
    */
   Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException;

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.Verdict;
@@ -47,13 +48,14 @@ final class VerdictBuilder {
   }
 
   /** Returns the verdict. If the run stopped early, omits the incomplete results for coverage and code mutants. */
-  Verdict build(Manifest manifest, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
+  Verdict build(Scope scope, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
       throws IOException {
-    GeneratedFiles generated = new GeneratedFiles(options, manifest);
+    Manifest manifest = scope.selected();
+    GeneratedFiles generated = new GeneratedFiles(options, scope);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
       Meanings meanings = new Meanings(options);
       problems.add(generated.compareClaims(meanings, this::skip));
-      matchTheorems(manifest, meanings, jobs.findings());
+      matchTheorems(scope, meanings, jobs.findings());
     }
     boolean isComplete = !problems.shouldStop();
     if (isComplete) {
@@ -84,15 +86,16 @@ final class VerdictBuilder {
         completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),
         coverage.refusals().counts());
     boolean isPinned = Files.exists(options.specDir().resolve(Claims.FILE));
-    return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems), ofCode,
+    return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems, scope), ofCode,
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
         .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
-        .withSimulations(simulations);
+        .withSimulations(simulations).withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut()));
   }
 
-  private void matchTheorems(Manifest manifest, Meanings meanings, JobFindings found) throws IOException {
-    Manifest whole = Manifest.read(options.specDir());
-    TheoremEvidence evidence = new TheoremEvidence(options.specDir(), manifest, whole, meanings, found.established());
+  private void matchTheorems(Scope scope, Meanings meanings, JobFindings found) throws IOException {
+    Manifest whole = scope.whole();
+    TheoremEvidence evidence =
+        new TheoremEvidence(options.specDir(), scope.selected(), whole, meanings, found.established());
     theorems.addAll(evidence.rows((theorem, reason) -> {
       if (whole.theoremsNeedEvidence()) {
         problems.add(List.of(Kind.WEAK_SPEC.of("", "THEOREM " + theorem + " has no evidence in any set: " + reason
@@ -121,12 +124,13 @@ final class VerdictBuilder {
         .distinct().toList();
   }
 
-  private Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems) {
+  private Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems, Scope scope) {
     List<String> outdated = all.stream().filter(each -> each.kind() == Kind.OUTDATED).map(Problem::subject).toList();
     return new Verdict.OfSpec(
         found.models().stream().map(JobFindings.Model::row)
             .map(row -> outdated.contains(row.name()) ? row.failed() : row).toList(),
-        completeSystems.stream().flatMap(system -> found.of(system).neverTaken().stream()).distinct().sorted().toList(),
+        completeSystems.stream().filter(scope.wholeSystems()::contains)
+            .flatMap(system -> found.of(system).neverTaken().stream()).distinct().sorted().toList(),
         found.witnesses().stream().map(JobFindings.Witness::row).toList(),
         found.walks().stream().map(JobFindings.Walk::row).toList(),
         found.mutants().stream().map(JobFindings.Mutant::row).toList(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
@@ -92,8 +93,8 @@ class ProofsTest {
     try {
       JobScheduler jobs =
           new JobScheduler(options, new Systems(Map.of("room", new Implementation(Door.factory(), List.of()))),
-              Manifest.read(options.specDir()), (title, count) -> Progress.NONE, new Problems(false, problem -> {}),
-              stage -> {});
+              Scope.all(Manifest.read(options.specDir())), (title, count) -> Progress.NONE,
+              new Problems(false, problem -> {}), stage -> {});
       jobs.checkSpecEdits();
       for (JobStage stage : JobStage.values()) {
         jobs.run(stage);

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ class UnpatchedComparisonTest extends DoorVerification {
 
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
-    new JobScheduler(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems, stage -> {})
+    new JobScheduler(full(), SYSTEMS, Scope.all(door.manifest()), (stage, jobs) -> Progress.NONE, problems,
+        stage -> {})
         .run(JobScheduler.JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();
   }

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,15 +52,23 @@ public final class MembersStage implements SimulationStage {
   /** The properties to report first if several are violated. */
   private static final List<String> HEADLINE =
       List.of("NoSplitBrain", "MembershipConsistency", "SingleActivation", "SingleHolder");
+  /** The systems below elections, locks and actors. */
+  private static final Set<String> LOWEST_LAYER = Set.of("membership", "timing");
 
   private final MemberBuild build;
+  private final boolean testsUpperLayers;
 
   public MembersStage() {
     this(MemberActions.STANDARD);
   }
 
   MembersStage(MemberBuild build) {
+    this(build, true);
+  }
+
+  private MembersStage(MemberBuild build, boolean testsUpperLayers) {
     this.build = build;
+    this.testsUpperLayers = testsUpperLayers;
   }
 
   /**
@@ -93,6 +102,12 @@ public final class MembersStage implements SimulationStage {
     return List.of(JournalValidator.specification(options.specDir(), Files.createDirectories(options.workDir())));
   }
 
+  /** Only the upper layers have workers and group commit, so the lowest one gets the schedules with a journal. */
+  @Override
+  public MembersStage shareOf(Set<String> systems) {
+    return new MembersStage(build, !LOWEST_LAYER.containsAll(systems));
+  }
+
   @Override
   public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException {
     int seeds = switch (options.set()) {
@@ -113,9 +128,10 @@ public final class MembersStage implements SimulationStage {
     ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
     ScheduleGenerator generator = new ScheduleGenerator(NODES, LASTS, rates);
     List<Supplier<Run>> jobs = new ArrayList<>();
-    IntStream.rangeClosed(1, seeds).forEach(
-        seed -> jobs.add(() -> run("seed " + seed, generator.generate(seed), seed % JOURNAL_INTERVAL == 0)));
-    IntStream.rangeClosed(1, seeds / SEEDS_PER_WORKER_SCHEDULE).forEach(seed -> {
+    IntPredicate keepsJournal = seed -> seed % JOURNAL_INTERVAL == 0;
+    IntStream.rangeClosed(1, seeds).filter(seed -> testsUpperLayers || keepsJournal.test(seed))
+        .forEach(seed -> jobs.add(() -> run("seed " + seed, generator.generate(seed), keepsJournal.test(seed))));
+    IntStream.rangeClosed(1, testsUpperLayers ? seeds / SEEDS_PER_WORKER_SCHEDULE : 0).forEach(seed -> {
       jobs.add(() -> run("an outage of workers, seed " + seed, WorkerSchedules.outage(seed), false));
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
       jobs.add(() -> run("a loss of commits, seed " + seed, WorkerSchedules.loss(seed), false));

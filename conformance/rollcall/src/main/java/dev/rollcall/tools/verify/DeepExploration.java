@@ -13,6 +13,7 @@ import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.tools.cli.BadInputException;
@@ -42,10 +43,15 @@ final class DeepExploration {
     this.systems = systems;
   }
 
-  /** Explores the models in the manifest's "deep" set, dividing the given time among them. Returns the exit code. */
-  int run(Duration time) throws IOException {
-    List<Manifest.Model> models = Manifest.read(workspace.specDir()).models().stream()
-        .filter(model -> model.set() == ModelSet.DEEP).toList();
+  /** Explores the selected models of the "deep" set, dividing the given time among them. Returns the exit code. */
+  int run(List<String> names, Duration time) throws IOException {
+    Manifest selected = Scope.of(names, Manifest.read(workspace.specDir()), workspace.specDir()).selected();
+    List<Manifest.Model> models = selected.models().stream().filter(model -> model.set() == ModelSet.DEEP).toList();
+    for (String name : names) {
+      if (models.stream().noneMatch(model -> model.name().equals(name) || model.system().equals(name))) {
+        throw new BadInputException(name + " has nothing in the set \"deep\"; leave out --deep");
+      }
+    }
     if (models.isEmpty()) {
       throw new BadInputException(
           "no model of " + workspace.specDir().resolve(Manifest.FILE) + " is in the set \"deep\"");

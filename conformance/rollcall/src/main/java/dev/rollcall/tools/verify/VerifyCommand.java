@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.exec.ChildProcessException;
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.report.GitHubActions;
@@ -33,6 +34,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,12 +52,16 @@ import picocli.CommandLine.Option;
         "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
             + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB.",
         "",
+        "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
+        "",
         "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
             + "the program given with --exec. See docs/guides/own-ci.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES,
         "", "Examples:",
+        "  scripts/verify --quick membership",
+        "  scripts/verify --watch Quick",
         "  scripts/verify --quick",
         "  scripts/verify --quick --accept",
         "  scripts/verify --details",
@@ -75,10 +81,22 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--deep",
         description = "Explore only the implementation, in models that are too large for TLC, for --minutes.")
     boolean deep;
+
+    ModelSet models() {
+      if (quick) {
+        return ModelSet.QUICK;
+      } else if (full) {
+        return ModelSet.FULL;
+      }
+      return deep ? ModelSet.DEEP : ModelSet.STANDARD;
+    }
   }
 
   @ArgGroup
   private SetOption set = new SetOption();
+
+  @Mixin
+  private ScopeOptions scope;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
       description = "Duration of --deep (default: ${DEFAULT-VALUE}).")
@@ -131,16 +149,21 @@ final class VerifyCommand implements Callable<Integer> {
     module.exec.refuse("--strict-choices", false);
     if (own.isEmpty() && module.exec.isGiven()) {
       throw new BadInputException("--exec needs the specification of the program: add --spec FILE.tla");
+    } else if (own.isPresent() && (scope.wantsList() || !scope.names().isEmpty())) {
+      throw new BadInputException("a single module has no systems or models to select; leave out names and --list");
+    } else if (scope.wantsList()) {
+      return ScopeOptions.printList(Manifest.read(workspace.specDir()));
     } else if (watch && accept) {
       throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
     } else if (watch) {
       throw new BadInputException(
           "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
     }
+    scope.requireIn(set.models(), workspace.specDir());
     if (set.deep && accept) {
       throw new BadInputException("--deep does not check the specification, so it can accept nothing");
     } else if (set.deep) {
-      return new DeepExploration(workspace, Production.systems()).run(Duration.ofMinutes(minutes));
+      return new DeepExploration(workspace, Production.systems()).run(scope.names(), Duration.ofMinutes(minutes));
     }
     FileChannel lock = workspace.lockOutput();
     try {
@@ -151,7 +174,7 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private int verify(Optional<TlcRun> own) throws IOException, InterruptedException {
-    ModelSet models = set.quick ? ModelSet.QUICK : set.full ? ModelSet.FULL : ModelSet.STANDARD;
+    ModelSet models = set.models();
     Path file = workspace.outDir().resolve("verdict.json");
     // An interrupted run must not leave the previous run's verdict or report behind.
     Verdict.unfinished(models.toString(), random.seed).write(file);
@@ -184,10 +207,12 @@ final class VerifyCommand implements Callable<Integer> {
         Rollcall.COMMAND, failFast == null ? Operator.REAL.isInteractive() : failFast,
         fresh || System.getenv("CI") != null, everyTransition);
     long start = System.nanoTime();
-    System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, options.specDir(), random.seed);
+    System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
+        scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
     ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
     Verification verification = new Verification(options, Production.systems(stores),
         (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
+        .limitedTo(scope.names())
         .reporting(stage -> print(stage, start))
         .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
             List.of("membership", "migration")));
@@ -226,7 +251,8 @@ final class VerifyCommand implements Callable<Integer> {
 
   private String acceptCommand(ModelSet models) {
     return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
-        + workspace.tracesOption() + workspace.outOption();
+        + workspace.tracesOption() + workspace.outOption()
+        + scope.names().stream().map(name -> " " + name).collect(Collectors.joining());
   }
 
   private void print(String problem) {

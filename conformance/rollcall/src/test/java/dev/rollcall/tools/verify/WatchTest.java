@@ -42,8 +42,8 @@ class WatchTest {
     Path rollcall = Files.writeString(home.resolve("scripts/rollcall"),
         "#!/usr/bin/env bash\necho \"$*\" >>\"${0%/*}/../asked\"\nexec bash \"${0%/*}/../tla/Source.tla\"\n");
     assertThat(rollcall.toFile().setExecutable(true)).isTrue();
-    return new ProcessBuilder("bash", script.toString(), "--watch", "--quick", "--seed", "7").redirectErrorStream(true)
-        .start();
+    return new ProcessBuilder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small")
+        .redirectErrorStream(true).start();
   }
 
   @Test
@@ -51,11 +51,11 @@ class WatchTest {
       throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
     Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
-    save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");
+    save("echo 'Model checking'", "echo 'VERIFIED (quick, only Small) in 3.2 s: within these bounds.'");
     Process process = watch();
     try (BufferedReader lines = process.inputReader()) {
       assertThat(lines.readLine()).endsWith("press Ctrl-C to stop.");
-      assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 3\\.2 s");
+      assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick, only Small\\) in 3\\.2 s");
       save("echo 'FAIL model Small: Safe is violated'", "echo '  0 Init'", "echo 'NOT VERIFIED (quick) in 1.0 s:'",
           "echo '  - model Small'", "exit 1");
       assertThat(lines.readLine()).matches(TIME + "NOT VERIFIED \\(quick\\) in 1\\.0 s");
@@ -82,6 +82,6 @@ class WatchTest {
       process.destroyForcibly();
     }
     assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(7)
-        .containsOnly("verify --quick --fail-fast --seed 7");
+        .containsOnly("verify --quick --fail-fast --seed 7 Small");
   }
 }
