@@ -55,7 +55,7 @@ class ReadmeTest {
   void the_first_screen_of_the_readme_shows_the_commands_that_ci_runs() throws IOException {
     List<String> commands = read("README.md").lines().limit(24).filter(line -> line.startsWith("$ "))
         .map(line -> line.substring(2)).toList();
-    assertThat(commands).containsExactly("scripts/verify --quick", "mvn verify");
+    assertThat(commands).containsExactly("scripts/verify --quick membership", "mvn verify");
     assertThat(read(".ci/run").lines()).containsAll(commands);
   }
 

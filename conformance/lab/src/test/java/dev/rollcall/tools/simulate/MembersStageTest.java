@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,11 @@ class MembersStageTest {
 
   private SimulationStage.Result run(MemberBuild build, String witness) throws IOException {
     Trace trace = ItfReader.readAll(TRACES.resolve(witness + ".itf.json"));
-    VerifyOptions options =
-        new VerifyOptions(Path.of("../../tla"), TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
-    return new MembersStage(build).run(options, List.of(trace), 0, jobs -> Progress.NONE);
+    return new MembersStage(build).run(options(), List.of(trace), 0, jobs -> Progress.NONE);
+  }
+
+  private VerifyOptions options() {
+    return new VerifyOptions(Path.of("../../tla"), TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
   }
 
   @Test
@@ -82,6 +85,18 @@ class MembersStageTest {
     Simulation again = new Simulation(ScheduleFile.read("members.json", Files.readString(file)), faulty, false);
     again.keepJournal();
     assertThat(again.run().broken()).contains("NoSplitBrain");
+  }
+
+  @Test
+  void the_share_of_membership_has_the_schedules_with_a_journal_and_finds_a_split_brain() throws IOException {
+    MemberBuild faulty = Builds.answering("isPrimary", real -> none -> real.state().get().believesPrimary());
+    Trace trace = ItfReader.readAll(TRACES.resolve("FormerPrimaryLearnsOfSuccessor.itf.json"));
+
+    SimulationStage.Result result =
+        new MembersStage(faulty).shareOf(Set.of("membership")).run(options(), List.of(trace), 8, jobs -> Progress.NONE);
+
+    assertThat(result.row().schedules()).isEqualTo(2);
+    assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated");
   }
 
   @Test
