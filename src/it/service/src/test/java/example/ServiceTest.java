@@ -108,6 +108,7 @@ class ServiceTest {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder builder = new ProcessBuilder(java, "--enable-native-access=ALL-UNNAMED", "-cp",
         System.getProperty("java.class.path"), "example.Service").inheritIO();
+    builder.environment().remove("ADDRESS"); // The only setting that the test leaves at its default.
     builder.environment().putAll(environment);
     return builder.start();
   }

@@ -2,6 +2,7 @@ package dev.rollcall.store.fdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +48,7 @@ public final class ChildJvm implements AutoCloseable {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
         "--enable-native-access=ALL-UNNAMED", "-cp", classPath, main.getName()));
     command.addAll(List.of(args));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder builder = TestProcesses.builder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);
     try {
       return new ChildJvm(main.getSimpleName(), builder.start());
@@ -132,7 +133,7 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("kill", signal, Long.toString(process.pid())).start().waitFor()).isZero();
+    assertThat(TestProcesses.builder("kill", signal, Long.toString(process.pid())).start().waitFor()).isZero();
   }
 
   /** Sends SIGTERM, waits for the process to exit, and returns its output. */

@@ -3,6 +3,7 @@ package dev.rollcall.store.fdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rollcall.TestProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -119,7 +120,7 @@ public final class FdbServer implements AutoCloseable {
     List<String> command = List.of(binary.toString(), "-p", address, "-C", clusterFile().toString(),
         "-d", directory.resolve("data").toString(), "-L", logs.toString(),
         "--locality-machineid", address, "--locality-zoneid", address);
-    process = new ProcessBuilder(command).redirectErrorStream(true)
+    process = TestProcesses.builder(command).redirectErrorStream(true)
         .redirectOutput(logs.resolve("output").toFile()).start();
     // Kill the server even if the test JVM exits before close() is called.
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
@@ -146,7 +147,7 @@ public final class FdbServer implements AutoCloseable {
   }
 
   private static String run(String... command) throws IOException, InterruptedException {
-    Process ran = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Process ran = TestProcesses.builder(command).redirectErrorStream(true).start();
     String output = new String(ran.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(ran.waitFor(30, TimeUnit.SECONDS)).as("%s ends", Arrays.toString(command)).isTrue();
     return output;

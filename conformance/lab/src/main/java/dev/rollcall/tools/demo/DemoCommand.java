@@ -116,7 +116,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private Theme theme(boolean live) {
-    if (plain || !live || System.getenv("NO_COLOR") != null) {
+    if (plain || !live || Rollcall.environment(command).variables().containsKey("NO_COLOR")) {
       return Theme.PLAIN;
     }
     boolean isUtf8 = Operator.terminal().filter(it -> it.charset().equals(StandardCharsets.UTF_8)).isPresent();

@@ -2,6 +2,7 @@ package dev.rollcall.tools.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.report.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class ArchiveIT {
       archive = built.filter(file -> file.toString().endsWith(".tar.gz")).findFirst().orElseThrow().toAbsolutePath();
     }
     Path directory = Files.createDirectories(temp.resolve("my tools"));
-    assertThat(new ProcessBuilder("tar", "xzf", archive.toString()).directory(directory.toFile()).inheritIO().start()
+    assertThat(TestProcesses.builder("tar", "xzf", archive.toString()).directory(directory.toFile()).inheritIO().start()
         .waitFor()).isZero();
     home = directory.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
     programs = Files.createDirectories(temp.resolve("programs"));
@@ -60,7 +61,7 @@ class ArchiveIT {
       throws IOException, InterruptedException {
     Path out = Files.createTempFile(temp, "out", "");
     Path err = Files.createTempFile(temp, "err", "");
-    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectOutput(out.toFile())
+    ProcessBuilder builder = TestProcesses.builder(command).directory(directory.toFile()).redirectOutput(out.toFile())
         .redirectError(err.toFile());
     builder.environment().clear();
     builder.environment().put("PATH", path);

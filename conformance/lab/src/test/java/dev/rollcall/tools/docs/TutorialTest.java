@@ -2,6 +2,7 @@ package dev.rollcall.tools.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -83,10 +84,9 @@ class TutorialTest {
    */
   private String run(String commands, String input) throws IOException, InterruptedException {
     ProcessBuilder builder =
-        new ProcessBuilder("bash", "-c", commands).directory(clone.toFile()).redirectErrorStream(true);
+        TestProcesses.builder("bash", "-c", commands).directory(clone.toFile()).redirectErrorStream(true);
     // The commands are too short to benefit from the optimizing JIT compiler.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     try (Writer writer = process.outputWriter()) {
       writer.write(input);

@@ -2,6 +2,7 @@ package dev.rollcall.tools.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +36,7 @@ class LauncherTest {
   private Path home;
   private Path source;
   private Path script;
-  private final Map<String, String> environment =
-      new HashMap<>(Map.of("ROLLCALL_HEAP", "100m", "JAVA_HOME", System.getProperty("java.home")));
+  private final Map<String, String> environment = new HashMap<>(Map.of("ROLLCALL_HEAP", "100m"));
   private String errors;
 
   @BeforeEach
@@ -64,7 +64,7 @@ class LauncherTest {
 
   private String run(int exit, String... arguments) throws IOException, InterruptedException {
     Path log = temp.resolve("errors");
-    ProcessBuilder command = new ProcessBuilder("bash", script.toString()).directory(temp.toFile());
+    ProcessBuilder command = TestProcesses.builder("bash", script.toString()).directory(temp.toFile());
     command.command().addAll(List.of(arguments));
     command.environment().putAll(environment);
     Process process = command.redirectError(log.toFile()).start();

@@ -2,6 +2,7 @@ package dev.rollcall.tools.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class NodeProcess implements AutoCloseable {
     command.addAll(List.of("node", "--id", node, "--address", "host-of-" + node + ":1"));
     command.addAll(options);
     try {
-      this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      this.process = TestProcesses.builder(command).redirectErrorStream(true).start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -84,7 +85,7 @@ final class NodeProcess implements AutoCloseable {
   }
 
   private void signal(String name) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("sh", "-c", "kill " + name + " " + process.pid()).start().waitFor()).isZero();
+    assertThat(TestProcesses.builder("sh", "-c", "kill " + name + " " + process.pid()).start().waitFor()).isZero();
   }
 
   /** Sends SIGTERM. Unlike {@link Process#destroy}, this leaves the output stream open. */

@@ -2,6 +2,7 @@ package dev.rollcall.tools.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
@@ -140,7 +141,7 @@ class RollcallTest {
     try (FileChannel other =
         FileChannel.open(temp.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       other.lock();
-      process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+      process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
           "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Rollcall.class.getName(),
           "verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString()).start();
       assertThat(process.errorReader().lines().anyMatch(line -> line.startsWith("Waiting for another verification")))
@@ -243,7 +244,7 @@ class RollcallTest {
   @Tag("slow")
   void a_missing_tlc_jar_is_an_input_error() throws IOException, InterruptedException {
     // Use a child process, because a JVM cannot switch to another TLC jar.
-    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Process process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1", "-Dtla2tools.jar=none.jar", "-cp", System.getProperty("java.class.path"),
         Rollcall.class.getName(),
         "check", "--spec", door().directory().toString(), "--out", temp.toString()).start();

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.TestProcesses;
 import dev.rollcall.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ class TestTiersTest {
 
     @Test
     void forks() throws IOException {
-      new ProcessBuilder("java").start();
+      TestProcesses.builder("java").start();
     }
 
     @Test

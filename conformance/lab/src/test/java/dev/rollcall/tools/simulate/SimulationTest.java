@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.TestProcesses;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class SimulationTest {
   }
 
   private static String timelinesOfAnotherProcess() throws IOException {
-    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Process process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
         Timelines.class.getName()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,14 +3,17 @@ package dev.rollcall.tools.cli;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
+import java.util.Map;
 
 /**
- * The external dependencies (store, clock, terminal, signals) of the commands that work on a live cluster. Tests
- * replace these dependencies. Immutable.
+ * The external dependencies (store, clock, terminal, signals, environment variables) of the commands. Tests replace
+ * these dependencies. Immutable.
  */
-public record CommandEnvironment(StoreOpener stores, CommandClock clock, Operator operator, Signals signals) {
+public record CommandEnvironment(StoreOpener stores, CommandClock clock, Operator operator, Signals signals,
+    Map<String, String> variables) {
   public static final CommandEnvironment REAL =
-      new CommandEnvironment(StoreOpener.FOUNDATION_DB, CommandClock.REAL, Operator.REAL, Signals.REAL);
+      new CommandEnvironment(StoreOpener.FOUNDATION_DB, CommandClock.REAL, Operator.REAL, Signals.REAL,
+          System.getenv());
 
   @FunctionalInterface
   public interface StoreOpener {

@@ -2,6 +2,7 @@ package dev.rollcall.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ class SignalsTest {
 
   @Test
   void sigterm_stops_a_command_gracefully_with_its_own_exit_code() throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+    Process process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), SleepingProcess.class.getName()).redirectErrorStream(true).start();
     try (var lines = process.inputReader()) {
       assertThat(lines.readLine()).isEqualTo("begun");

@@ -239,6 +239,6 @@ public final class CommandFixture implements CommandClock, Operator {
   }
 
   public CommandRun run(CommandEnvironment.StoreOpener stores, String... arguments) {
-    return CommandRun.of(new CommandEnvironment(stores, this, this, handler -> {}), arguments);
+    return CommandRun.of(new CommandEnvironment(stores, this, this, handler -> {}, Map.of()), arguments);
   }
 }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -66,7 +67,7 @@ class NodeCommandTest {
 
   private CommandRun run(String options) {
     CommandEnvironment environment =
-        new CommandEnvironment(this::open, CommandClock.REAL, Operator.REAL, signal::complete);
+        new CommandEnvironment(this::open, CommandClock.REAL, Operator.REAL, signal::complete, Map.of());
     return CommandRun.of(environment, output, ("node --cluster orders " + options).split(" "));
   }
 
@@ -244,8 +245,8 @@ class NodeCommandTest {
     network.cutOff();
     CommandRun run = CommandRun.of(new CommandEnvironment(place -> {
       throw StoreUnavailableException.withoutStackTrace("nobody answers");
-    }, CommandClock.REAL, Operator.REAL, heard -> {}), "node", "--cluster", "orders", "--id", "n1", "--address",
-        "host:1");
+    }, CommandClock.REAL, Operator.REAL, heard -> {}, Map.of()), "node", "--cluster", "orders", "--id", "n1",
+        "--address", "host:1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).isEqualTo("error: the store cannot be reached: nobody answers; the node has stopped\n");
   }

@@ -16,7 +16,7 @@ import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.cli.BadInputException;
-import dev.rollcall.tools.cli.Operator;
+import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
@@ -38,7 +38,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "verify",
@@ -140,6 +142,9 @@ final class VerifyCommand implements Callable<Integer> {
   @Mixin
   private ModuleVerification module;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws Exception {
     Optional<TlcRun> own = module.own.model(workspace.spec(),
@@ -204,8 +209,8 @@ final class VerifyCommand implements Callable<Integer> {
   private Verdict verify(ModelSet models, Optional<FdbStores> stores) throws IOException, InterruptedException {
     VerifyOptions options = new VerifyOptions(
         workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
-        Rollcall.COMMAND, failFast == null ? Operator.REAL.isInteractive() : failFast,
-        fresh || System.getenv("CI") != null, everyTransition);
+        Rollcall.COMMAND, failFast == null ? environment().operator().isInteractive() : failFast,
+        fresh || environment().variables().containsKey("CI"), everyTransition);
     long start = System.nanoTime();
     System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
         scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
@@ -224,7 +229,11 @@ final class VerifyCommand implements Callable<Integer> {
   private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {
     verdict.write(file);
     GitHubActions.report(verdict, own.map(TlcRun::specDir).orElseGet(workspace::specDir),
-        own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), System.getenv(), System.out);
+        own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), environment().variables(), System.out);
+  }
+
+  private CommandEnvironment environment() {
+    return Rollcall.environment(command);
   }
 
   private void print(StageResult stage, long start) {

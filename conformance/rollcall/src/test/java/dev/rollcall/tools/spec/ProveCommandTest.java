@@ -2,6 +2,7 @@ package dev.rollcall.tools.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
@@ -231,7 +232,7 @@ class ProveCommandTest {
     String separator = System.getProperty("path.separator");
     String libraries = Stream.of(System.getProperty("java.class.path").split(separator))
         .filter(library -> !library.contains("z3-turnkey")).collect(Collectors.joining(separator));
-    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Process process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1", "-cp", libraries, Rollcall.class.getName(), "prove", "--spec", temp.toString())
         .start();
     String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class DiffCommandTest {
   private void git(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("git"));
     command.addAll(List.of(arguments));
-    assertThat(new ProcessBuilder(command).directory(temp.toFile()).inheritIO().start().waitFor()).isZero();
+    assertThat(TestProcesses.builder(command).directory(temp.toFile()).inheritIO().start().waitFor()).isZero();
   }
 
   private CommandRun diff(String base) {

@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.cli.Shell;
@@ -126,9 +127,10 @@ class ExecOptionTest {
 
   @Test
   void terminating_the_command_also_terminates_the_checked_program() throws Exception {
-    Process command = new ProcessBuilder(JAVA, "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, Rollcall.class.getName(),
-        "explore", "--spec", spec.toString(), "--out", out.toString(), "--exec", program("hangs"), "--exec-timeout",
-        "10m").redirectErrorStream(true).redirectOutput(temp.resolve("output").toFile()).start();
+    Process command =
+        TestProcesses.builder(JAVA, "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, Rollcall.class.getName(),
+            "explore", "--spec", spec.toString(), "--out", out.toString(), "--exec", program("hangs"), "--exec-timeout",
+            "10m").redirectErrorStream(true).redirectOutput(temp.resolve("output").toFile()).start();
     try {
       while (command.isAlive() && !Files.exists(pid)) {
         Thread.sleep(50);

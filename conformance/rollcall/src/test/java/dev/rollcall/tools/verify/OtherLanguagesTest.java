@@ -3,6 +3,7 @@ package dev.rollcall.tools.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -27,7 +28,7 @@ class OtherLanguagesTest {
   private static void assumeInstalled(String tool) throws InterruptedException {
     boolean isInstalled;
     try {
-      isInstalled = new ProcessBuilder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
+      isInstalled = TestProcesses.builder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
           .start().waitFor() == 0;
     } catch (IOException e) {
       isInstalled = false;
@@ -55,7 +56,7 @@ class OtherLanguagesTest {
     assumeInstalled("rustc");
     Path program = temp.resolve("fenced_lock");
     Path log = temp.resolve("rustc.log");
-    int code = new ProcessBuilder("rustc", "--edition", "2021", "-D", "warnings", "-o", program.toString(),
+    int code = TestProcesses.builder("rustc", "--edition", "2021", "-D", "warnings", "-o", program.toString(),
         source.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
     assertThat(code).as(Files.readString(log)).isZero();
     return CommandRun.of("explore", "--spec", LOCK.toString(), "--out", temp.toString(), "--exec",

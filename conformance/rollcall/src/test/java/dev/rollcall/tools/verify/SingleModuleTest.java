@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Shell;
 import java.io.IOException;
@@ -198,7 +199,7 @@ class SingleModuleTest {
   @Test
   void diff_accepts_a_git_revision() throws IOException, InterruptedException {
     for (String git : List.of("init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm first")) {
-      assertThat(new ProcessBuilder(Shell.split("git " + git)).directory(temp.toFile()).start().waitFor()).isZero();
+      assertThat(TestProcesses.builder(Shell.split("git " + git)).directory(temp.toFile()).start().waitFor()).isZero();
     }
     write("spec/Ring.tla", RING.replace("Max == 3", "Max == 4"));
 

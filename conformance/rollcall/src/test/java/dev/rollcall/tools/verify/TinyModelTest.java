@@ -7,6 +7,7 @@ import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +54,19 @@ class TinyModelTest {
     assertThat((brief.err() + brief.out()).lines()).hasSizeLessThanOrEqualTo(40);
     assertThat(run("verify", "--quick", "--no-fail-fast", "--details").out()).contains("Model checking (TLC)",
         "FAIL this set has no witness", "\nNOT VERIFIED (quick)");
+  }
+
+  @Test
+  void on_github_a_failed_verification_is_annotated_and_summarized() throws IOException {
+    Path summary = temp.resolve("summary.md");
+    Path module = Files.writeString(temp.resolve("Bad.tla"), "---- MODULE Bad ----\nSpec == Undefined\n====\n");
+    Files.writeString(temp.resolve("Bad.cfg"), "SPECIFICATION Spec");
+
+    CommandRun run = CommandRun.of(Map.of("GITHUB_ACTIONS", "true", "GITHUB_STEP_SUMMARY", summary.toString()),
+        "verify", "--spec", module.toString(), "--out", temp.resolve("out").toString());
+
+    assertThat(run.out()).as(run.err()).contains("::error");
+    assertThat(summary).content().contains("NOT VERIFIED");
   }
 
   @Test

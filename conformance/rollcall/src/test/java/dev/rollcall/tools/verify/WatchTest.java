@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class WatchTest {
     Path rollcall = Files.writeString(home.resolve("scripts/rollcall"),
         "#!/usr/bin/env bash\necho \"$*\" >>\"${0%/*}/../asked\"\nexec bash \"${0%/*}/../tla/Source.tla\"\n");
     assertThat(rollcall.toFile().setExecutable(true)).isTrue();
-    return new ProcessBuilder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small")
+    return TestProcesses.builder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small")
         .redirectErrorStream(true).start();
   }
 
