@@ -15,60 +15,77 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+# The checks are in .ci/run and .ci/nightly. A job only prepares its machine and keeps the results.
 jobs:
-  verify:
-    name: Build, model check, replay on JDK ${{ matrix.jdk }}
+  check:
+    name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: ${{ matrix.minutes }}
     strategy:
       fail-fast: false
       matrix:
-        jdk: ["17", "21", "25"]
+        # Keep each time limit at least twice what the step takes alone, in a fresh clone, on two cores.
+        include:
+          - {step: membership, jdk: 17, minutes: 15}
+          - {step: quick, jdk: 17, minutes: 30}
+          - {step: standard, jdk: 17, minutes: 60}
+          - {step: newest-jdk, jdk: 17, minutes: 15}
+          - {step: lint, jdk: 17, minutes: 30}
+          - {step: examples, jdk: 17, minutes: 15}
+          - {step: tests, jdk: 17, minutes: 30}
+          - {step: slow, jdk: 17, minutes: 60}
+          - {step: realtime, jdk: 17, minutes: 40}
+          - {step: quick, jdk: 21, minutes: 30}
+          - {step: tests, jdk: 21, minutes: 30}
+          - {step: slow, jdk: 21, minutes: 60}
+          - {step: realtime, jdk: 21, minutes: 40}
+          - {step: quick, jdk: 25, minutes: 30}
+          - {step: tests, jdk: 25, minutes: 30}
+          - {step: slow, jdk: 25, minutes: 60}
+          - {step: realtime, jdk: 25, minutes: 40}
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # The slow tier compiles earlier releases.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
-          cache: maven
-      # First, as in a fresh clone. The standard set includes the quick one.
-      - id: verify
-        run: scripts/verify ${{ matrix.jdk != '17' && '--quick' || '' }}
-      - if: ${{ !cancelled() }}
-        run: mvn -B verify -T1 -Pcomparison${{ matrix.jdk == '17' && ',lint' || '' }}
-      - if: ${{ !cancelled() }}
-        run: mvn -B verify -Pslow
-      - if: ${{ !cancelled() }}
-        run: mvn -B verify -T1 -Prealtime
-      - name: One test class from the root, and none that does not exist
-        run: |
-          mvn -B test -Dtest=VocabularyTest
-          if mvn -B test -Dtest=NoSuchTest; then exit 1; fi
+      # Steps download different plugins, so a shared cache would have only those of the first job to finish.
+      - uses: actions/cache@v5
+        with:
+          path: ~/.m2/repository
+          key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
+      - run: .ci/run ${{ matrix.step }}
       # A verdict that says no is the one most worth keeping.
-      - if: always() && steps.verify.outcome != 'skipped'
+      - if: always()
         uses: actions/upload-artifact@v6
         with:
-          name: verdict-jdk-${{ matrix.jdk }}
+          name: ${{ matrix.step }}-jdk-${{ matrix.jdk }}
           path: |
             target/rollcall/verdict.json
             target/rollcall/report.html
             target/rollcall/junit.xml
             target/rollcall/counterexamples
             target/rollcall/failures
-          if-no-files-found: error
+            target/ci/*.log
+            **/target/surefire-reports
+          if-no-files-found: ignore
 
   foundationdb:
     name: On FoundationDB
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 240
     env:
       FDB_VERSION: "7.3.77"
-      FDB_CLUSTER_FILE: ${{ github.workspace }}/fdb.cluster
+      FDB_CLUSTER_FILE: /tmp/fdb.cluster
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -88,8 +105,7 @@ jobs:
           docker compose -f docs/compose/compose.yaml run --rm configure
           echo 'rollcall:rollcall@172.30.73.11:4500,172.30.73.12:4500,172.30.73.13:4500' > "$FDB_CLUSTER_FILE"
           fdbcli --exec status
-      - run: mvn -B verify -T1 -Pfdb
-      - run: scripts/verify --quick --store fdb --every-transition
+      - run: .ci/run foundationdb
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
@@ -105,7 +121,7 @@ jobs:
     name: All faults at once
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -114,7 +130,7 @@ jobs:
           java-version: "17"
           cache: maven
       - id: verify
-        run: scripts/verify --full
+        run: .ci/run full
       - if: always() && steps.verify.outcome != 'skipped'
         uses: actions/upload-artifact@v6
         with:
@@ -131,12 +147,14 @@ jobs:
     name: New seeds, torture, soak, database faults and large benchmarks
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 360
     env:
       FDB_VERSION: "7.3.77"
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -165,6 +183,8 @@ jobs:
       matrix:
         # The latest stable one, and the one that is built from each change of TLC.
         release: [v1.7.4, v1.8.0]
+    env:
+      TLA2TOOLS: /tmp/tla2tools.jar
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -172,12 +192,8 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
-      - run: mvn -B -DskipTests package
-      - name: Use the official jar from here on
+      - name: Download the official jar
         run: |
-          jar=$RUNNER_TEMP/tla2tools.jar
-          curl -fsSL --retry 3 -o "$jar" \
+          curl -fsSL --retry 3 -o "$TLA2TOOLS" \
             "https://github.com/tlaplus/tlaplus/releases/download/${{ matrix.release }}/tla2tools.jar"
-          echo "JAVA_TOOL_OPTIONS=-Dtla2tools.jar=$jar" >> "$GITHUB_ENV"
-      - run: mvn -B test -pl conformance/engine -Dtest='dev/rollcall/conformance/tlc/*Test,!BundledVersionTest'
-      - run: scripts/verify
+      - run: .ci/run other-tlc

@@ -56,7 +56,7 @@ class ReadmeTest {
     List<String> commands = read("README.md").lines().limit(24).filter(line -> line.startsWith("$ "))
         .map(line -> line.substring(2)).toList();
     assertThat(commands).containsExactly("scripts/verify --quick membership", "mvn verify");
-    assertThat(read(".ci/run").lines()).containsAll(commands);
+    assertThat(read(".ci/run").lines().map(line -> line.replace("as_on_github", "").strip())).containsAll(commands);
   }
 
   @Test

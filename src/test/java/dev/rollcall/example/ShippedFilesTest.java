@@ -19,7 +19,7 @@ class ShippedFilesTest {
   /** For each GitHub Action, the first major version that runs on Node.js 24. */
   private static final Map<String, Integer> ON_NODE_24 =
       Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6,
-          "actions/cache/restore", 5, "actions/cache/save", 5);
+          "actions/cache", 5, "actions/cache/restore", 5, "actions/cache/save", 5);
 
   /** Anyone could register an unowned domain or GitHub account, and so control what users clone and build. */
   @Test
