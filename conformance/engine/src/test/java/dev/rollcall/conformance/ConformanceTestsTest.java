@@ -8,8 +8,10 @@ import dev.rollcall.conformance.adopt.AnnotatedSystem;
 import dev.rollcall.conformance.adopt.SpecAction;
 import dev.rollcall.conformance.adopt.SpecState;
 import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
 /** Checks which of the generated JUnit tests pass, fail or are aborted. */
@@ -94,6 +98,45 @@ class ConformanceTestsTest {
 
     Level copy() {
       return new Level(n, max, dropsTo);
+    }
+  }
+
+  /** Has the actions of a level, but ends after two steps. One action leads to a wrong state. */
+  static final class Fork {
+    private final String wrong;
+    private int n;
+
+    Fork(String wrong, int start) {
+      this.wrong = wrong;
+      this.n = start;
+    }
+
+    boolean up() {
+      return move("Up", 0, 1);
+    }
+
+    boolean down() {
+      return move("Down", 1, 2);
+    }
+
+    boolean drop() {
+      return move("Drop", 1, 3);
+    }
+
+    private boolean move(String action, int from, int to) {
+      if (n != from) {
+        return false;
+      }
+      n = action.equals(wrong) ? -1 : to;
+      return true;
+    }
+
+    int n() {
+      return n;
+    }
+
+    Fork copy() {
+      return new Fork(wrong, n);
     }
   }
 
@@ -204,6 +247,73 @@ class ConformanceTestsTest {
     writeStepUp("a.itf.json", 2);
     assertThat(results(ConformanceTests.perTrace(directory, factory)))
         .containsExactly("a.itf.json failed", "b.itf.json passed");
+  }
+
+  private List<DynamicTest> replayed(String settings, Supplier<Level> level, Path... more) throws IOException {
+    return ConformanceTests.replayPerAction(of(settings, level), List.of(more)).toList();
+  }
+
+  /** The model has two traces. The replay of the second one resumes after the step that they share. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Down", "Drop"})
+  void a_shared_replay_fails_the_diverging_action_and_saves_a_trace_from_the_initial_state(String wrong)
+      throws IOException {
+    Path spec = Files.writeString(directory.resolve("Fork.tla"), """
+        ---- MODULE Fork ----
+        VARIABLE n
+        Init == n = 0
+        Up == n = 0 /\\ n' = 1
+        Down == n = 1 /\\ n' = 2
+        Drop == n = 1 /\\ n' = 3
+        Next == Up \\/ Down \\/ Drop
+        ====
+        """);
+    Path cfg = Files.writeString(directory.resolve("Fork.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+    Conformance conformance = Conformance.of(spec, cfg, LevelSpec.class, () -> new Fork(wrong, 0));
+    List<DynamicTest> tests = ConformanceTests.replayPerAction(conformance, List.of()).toList();
+    List<String> results = results(tests.stream());
+    assertThat(results).filteredOn(result -> !result.endsWith("aborted")).containsExactly(wrong + " failed");
+
+    String message =
+        catchThrowable(tests.get(results.indexOf(wrong + " failed")).getExecutable()::execute).getMessage();
+    assertThat(message).containsPattern("^Fork trace [12] diverges; saved as ").contains("at step 2, " + wrong);
+    Path saved = Path.of(message.lines().findFirst().orElseThrow().replaceFirst(".* saved as ", ""));
+    assertThat(ItfReader.readAll(saved).states()).extracting(TraceState::action).containsExactly("Init", "Up", wrong);
+    Files.delete(saved);
+  }
+
+  @Test
+  void a_shared_replay_fails_on_a_missing_guard_or_a_violated_property() throws IOException {
+    assertThat(results(replayed("Max = 3", () -> new Level(0, 4, 0)).stream())).contains("Up failed");
+    assertThat(results(replayed("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)).stream()))
+        .contains("the whole model failed");
+  }
+
+  @Test
+  void a_shared_replay_fails_on_an_action_that_is_never_taken_or_on_a_diverging_file() throws IOException {
+    assertThat(results(replayed("Max = 2", () -> new Level(0, 2, 0)).stream()))
+        .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");
+    writeStepUp("a.itf.json", 2);
+    assertThat(results(replayed("Max = 3", () -> new Level(0, 3, 0), directory.resolve("a.itf.json")).stream()))
+        .contains("Up failed");
+  }
+
+  @Test
+  void one_trace_can_be_selected_by_name_but_a_selection_is_never_empty() throws IOException {
+    var factory = AnnotatedSystem.forReplay(LevelSpec.class, () -> new Level(0, 3, 0));
+    writeStepUp("a.itf.json", 2);
+    writeStepUp("b.itf.json", 1);
+    List<Path> files = TraceFiles.in(directory);
+    assertThatThrownBy(() -> ConformanceTests.perTrace(List.of(), factory)).hasMessageContaining("is empty");
+    try {
+      System.setProperty("rollcall.trace", "b");
+      assertThat(results(ConformanceTests.perTrace(files, factory))).containsExactly("b.itf.json passed");
+      System.setProperty("rollcall.trace", "c");
+      assertThatThrownBy(() -> ConformanceTests.perTrace(files, factory))
+          .hasMessage("-Drollcall.trace=c matches no test. Give one of [a.itf.json, b.itf.json]");
+    } finally {
+      System.clearProperty("rollcall.trace");
+    }
   }
 
   private void writeStepUp(String file, int to) throws IOException {

@@ -1,0 +1,115 @@
+package dev.rollcall.conformance;
+
+import dev.rollcall.conformance.exec.ModelSteps;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.model.CoveringTraces;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceState;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The traces that cover every transition of a model that TLC has checked. They are the same in each run. */
+final class ModelTraces {
+  private final CoveringTraces covering = new CoveringTraces();
+  private final CoveringSuite suite;
+  private final TraceHeader header;
+  private final SystemUnderTest.Factory factory;
+  private final List<ActionInstance> offered;
+
+  /**
+   * Runs TLC.
+   *
+   * @throws AssertionError if model checking fails or the model has no step
+   */
+  ModelTraces(Conformance conformance) {
+    // With several workers, the traces would differ from run to run.
+    TlcRun run = conformance.run().withWorkers(1).withSets(conformance.factory().sets());
+    CheckResult result = covering.explore(run);
+    if (!result.passed()) {
+      throw conformance.error(List.of(conformance.modelFailure(result.outcome(), result.spec().variables())));
+    }
+    result.warnings().forEach(warning -> System.out.println("warning: " + warning));
+    suite = covering.suite();
+    if (suite.walks().isEmpty()) {
+      throw conformance.error(List.of(Conformance.NO_STEP));
+    }
+    header = TraceHeader.of(run.rootModule(), run.model(), "TLC", result.spec().variables())
+        .withConstants(result.spec().constants());
+    factory = conformance.factory();
+    offered = conformance.factory().takesChoices() ? List.of() : ModelSteps.of(run).instances();
+  }
+
+  /** Returns a replayer that tries every step of the model where it is disabled. */
+  Replayer replayer() {
+    return new Replayer(factory, offered);
+  }
+
+  CoveringSuite suite() {
+    return suite;
+  }
+
+  static String name(int index) {
+    return "trace " + (index + 1);
+  }
+
+  /** Returns one trace, which tests the refusals in all of its states. */
+  Trace get(int index) {
+    return covering.traces(suite, List.of(suite.walks().get(index)), header, CoveringTraces.Enabled.ALWAYS)
+        .iterator().next();
+  }
+
+  /**
+   * Replays the traces in order, up to the first divergence. Most traces begin with transitions that an earlier one has
+   * covered. These are executed, but not exported and compared again. Refusals are tested once per state.
+   */
+  Optional<SharedCheck.Failed> replayAll(ActionCoverage coverage) throws IOException {
+    BitSet compared = new BitSet();
+    Iterator<Trace> traces =
+        covering.traces(suite, suite.walks(), header, CoveringTraces.Enabled.ONCE_PER_STATE).iterator();
+    for (int index = 0; traces.hasNext(); index++) {
+      Trace trace = traces.next();
+      String name = header.model() + " " + name(index);
+      CoveringSuite.Walk walk = suite.walks().get(index);
+      int known = (int) edges(walk).takeWhile(compared::get).count();
+      Optional<Diverged> diverged = replayFrom(known, trace, name, coverage);
+      if (diverged.isPresent()) {
+        return Optional.of(new SharedCheck.Failed(diverged,
+            ReplayFailure.report(name, trace.source(name), replayer(), diverged.get())));
+      }
+      edges(walk).forEach(compared::set);
+    }
+    return Optional.empty();
+  }
+
+  private static IntStream edges(CoveringSuite.Walk walk) {
+    return IntStream.range(0, walk.length()).map(walk::edge);
+  }
+
+  /** Exports a trace as JSON from the given state on, and replays that. A divergence refers to the whole trace. */
+  private Optional<Diverged> replayFrom(int start, Trace trace, String name, ActionCoverage coverage)
+      throws IOException {
+    List<TraceState> rest = trace.states().stream().skip(start).map(state -> state.at(state.index() - start)).toList();
+    String json = ItfWriter.toString(new Trace(header, rest), ItfWriter.Layout.COMPACT);
+    Replayer replayer = new Replayer(new ResumingFactory(factory, trace.prefix(start)), offered);
+    if (replayer.replay(TraceSource.of(name, () -> ItfReader.of(name, json)), coverage) instanceof Diverged found) {
+      int step = start + found.step();
+      return Optional.of(new Diverged(step, found.kind(), trace.states().get(step), found.tried(), found.details()));
+    }
+    return Optional.empty();
+  }
+}

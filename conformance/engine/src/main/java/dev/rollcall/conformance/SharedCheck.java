@@ -1,0 +1,79 @@
+package dev.rollcall.conformance;
+
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.trace.TraceSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The result of checking a whole model, from which the test of each action derives its own. */
+sealed interface SharedCheck {
+
+  /**
+   * Nothing diverged.
+   *
+   * @param taken the actions that the implementation took
+   * @param gaps returns a message for each coverage gap in the selected actions
+   */
+  record Passed(Set<String> taken, Function<Predicate<String>, List<String>> gaps) implements SharedCheck {}
+
+  /**
+   * The check stopped at its first failure.
+   *
+   * @param diverged empty if the model itself is at fault
+   */
+  record Failed(Optional<Diverged> diverged, AssertionError error) implements SharedCheck {}
+
+  /** Explores the model beside the implementation. */
+  static SharedCheck explore(Conformance conformance) {
+    Exploration found = conformance.explore();
+    if (!found.passed()) {
+      return new Failed(found.divergence().map(Exploration.Divergence::diverged),
+          conformance.error(List.of(conformance.failure(found))));
+    }
+    if (conformance.coverageGaps(found, action -> true).isEmpty()) {
+      conformance.printSummary(found);
+    }
+    return new Passed(found.coverage().counts().keySet(), selected -> conformance.coverageGaps(found, selected));
+  }
+
+  /** Checks the model with TLC, replays its covering traces from JSON, and then replays the given files. */
+  static SharedCheck replay(Conformance conformance, List<String> actions, List<Path> files) throws IOException {
+    ModelTraces model;
+    try {
+      model = new ModelTraces(conformance);
+    } catch (AssertionError e) {
+      return new Failed(Optional.empty(), e);
+    }
+    ActionCoverage coverage = new ActionCoverage();
+    Optional<Failed> failed = model.replayAll(coverage);
+    if (failed.isPresent()) {
+      return failed.get();
+    }
+    // A file has its own constants, so the model's steps may not exist in it.
+    Replayer replayer = new Replayer(conformance.factory());
+    for (Path file : files) {
+      TraceSource source = TraceSource.file(file);
+      if (replayer.replay(source, coverage) instanceof Diverged diverged) {
+        return new Failed(Optional.of(diverged),
+            ReplayFailure.report(String.valueOf(file.getFileName()), source, replayer, diverged));
+      }
+    }
+    Set<String> neverTaken = coverage.missing(actions);
+    if (conformance.actionGaps(neverTaken, action -> true).isEmpty()) {
+      CoveringSuite suite = model.suite();
+      System.out.printf(Locale.ROOT, "%s conforms: %,d states and %,d transitions, replayed in %,d traces%n",
+          conformance.run().model(), suite.graph().states(), suite.graph().edges(), suite.walks().size());
+    }
+    return new Passed(coverage.counts().keySet(), selected -> conformance.actionGaps(neverTaken, selected));
+  }
+}
