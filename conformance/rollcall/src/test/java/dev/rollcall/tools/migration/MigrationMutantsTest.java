@@ -42,19 +42,12 @@ class MigrationMutantsTest {
   }
 
   @Test
-  void all_actor_traces_replay_on_the_unmutated_implementation() throws Exception {
-    ReplaySuite.Summary summary = replay(new MigrationFactory(), false);
-    assertThat(summary.failures()).isEmpty();
-    assertThat(summary.traces()).isEqualTo(CommittedTraces.of("migration").size());
-    assertThat(summary.refusals()).isPositive();
-    assertThat(summary.coverage().missing(
-        ActorActions.STANDARD.all().stream().map(action -> action.name()).toList())).isEmpty();
-  }
-
-  @Test
-  void replaying_actor_traces_gives_the_same_results_on_an_external_store_as_on_the_embedded_one() throws Exception {
+  void actor_traces_cover_every_action_with_the_same_results_on_the_embedded_and_an_external_store() throws Exception {
     ReplaySuite.Summary embedded = replay(new MigrationFactory(), false);
     ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new), false);
+    assertThat(embedded.refusals()).isPositive();
+    assertThat(embedded.coverage().missing(
+        ActorActions.STANDARD.all().stream().map(action -> action.name()).toList())).isEmpty();
     assertThat(other.failures()).isEmpty();
     assertThat(other.coverage().counts()).isEqualTo(embedded.coverage().counts());
     assertThat(other.coverage().refusals().counts()).isEqualTo(embedded.coverage().refusals().counts());

@@ -30,18 +30,6 @@ class TinyModelTest {
     return CommandRun.of(Stream.concat(Stream.of(command),
         Stream.of("--spec", specs.toString(), "--out", temp.resolve("out").toString())).toArray(String[]::new));
   }
-  @Test
-  void the_traces_that_tlc_exports_as_json_replay_on_the_implementation() throws IOException {
-    Path config = specs.resolve("Tiny.cfg");
-    Files.writeString(config, Files.readString(config).replace("SYMMETRY Symmetry", ""));
-
-    CommandRun exported = run("export", "--covering", "Tiny");
-    CommandRun replayed = run("replay", temp.resolve("out/traces/covering-Tiny").toString());
-
-    assertThat(exported.exit()).as("%s", exported).isEqualTo(Rollcall.VERIFIED);
-    assertThat(replayed.exit()).as("%s", replayed).isEqualTo(Rollcall.VERIFIED);
-    assertThat(replayed.out()).containsPattern("^ok   [1-9]\\d traces, [1-9]\\d\\d steps, .* refused tries");
-  }
 
   @Test
   @Tag("slow")

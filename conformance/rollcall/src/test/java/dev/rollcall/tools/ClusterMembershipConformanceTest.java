@@ -1,0 +1,42 @@
+package dev.rollcall.tools;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.ConformanceTests;
+import dev.rollcall.tools.membership.MembershipFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Replays traces of ClusterMembership.tla on the production classes. After each step, their state must equal the
+ * specification's, and satisfy NoSplitBrain and MembershipConsistency. They must refuse every disabled step.
+ *
+ * <p>A failure saves its trace for {@code scripts/rollcall replay}. To run one test:
+ *
+ * <pre>
+ * mvn test -Dtest=ClusterMembershipConformanceTest#actions -Drollcall.action=ElectPrimary
+ * mvn test -Dtest=ClusterMembershipConformanceTest#witnesses -Drollcall.trace=ZombieReturns
+ * </pre>
+ */
+class ClusterMembershipConformanceTest {
+  private static final Path SPEC = Path.of("../../tla/MCClusterMembership.tla");
+  private static final Path QUICK = Path.of("../../tla/Quick.cfg");
+  private static final List<Path> WITNESSES = CommittedTraces.of("membership");
+
+  /**
+   * One test per action. TLC checks the model Quick, and traces that cover every transition pass through JSON to the
+   * replayer. The witnesses add what Quick lacks, such as store outages and resignations.
+   */
+  @TestFactory
+  Stream<DynamicTest> actions() {
+    return ConformanceTests.replayPerAction(Conformance.of(SPEC, QUICK, new MembershipFactory()), WITNESSES);
+  }
+
+  /** One test per witness: a trace that TLC found for a named scenario, such as MinorityPrimaryStepsDown. */
+  @TestFactory
+  Stream<DynamicTest> witnesses() {
+    return ConformanceTests.perTrace(WITNESSES, new MembershipFactory());
+  }
+}
