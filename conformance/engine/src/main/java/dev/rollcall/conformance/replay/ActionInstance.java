@@ -14,7 +14,8 @@ import java.util.Set;
 public final class ActionInstance {
   private final String action;
   private final Map<String, Value> params;
-  private final String step;
+  /** Null until first used. A replay looks the text up in every state that lists its enabled steps, or never. */
+  private volatile String step;
 
   /**
    * @param action the action's TLA+ name
@@ -23,8 +24,6 @@ public final class ActionInstance {
   public ActionInstance(String action, Map<String, Value> params) {
     this.action = action;
     this.params = Collections.unmodifiableMap(new LinkedHashMap<>(params));
-    // Formatted once, because the text is looked up in every state of every trace.
-    this.step = TraceState.step(action, this.params);
   }
 
   /** Returns the step to request from the system under test. Omits the parameters that the system chooses itself. */
@@ -55,6 +54,9 @@ public final class ActionInstance {
 
   /** Returns the action and its parameters as text, in the format of {@link TraceState#enabled}. */
   public String step() {
+    if (step == null) {
+      step = TraceState.step(action, params);
+    }
     return step;
   }
 
@@ -72,6 +74,6 @@ public final class ActionInstance {
 
   @Override
   public String toString() {
-    return step;
+    return step();
   }
 }

@@ -13,6 +13,8 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,11 +24,18 @@ import java.util.stream.Stream;
  */
 final class UnmodelledData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
+  /** Cached by cluster and key spaces, because a suite of traces starts thousands of equal systems. */
+  private static final Map<List<?>, MemorySnapshot> CACHE = new ConcurrentHashMap<>();
 
   private UnmodelledData() {}
 
   /** @param isInModel tests whether the model writes to a key space; actors and elections each have their own */
   static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
+    List<?> key = List.of(cluster.journal(), isInModel.test(cluster), isInModel.test(cluster.elections()));
+    return CACHE.computeIfAbsent(key, any -> create(cluster, isInModel));
+  }
+
+  private static MemorySnapshot create(Keys cluster, Predicate<Keys> isInModel) {
     MemoryStore store = MemoryStore.withoutLimits();
     store.run(transaction -> {
       WritableRegistry registry = Registry.writable(transaction, cluster);

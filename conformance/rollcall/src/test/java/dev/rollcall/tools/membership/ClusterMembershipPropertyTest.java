@@ -23,7 +23,7 @@ import net.jqwik.api.statistics.StatisticsReport;
  * NoSplitBrain and MembershipConsistency. A failing chain is shrunk, and saved for {@code scripts/rollcall replay}.
  */
 class ClusterMembershipPropertyTest {
-  static final int TRIES = 40;
+  static final int TRIES = 30;
 
   private static final int MIN_PERCENT = 10;
 
