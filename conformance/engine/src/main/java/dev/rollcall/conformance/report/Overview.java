@@ -170,8 +170,9 @@ final class Overview {
     return count(sum(models, Verdict.ModelRow::distinct), "state");
   }
 
+  /** Gives no total. A system passes only if it kills every mutant, and a single model lists only those it kills. */
   private static String killed(List<Verdict.MutantRow> mutants, String side) {
-    return ifAny(mutants.size(), String.format(Locale.ROOT, "%,d of %,d killed in %s",
-        mutants.stream().filter(Verdict.MutantRow::killed).count(), mutants.size(), side));
+    long killed = mutants.stream().filter(Verdict.MutantRow::killed).count();
+    return ifAny(killed, String.format(Locale.ROOT, "%,d killed in %s", killed, side));
   }
 }

@@ -274,7 +274,10 @@ public final class Summary {
 
   private String conclusion() {
     boolean lacksProgram = verdict.notRun().stream().anyMatch(part -> part.name().equals("conformance"));
-    String claim = lacksProgram ? "TLC found no violation" : "every checked step of production is a step of the spec";
+    boolean selectsNoCode = !verdict.scope().names().isEmpty() && verdict.explorations().isEmpty()
+        && verdict.suites().isEmpty();
+    String claim = lacksProgram || selectsNoCode ? "TLC found no violation"
+        : "every checked step of production is a step of the spec";
     String line = String.format(Locale.ROOT, "%sVERIFIED (%s) in %.1f s:%s", verdict.verified() ? "" : "NOT ",
         verdict.extent(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
     return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()

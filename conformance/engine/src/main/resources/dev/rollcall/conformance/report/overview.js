@@ -37,7 +37,7 @@ function conclusion() {
   return (proved ? `${counted(proved, "property is", "properties are")} proved for any size `
     + "that the assumptions under Proofs allow. " : "")
     + `TLC found no violation in ${counted(verdict.models.length, "model")}.` + (verdict.explorations.length
-    ? " Within their bounds, every checked step of the implementation is a step of the specification." : "");
+    ? " Within these bounds, every checked step of the implementation is a step of the specification." : "");
 }
 
 function header() {
@@ -47,21 +47,25 @@ function header() {
     return element("header", {}, element("h1", {}, heading), text ? element("pre", {}, text) : "");
   }
   const result = verdict.verified ? "Verified" : "Not verified";
-  document.title = `${result} (${verdict.set})`;
+  const {names = [], leftOut = []} = verdict.scope ?? {};
+  const only = names.length ? `only ${names.join(", ")}` : "";
+  document.title = `${result} (${verdict.set}${only && `, ${only}`})`;
   const ended = new Date(data.ended).toLocaleString("en-GB", {dateStyle: "medium", timeStyle: "short"});
   return element("header", {class: verdict.verified ? "passed" : "failed"},
-    element("h1", {}, mark(verdict.verified), ` ${result}`),
+    element("h1", {}, mark(verdict.verified), ` ${result}`, only && ` (${only})`),
     element("p", {}, conclusion()),
+    verdict.verified ? "" : guaranteesLine(),
+    leftOut.length ? element("p", {}, `Left out: ${leftOut.join(", ")}.`) : "",
     element("p", {class: "facts quiet"}, commit(), [`${verdict.set} model set`, `seed ${verdict.seed}`,
       `${verdict.seconds.toFixed(1)} s` + (verdict.kept?.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
       .map(fact => element("span", {}, fact)), element("time", {datetime: data.ended}, ended)),
-    notRunLine(), verdict.verified ? "" : guaranteesLine());
+    notRunLine());
 }
 
 /** Names the first few skipped checks in one line, so that the guarantees stay on the first screen. */
 function notRunLine() {
   const names = verdict.notRun.map(part => part.name);
-  const more = names.length > 3 ? ` and ${names.length - 3} more` : "";
+  const more = names.length > 3 ? ` and ${names.length - 3} more` : names.length === 1 ? ` (${verdict.notRun[0].reason})` : "";
   return names.length ? element("p", {class: "quiet"},
     element("a", {href: "#not-run", onclick: () => document.getElementById("not-run").open = true}, "Not run"),
     `: ${names.slice(0, 3).join(", ")}${more}.`) : "";

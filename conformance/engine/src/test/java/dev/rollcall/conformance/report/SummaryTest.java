@@ -77,7 +77,15 @@ class SummaryTest {
         "ok   models checked  2 properties checked by TLC in 1,001,234 states of 2 models",
         "ok   Safe            asserted in 1,000,000 states of the implementation; TLC: 1,001,234 states",
         "ok   conformance     2,100,000 transitions of 1 model",
-        "ok   mutants         1 of 1 killed in the implementation");
+        "ok   mutants         1 killed in the implementation");
+  }
+
+  @Test
+  void a_part_in_which_the_implementation_took_no_step_claims_nothing_about_it() {
+    Verdict verdict = new Verdict(true, "quick", 1, Verdicts.verified().models(), List.of(), List.of(), List.of(),
+        List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false,
+        List.of(), 2).withScope(new Verdict.ScopeRow(List.of("Small", "Large"), List.of()));
+    assertThat(brief(verdict)).contains("TLC found no violation").doesNotContain("production", "implementation");
   }
 
   @Test

@@ -146,7 +146,8 @@ public final class MembersStage implements SimulationStage {
           Comparator.<Run>comparingInt(run -> rank(first(run))).thenComparing(run -> run.schedule().entries().size()));
       failure = failed.isPresent() ? Optional.of(explain(failed.get(), options)) : validate(runs, options);
     }
-    String note = runs.stream().filter(Run::isReached).count() + " of " + count(traces.size(), "witness") + " reached; "
+    long reached = runs.stream().filter(Run::isReached).count();
+    String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
         + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal");
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
         runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
