@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rollcall.tools.simulate.EarlierBuild;
+import dev.rollcall.tools.simulate.Releases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.opentest4j.TestAbortedException;
 
 /** Runs each {@link UserProgram} on the released jars and on this build. They mostly wait, so all run at once. */
 @Tag("slow")
@@ -29,11 +32,15 @@ class ReleasedProgramsTest {
   List<DynamicTest> a_program_gives_the_same_result_on_each_release_and_on_this_build() throws Exception {
     List<DynamicTest> tests = new ArrayList<>();
     List<Case> available = new ArrayList<>();
-    for (String release : EarlierBuild.RELEASES) {
-      EarlierBuild build = new EarlierBuild(release);
+    for (String release : Releases.COMMITS) {
       CASES.stream().filter(each -> each.since.equals(release)).forEach(available::add);
-      for (Case each : available) {
-        tests.add(start(each, build.link(each.program), release));
+      try {
+        EarlierBuild build = new EarlierBuild(release);
+        for (Case each : available) {
+          tests.add(start(each, build.link(each.program), release));
+        }
+      } catch (TestAbortedException noHistory) {
+        tests.add(dynamicTest("programs on " + release, () -> Assumptions.abort(noHistory.getMessage())));
       }
     }
     for (Case each : CASES) {

@@ -19,27 +19,22 @@ import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
  * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
- * the store packages are shared. The script {@code resources/earlier/build} creates the jar. Thread-safe.
+ * the store packages are shared. {@link Releases} compiles it. Thread-safe.
  */
 public final class EarlierBuild implements MemberBuild {
-  public static final List<String> RELEASES = List.of("e7b0a50f", "5cb8cbb0", "9e963e32", "0df07b70");
-
   private final Loader loader;
   private final BuildBridge toEarlier;
   private final BuildBridge toToday;
 
   public EarlierBuild(String commit) {
-    this.loader = new Loader(Objects.requireNonNull(
-        EarlierBuild.class.getResource("/earlier/" + commit + ".jar"), "no jar of " + commit));
+    this.loader = new Loader(BuildBridge.unchecked(Releases.OF_PROJECT.classes(commit).toUri()::toURL));
     this.toEarlier = new BuildBridge(loader, Map.of(
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
@@ -152,10 +147,10 @@ public final class EarlierBuild implements MemberBuild {
     return BuildBridge.unchecked(() -> loader.type(type).getField(name).get(null));
   }
 
-  /** Loads Rollcall's classes from the earlier jar, except for the store packages, which come from the parent. */
+  /** Loads Rollcall's classes from the earlier release, except for the store packages, which come from the parent. */
   private static final class Loader extends URLClassLoader {
-    Loader(URL jar) {
-      super(new URL[] {jar, EarlierBuild.class.getProtectionDomain().getCodeSource().getLocation()},
+    Loader(URL classes) {
+      super(new URL[] {classes, EarlierBuild.class.getProtectionDomain().getCodeSource().getLocation()},
           EarlierBuild.class.getClassLoader());
     }
 

@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
-/** A member's environment with the components that earlier builds expect: they name each executor. */
+/** A member's environment with the components that earlier builds expect: most name each executor. */
 public record EarlierEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
     Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
@@ -27,7 +28,7 @@ public record EarlierEnvironment(
     PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
     Runnable wake, Runnable wakeTimer, Optional<ActorFactory> actorFactory, Executor closingExecutor,
     Executor lossExecutor, Executor placementExecutor, Supervisor supervisor, List<ActorId> requiredActors,
-    Optional<Duration> startTimeout) {
+    Optional<Duration> startTimeout, Function<Enum<?>, Executor> executors) {
   EarlierEnvironment(MemberEnvironment all) {
     this(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
         all.actorExecutor().or(() -> all.actorFactory().map(any -> all.executors().apply(Purpose.OPEN))),
@@ -35,6 +36,7 @@ public record EarlierEnvironment(
         all.executors().apply(Purpose.CAMPAIGNS), all.spare(), all.triesAgain(), all.probes(), all.placement(),
         all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(),
         all.actorExecutor().orElseGet(() -> all.executors().apply(Purpose.CLOSE)), all.executors().apply(Purpose.LOST),
-        all.executors().apply(Purpose.PLACEMENT), all.supervisor(), all.requiredActors(), all.startTimeout());
+        all.executors().apply(Purpose.PLACEMENT), all.supervisor(), all.requiredActors(), all.startTimeout(),
+        purpose -> all.executors().apply(Purpose.valueOf(purpose.name())));
   }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpgradeTest {
   private static final int SEEDS = 60;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
-  private static final EarlierBuild FIRST = new EarlierBuild("e7b0a50f");
+  private static final String FIRST = "e7b0a50f";
 
   /** An interface for calling the {@code Doctor} of an earlier release. */
   private interface AnyDoctor {
@@ -91,12 +91,13 @@ class UpgradeTest {
 
   @Test
   void rolling_upgrades_from_the_first_release_violate_no_property_under_faults() {
-    assertThat(mix(FIRST, 2 * SEEDS / 3, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
+    assertThat(mix(new EarlierBuild(FIRST), 2 * SEEDS / 3, ScheduleGenerator.RATES))
+        .as("views that follow a gap").isPositive();
   }
 
   /** Unlike the first release, the releases at these commits support elections and write the membership change log. */
   @ParameterizedTest
-  @ValueSource(strings = {"5cb8cbb0", "9e963e32", "0df07b70"})
+  @ValueSource(strings = {"5cb8cbb0", "9e963e32", "0df07b70", "8e6f48c4"})
   void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
@@ -107,9 +108,10 @@ class UpgradeTest {
   /** A process of release e7b0a50f keeps acting as primary after a successor has been elected. */
   @Test
   void an_old_release_that_falsely_advertises_the_current_protocol_level_causes_two_primaries() {
+    EarlierBuild first = new EarlierBuild(FIRST);
     MemberBuild posing = assembly -> {
       NodeContext context = assembly.context();
-      return FIRST.start(new Assembly(
+      return first.start(new Assembly(
           new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
               context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
               context.config(), context.tokens(), context.journal()),
@@ -123,7 +125,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
-      "9e963e32, false", "0df07b70, true", "0df07b70, false"})
+      "9e963e32, false", "0df07b70, true", "0df07b70, false", "8e6f48c4, true", "8e6f48c4, false"})
   void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit,
       boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
@@ -151,7 +153,8 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0df07b70, true", "0df07b70, false", "9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
+  @CsvSource({"8e6f48c4, true", "8e6f48c4, false", "0df07b70, true", "0df07b70, false", "9e963e32, true",
+      "9e963e32, false", "5cb8cbb0, false"})
   void old_and_new_releases_take_turns_holding_a_contended_lock_or_leadership_and_never_overlap(
       String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
@@ -168,7 +171,8 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0df07b70, true", "0df07b70, false", "9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
+  @CsvSource({"8e6f48c4, true", "8e6f48c4, false", "0df07b70, true", "0df07b70, false", "9e963e32, true",
+      "9e963e32, false", "5cb8cbb0, false"})
   void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit,
       boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
