@@ -123,24 +123,44 @@ class BlockedWorkersTest {
   }
 
   /** A handler blocks by letting time pass, so the threads that take over from it run nested in it. */
+  private void block(Duration time) {
+    n1.advance(time.plusNanos(1_000));
+    runAll(handlers);
+  }
+
   @Test
-  void blocked_handlers_delay_the_others_by_two_polls_and_then_by_a_moment_each() {
+  void quick_handlers_stay_on_one_thread_however_long_the_backlog_takes() {
     n1.advanceUntilDone(actors.activate(CART));
-    List<String> served = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      Duration blocks = i == 0 ? SETTINGS.pollInterval().multipliedBy(2) : Duration.ofMillis(20);
-      actors.worker(CART, Object.class).thenRun(() -> {
-        n1.advance(blocks.plusNanos(1_000));
-        runAll(handlers);
-        served.add("blocked");
-      });
-    }
-    actors.worker(CART, Object.class).thenRun(() -> served.add("quick"));
+    List<Integer> served = new ArrayList<>();
+    IntStream.range(0, 2000).forEach(i -> actors.worker(CART, Object.class).thenRun(() -> {
+      block(Duration.ofNanos(50_000));
+      served.add(i);
+    }));
 
     runAll(opens);
     runAll(handlers);
 
-    assertThat(served).hasSize(21).startsWith("quick");
+    assertThat(served).hasSize(2000).isSorted();
+  }
+
+  @Test
+  void one_thread_takes_over_from_a_blocked_handler_and_after_50_ms_each_request_gets_its_own() {
+    n1.advanceUntilDone(actors.activate(CART));
+    List<Integer> newThreads = new ArrayList<>();
+    for (int millis : List.of(40, 5, 5)) {
+      actors.worker(CART, Object.class).thenRun(() -> {
+        n1.advance(Duration.ofMillis(millis).plusNanos(1_000));
+        newThreads.add(handlers.size());
+      });
+    }
+    List<CompletableFuture<Object>> others =
+        IntStream.range(0, 20).mapToObj(i -> actors.worker(CART, Object.class)).toList();
+
+    runAll(opens);
+    handlers.remove().run();
+
+    assertThat(newThreads).containsExactly(1, 2, 2 + others.size());
+    assertThat(others).allMatch(CompletableFuture::isDone);
   }
 
   @Test
