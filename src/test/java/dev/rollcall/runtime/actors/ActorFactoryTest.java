@@ -120,7 +120,8 @@ class ActorFactoryTest {
       assertThat(early.tryCommit()).isInstanceOf(CommitOutcome.Conflict.class);
     }
     assertThatThrownBy(() -> store.run(fences.get(0)::check)).isInstanceOf(StaleFenceException.class)
-        .hasMessage("this worker of cart was closed, and has a successor in epoch 1");
+        .hasMessage("this worker of cart was closed, and has a successor in epoch 1. Use the fence that the factory "
+            + "received for the successor, or actors().fence(actor) for state that outlives a worker");
   }
 
   @Test
