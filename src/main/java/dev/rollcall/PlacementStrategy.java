@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>the primary, for actors whose host has failed or has released them. After an exception, the primary retries at
- *       its next poll.
+ *       its next poll. It calls the strategy even if no node accepts actors, and then ignores an exception.
  *   <li>a leaving member, for its own actors. If the call throws or takes longer than a poll interval, the primary
  *       moves the actors instead.
  *   <li>a member that {@linkplain ClusterMember.Builder#rebalance rebalances} its actors.

@@ -8,6 +8,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.HandOverActors;
 import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
@@ -99,8 +100,14 @@ public final class Handover {
       limit.in(member.settings.pollInterval());
     }
     ActorHost host = new ActorHost(member.self, member.process().incarnation());
-    placer.begin(placer.read(view -> view.stopped((stopped.isEmpty() ? view.placedAt(host, after) : stopped).stream()
-        .map(actor -> new MigrationCandidate(actor, host)).toList())), this::handOver);
+    PlacementBatch batch = placer.read(view -> view.stopped((stopped.isEmpty() ? view.placedAt(host, after) : stopped)
+        .stream().map(actor -> new MigrationCandidate(actor, host)).toList()));
+    if (batch.loads().isEmpty()) {
+      // The last host does not ask the strategy, which might start another while the whole cluster shuts down.
+      done = true;
+    } else {
+      placer.begin(batch, this::handOver);
+    }
     return true;
   }
 

@@ -58,12 +58,12 @@ final class Placer {
   }
 
   /**
-   * Calls the strategy on this thread, which must be a worker.
+   * Calls the strategy on this thread, which must be a worker. Without hosts, the plan is empty at once.
    *
    * @throws CompletionException if the strategy throws
    */
   PlacementPlan choose(PlacementBatch batch) {
-    return call(batch, Runnable::run).join();
+    return batch.loads().isEmpty() ? PlacementPlan.none(batch) : call(batch, Runnable::run).join();
   }
 
   /**
@@ -81,13 +81,25 @@ final class Placer {
   private CompletableFuture<PlacementPlan> call(PlacementBatch batch, Executor executor) {
     CompletableFuture<PlacementPlan> answer = new CompletableFuture<>();
     call = new Call(batch, member.clock.now(), answer);
-    if (batch.candidates().isEmpty() || batch.loads().isEmpty()) {
+    if (batch.candidates().isEmpty()) {
       answer.complete(PlacementPlan.none(batch));
     } else {
-      executor.execute(() -> Optional.ofNullable(member.supervisor.run(() -> answer.complete(context.choose(batch))))
+      executor.execute(() -> Optional.ofNullable(member.supervisor.run(() -> answer.complete(plan(batch))))
           .map(CompletionException::new).ifPresent(answer::completeExceptionally));
     }
     return answer;
+  }
+
+  /** A strategy may start a host when it is offered none. If it throws instead, it had nothing to choose anyway. */
+  private PlacementPlan plan(PlacementBatch batch) {
+    try {
+      return context.choose(batch);
+    } catch (Throwable e) {
+      if (batch.loads().isEmpty()) {
+        return PlacementPlan.none(batch);
+      }
+      throw e;
+    }
   }
 
   boolean isChoosing() {

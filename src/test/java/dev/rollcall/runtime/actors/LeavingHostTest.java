@@ -20,6 +20,7 @@ import dev.rollcall.store.StoreFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -149,6 +150,26 @@ class LeavingHostTest {
     ManualMember restarted = cluster.join("worker");
     cluster.until(() -> count(restarted) == 32 && voter.driver().health().isHealthy());
     assertThat(starts(voter)).isZero();
+  }
+
+  @Test
+  void the_primary_calls_the_strategy_without_hosts_and_ignores_what_it_throws() {
+    AtomicInteger callsWithoutHosts = new AtomicInteger();
+    cluster.strategy = (candidates, loads) -> {
+      callsWithoutHosts.addAndGet(loads.isEmpty() ? 1 : 0);
+      return Map.of(candidates.get(0).actor(), loads.firstKey());
+    };
+    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember worker = cluster.join("worker");
+    place(voter, "shard", 1);
+    cluster.leave(worker);
+
+    cluster.until(() -> callsWithoutHosts.get() > 2);
+
+    assertThat(voter.complainsOf(Code.NO_HOST)).isTrue();
+    assertThat(voter.complainsOf(Code.PLACEMENT_FAILED)).isFalse();
+    ManualMember restarted = cluster.join("worker");
+    cluster.until(() -> count(restarted) == 1);
   }
 
   @Test
