@@ -123,7 +123,7 @@ public final class PlacementPlan {
     ActorAction limited = limits.on(action);
     Optional<List<StepGroup.Result>> performed = StepGroup.perform(context, process, actors.stream()
         .map(actor -> new StepGroup.Step(limited, Map.of(actor, Objects.requireNonNull(chosen.get(actor))), 0))
-        .map(step -> step.throttledIf(true)).toList());
+        .toList());
     performed.map(List::iterator).ifPresent(each -> actors.forEach(actor -> results.accept(actor, each.next())));
     return performed.isPresent();
   }

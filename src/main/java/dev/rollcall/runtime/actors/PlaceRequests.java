@@ -18,10 +18,12 @@ import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.NewWorkStore;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.UnderOwner;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -77,6 +79,8 @@ final class PlaceRequests {
     final ActorId actor;
     final CompletableFuture<Placement> answer;
     int tries;
+    /** Whether a throttled store has granted a read version for the next attempt. */
+    boolean isAdmitted;
     final Backoff backoff = member.clock.backoff();
     /** The actor's placement before the latest attempt; null if it is damaged. */
     @Nullable
@@ -178,7 +182,11 @@ final class PlaceRequests {
     Map<ActorId, NodeId> targets = plan.moves();
     Map<NodeId, NodeLoad> loads = plan.batch().loads();
     Map<ActorId, List<Request>> writing = new LinkedHashMap<>();
+    // A batch is one transaction, so one read version admits all of it.
+    Store store =
+        batch.stream().anyMatch(request -> request.isAdmitted) ? member.node.store() : new NewWorkStore(member);
     for (Request request : batch) {
+      request.isAdmitted = false;
       NodeId target = targets.get(request.actor);
       if (request.contested != null && !request.contested.equals(loads)) {
         // Reset the attempt count: the request failed only because other placements competed for the node's capacity.
@@ -192,8 +200,8 @@ final class PlaceRequests {
         writing.computeIfAbsent(request.actor, any -> new ArrayList<>()).add(request);
       }
     }
-    return placer.commitEach(plan, List.copyOf(writing.keySet()), (actor, result) -> writing
-        .getOrDefault(actor, List.of()).forEach(request -> onWorker(request, () -> conclude(request, result))));
+    return placer.commitEach(store, plan, List.copyOf(writing.keySet()), (actor, result) -> writing
+        .getOrDefault(actor, List.of()).forEach(request -> onWorker(request, () -> conclude(request, store, result))));
   }
 
   /** Completes each request in its own task, because the dependent stages of its future may block. */
@@ -213,7 +221,7 @@ final class PlaceRequests {
     placed.ifPresentOrElse(request.answer::complete, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
   }
 
-  private void conclude(Request request, StepGroup.Result result) {
+  private void conclude(Request request, Store store, StepGroup.Result result) {
     if (result.thrown() != null) {
       request.fail(result.thrown());
     } else if (result.outcome() instanceof ActorOutcome.Performed performed) {
@@ -221,9 +229,26 @@ final class PlaceRequests {
     } else if (result.outcome() instanceof ActorOutcome.OutcomeUnknown unknown) {
       request.ifApplied = unknown.ifApplied().get(request.actor);
       retry(request, Refusal.CONFLICT);
+    } else if (NewWorkStore.heldBack(store, result.outcome())) {
+      owner.change(() -> awaitAdmission(request));
     } else {
       retry(request, ((ActorOutcome.Refused) result.outcome()).reason());
     }
+  }
+
+  /** An admitted request is planned again, because the loads may have changed while it waited. */
+  @UnderOwner
+  private void awaitAdmission(Request request) {
+    member.admission.await(() -> !request.answer.isDone(), outcome -> {
+      switch (outcome) {
+        case ADMITTED -> {
+          request.isAdmitted = true;
+          add(request);
+        }
+        case ABANDONED -> owner.later(() -> onWorker(request, () -> retry(request, Refusal.STORE_UNAVAILABLE)));
+        case EXPIRED -> owner.later(() -> onWorker(request, () -> request.refuse(Refusal.STORE_UNAVAILABLE)));
+      }
+    });
   }
 
   private void retry(Request request, Refusal why) {

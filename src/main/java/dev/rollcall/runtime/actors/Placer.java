@@ -13,6 +13,7 @@ import dev.rollcall.migration.PlacementView;
 import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.store.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -144,17 +145,17 @@ final class Placer {
 
   /** Places each of the given actors of the plan in a step of its own, on workers. Halves a failed group. */
   CompletableFuture<Void> commitEach(
-      PlacementPlan plan, List<ActorId> actors, BiConsumer<ActorId, StepGroup.Result> results) {
+      Store store, PlacementPlan plan, List<ActorId> actors, BiConsumer<ActorId, StepGroup.Result> results) {
     PlaceActor action = context.actions.action(PlaceActor.class);
     return DONE.thenComposeAsync(any -> {
-      if (plan.commitEach(member.node, process.get(), action, actors, results)) {
+      if (plan.commitEach(member.node.withStore(store), process.get(), action, actors, results)) {
         return DONE;
       }
       List<List<ActorId>> halves = StepGroup.halves(actors);
-      CompletableFuture<Void> first = commitEach(plan, halves.get(0), results);
+      CompletableFuture<Void> first = commitEach(store, plan, halves.get(0), results);
       // Concurrent placements on a node with an actor limit conflict, so run them in sequence.
       CompletableFuture<Void> turn = plan.limits().equals(Limits.NONE) ? DONE : first;
-      return CompletableFuture.allOf(first, turn.thenCompose(done -> commitEach(plan, halves.get(1), results)));
+      return CompletableFuture.allOf(first, turn.thenCompose(done -> commitEach(store, plan, halves.get(1), results)));
     }, member.dispatcher.workers::add);
   }
 

@@ -23,6 +23,7 @@ import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.ownership.OwnershipTable;
+import dev.rollcall.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class Transactions {
     return switch (attempt.entry().txn()) {
       // Only elections are taken over from a dead holder. Actors are moved by the primary.
       case ACQUIRE -> new StepGroup.Step(actions.action(ActivateActor.class), here, 0,
-          areOfElections() ? actions.action(TakeDueActor.class) : null, null, false);
+          areOfElections() ? actions.action(TakeDueActor.class) : null, null);
       case ADOPT -> new StepGroup.Step(adopt, here, 0);
       case VACATE -> new StepGroup.Step(actions.action(DeactivateActor.class), here, epoch);
       case ABANDON -> new StepGroup.Step(actions.action(ReleaseActor.class), here, epoch);
@@ -84,14 +85,14 @@ public final class Transactions {
 
   /** Runs the steps in one transaction and returns their results; empty if the batch must be split and retried. */
   public Optional<Map<OwnershipTable.TxnAttempt, OwnershipTable.Result>> perform(
-      Map<OwnershipTable.TxnAttempt, StepGroup.Step> steps) {
+      Store store, Map<OwnershipTable.TxnAttempt, StepGroup.Step> steps) {
     ProcessState process = member.steps.published();
     Map<OwnershipTable.TxnAttempt, OwnershipTable.Result> results = new LinkedHashMap<>();
     steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
     List<OwnershipTable.TxnAttempt> current =
         steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
     List<StepGroup.Result> performed =
-        StepGroup.perform(node, process, current.stream().map(steps::get).toList()).orElse(null);
+        StepGroup.perform(node.withStore(store), process, current.stream().map(steps::get).toList()).orElse(null);
     if (performed == null) {
       return Optional.empty();
     }

@@ -11,7 +11,7 @@ public enum Purpose {
   MOVES(4, "actors' threads"),
   /** Runs the transactions that release locks and elections, and those of failover. */
   CAMPAIGNS(4, "elections' threads"),
-  /** Runs the transactions that acquire locks or begin campaigns, which a throttled store may block. */
+  /** Runs the transactions that a throttled store may block: new locks and campaigns, and the probes of admission. */
   LOCKS(4, "locks' threads"),
   /** Runs the placement strategy for migration, rebalancing and handover, one call at a time. */
   PLACEMENT(1, "placement thread"),

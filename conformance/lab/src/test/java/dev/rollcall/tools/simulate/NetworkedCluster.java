@@ -68,6 +68,7 @@ final class NetworkedCluster implements AutoCloseable {
   Journal journal = Journal.OFF;
   MembershipConfig config = MembershipConfig.builder().leaseDuration(LEASE).build();
   PlacementStrategy placement = new LeastLoaded();
+  List<ActorId> requiredActors = List.of();
   long transactions;
   /** The total time that all members have spent waiting for the store. */
   Duration waited = Duration.ZERO;
@@ -180,7 +181,7 @@ final class NetworkedCluster implements AutoCloseable {
               workers,
               tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
               random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(),
-              new Supervisor(failure -> {}), List.of(), Optional.empty()), (actor, fence) -> {
+              new Supervisor(failure -> {}), requiredActors, Optional.empty()), (actor, fence) -> {
                 open.add(actor);
                 return () -> open.remove(actor);
               }, callbacks, callbacks);
