@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rollcall.tools.simulate.EarlierBuild;
+import dev.rollcall.tools.simulate.MemberActions;
+import dev.rollcall.tools.simulate.MemberBuild;
 import dev.rollcall.tools.simulate.Releases;
+import dev.rollcall.tools.simulate.SimulatedPrograms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.opentest4j.TestAbortedException;
 
-/** Runs each {@link UserProgram} on the released jars and on this build. They mostly wait, so all run at once. */
+/** Runs each {@link UserProgram} and the {@link SimulatedPrograms} on the releases and on this build. */
 @Tag("slow")
 class ReleasedProgramsTest {
   /** @param wrongIn the releases with a fault that this program shows */
@@ -28,6 +32,38 @@ class ReleasedProgramsTest {
       new Case(UserProgram.QueuedRestores.class, "9e963e32", List.of(), "restored: 40"),
       new Case(UserProgram.SlowLockHolders.class, "9e963e32", List.of(), "starts: 3"));
 
+  /** A program that works since 0df07b70, and its wrong result on 8e6f48c4. */
+  private record Regression(String name, Function<SimulatedPrograms, String> program, String right, String wrong) {}
+
+  private static final List<Regression> REGRESSIONS = List.of(
+      new Regression("coldBurst", SimulatedPrograms::coldBurst,
+          "answered within 800 ms: 60", "answered within 800 ms: 1"),
+      new Regression("scaleFromZero", SimulatedPrograms::scaleFromZero, "running: 8", "running: 0"),
+      new Regression("busyStore", SimulatedPrograms::busyStore, "succeeded within 5 s: 4", "succeeded within 5 s: 1"),
+      new Regression("closeWithLookups", SimulatedPrograms::closeWithLookups,
+          "cancelled: 1000, searches: 0", "cancelled: 1000, searches: 1000"));
+
+  @TestFactory
+  List<DynamicTest> a_program_that_one_release_broke_works_on_the_others_and_on_this_build() {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Regression each : REGRESSIONS) {
+      for (String release : Releases.COMMITS.subList(Releases.COMMITS.indexOf("0df07b70"), Releases.COMMITS.size())) {
+        tests.add(dynamicTest(each.name + " on " + release, () -> assertThat(simulate(each, new EarlierBuild(release)))
+            .isEqualTo(release.equals("8e6f48c4") ? each.wrong : each.right)));
+      }
+      tests.add(dynamicTest(each.name + " on this build",
+          () -> assertThat(simulate(each, MemberActions.STANDARD)).isEqualTo(each.right)));
+    }
+    return tests;
+  }
+
+  private static String simulate(Regression regression, MemberBuild build) {
+    try (SimulatedPrograms programs = new SimulatedPrograms(build)) {
+      return regression.program.apply(programs);
+    }
+  }
+
+  /** These programs mostly wait, so all run at once. */
   @TestFactory
   List<DynamicTest> a_program_gives_the_same_result_on_each_release_and_on_this_build() throws Exception {
     List<DynamicTest> tests = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
@@ -39,12 +40,17 @@ public final class EarlierBuild implements MemberBuild {
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
-        "PlacementStrategy", strategy -> create("LeastLoaded"),
+        "PlacementStrategy", this::earlierStrategy,
         "runtime.loop.Supervisor", today -> create("runtime.loop.Supervisor",
             (Consumer<Throwable>) ((Supervisor) today)::report)));
     this.toToday = toEarlier.back(EarlierBuild.class.getClassLoader(), Map.of(
         // Substitute an empty heartbeat history: it cannot be copied between builds, and no check needs it.
         "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE));
+  }
+
+  private Object earlierStrategy(Object strategy) {
+    return strategy instanceof LeastLoaded ? create("LeastLoaded")
+        : BuildBridge.unchecked(() -> toEarlier.as(loader.type("PlacementStrategy"), strategy));
   }
 
   @Override

@@ -1,0 +1,167 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.Environments;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Applications with default settings whose result depends on timing or cost, so they run in virtual time and report
+ * counts. Each instance runs one program on one build.
+ */
+public final class SimulatedPrograms implements AutoCloseable {
+  private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+  private static final Duration ROUND_TRIP = Duration.ofMillis(2);
+  private static final ActorId SHARD = ActorId.of("shard");
+  private static final ActorFactory IDLE_WORKERS = (actor, fence) -> () -> {};
+
+  private final MemberBuild build;
+  private final VirtualCluster cluster = VirtualCluster.of(CONFIG, MemberSettings.of(CONFIG), false, 1);
+
+  public SimulatedPrograms(MemberBuild build) {
+    this.build = build;
+  }
+
+  /** 60 handlers of 200 ms each wait for a shard that is opening. */
+  public String coldBurst() {
+    Actors actors = join(builder -> builder.actorFactory((shard, fence) -> {
+      block(500);
+      return () -> {};
+    })).api().actors();
+    await(actors.place(SHARD));
+    List<CompletableFuture<Void>> replies =
+        IntStream.range(0, 60).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> block(200))).toList();
+    cluster.pass(Duration.ofMillis(800));
+    return "answered within 800 ms: " + succeeded(replies);
+  }
+
+  /** The only host leaves, and the strategy asks for a new one when it is offered none. */
+  public String scaleFromZero() {
+    AtomicBoolean needsHost = new AtomicBoolean();
+    PlacementStrategy strategy = (candidates, loads) -> {
+      needsHost.compareAndSet(false, loads.isEmpty());
+      return new LeastLoaded().choose(candidates, loads);
+    };
+    UnaryOperator<MemberBuilder> host = builder -> builder.placement(strategy).actorFactory(IDLE_WORKERS);
+    Actors gateway = join(builder -> builder.placement(strategy).hostsActors(false)).api().actors();
+    FleetMember first = join(host);
+    IntStream.range(0, 8).forEach(i -> await(gateway.place(ActorId.of("shard" + i))));
+    await(first.leave());
+    cluster.pass(CONFIG.leaseDuration());
+    if (needsHost.get()) {
+      join(host);
+    }
+    cluster.pass(CONFIG.leaseDuration());
+    return "running: " + cluster.members().stream().mapToInt(member -> member.api().actors().count()).sum();
+  }
+
+  /** The store grants read versions after 4 s, which is longer than the timeout of a step. */
+  public String busyStore() {
+    FleetMember host = join(builder -> builder.actorFactory(IDLE_WORKERS));
+    ClusterMember member = host.api();
+    await(member.actors().activate(SHARD));
+    host.latency(new Latency(ROUND_TRIP, Duration.ofSeconds(4)));
+    List<CompletableFuture<?>> requests = List.of(member.lock("invoices").acquireAsync(),
+        member.election("reports").campaign(), member.actors().activate(ActorId.of("new")),
+        member.actors().deactivate(SHARD));
+    cluster.pass(Duration.ofSeconds(5));
+    return "succeeded within 5 s: " + succeeded(requests);
+  }
+
+  /** A member is closed with lookups queued. If it searches the queue for each, closing takes quadratic time. */
+  public String closeWithLookups() {
+    List<Runnable> neverRun = new ArrayList<>();
+    FleetMember member = joinWith(all -> new Assembly(all.context(), all.settings(),
+        Environments.withWorkers(all.environment(), neverRun::add), all.platform(), all.leaveOnClose()));
+    Actors actors = member.api().actors();
+    List<CompletableFuture<?>> lookups = new ArrayList<>();
+    IntStream.range(0, 1000).forEach(i -> lookups.add(actors.locate(ActorId.of("shard" + i))));
+    CountingQueue queue = BuildBridge.unchecked(() -> CountingQueue.replaceQueueOf(neverRun.get(0)));
+    member.crash();
+    cluster.pass(CONFIG.leaseDuration());
+    return "cancelled: " + lookups.stream().filter(CompletableFuture::isCompletedExceptionally).count()
+        + ", searches: " + queue.searches;
+  }
+
+  /** Counts the searches of a {@code ReliableExecutor}'s queue, which an application sees only as CPU time. */
+  private static final class CountingQueue extends ConcurrentLinkedQueue<Object> {
+    private static final long serialVersionUID = 1L;
+
+    private int searches;
+
+    /** @param submitted the task that the executor submits, which is a reference to one of its methods */
+    static CountingQueue replaceQueueOf(Runnable submitted) throws ReflectiveOperationException {
+      Field receiver = submitted.getClass().getDeclaredFields()[0];
+      receiver.setAccessible(true);
+      Object executor = receiver.get(submitted);
+      Field waiting = executor.getClass().getDeclaredField("waiting");
+      waiting.setAccessible(true);
+      CountingQueue queue = new CountingQueue();
+      queue.addAll((ConcurrentLinkedQueue<?>) waiting.get(executor));
+      waiting.set(executor, queue);
+      return queue;
+    }
+
+    @Override
+    public boolean remove(Object task) {
+      searches++;
+      return super.remove(task);
+    }
+  }
+
+  private FleetMember join(UnaryOperator<MemberBuilder> application) {
+    return joinWith(simulated -> {
+      NodeContext node = simulated.context();
+      MemberBuilder builder =
+          new MemberBuilder(node.keys(), node.self(), node.store()).clock(node.clock()).wallClock(node.wallClock());
+      return application.apply(builder).assemble(simulated.platform());
+    });
+  }
+
+  private FleetMember joinWith(UnaryOperator<Assembly> change) {
+    cluster.fleet.useBuilds((node, time) -> assembly -> build.start(change.apply(assembly)));
+    FleetMember member = cluster.fleet.add();
+    member.latency(new Latency(ROUND_TRIP, Duration.ZERO));
+    member.start();
+    cluster.await("the member has joined", () -> cluster.isMember(member), cluster.timeouts(1, 0));
+    return member;
+  }
+
+  private void await(CompletableFuture<?> request) {
+    cluster.await("the request is complete", request::isDone, CONFIG.leaseDuration());
+    request.join();
+  }
+
+  private void block(long millis) {
+    cluster.fleet.time().sleep(Duration.ofMillis(millis).toNanos());
+  }
+
+  private static long succeeded(List<? extends CompletableFuture<?>> requests) {
+    return requests.stream().filter(each -> each.isDone() && !each.isCompletedExceptionally()).count();
+  }
+
+  /** Ends all processes, and advances time so that their blocked threads finish. */
+  @Override
+  public void close() {
+    cluster.members().stream().filter(FleetMember::isRunning).forEach(FleetMember::crash);
+    cluster.pass(Duration.ofMinutes(1));
+  }
+}
