@@ -15,9 +15,9 @@ import java.util.function.Consumer;
  * Admission control for new locks, campaigns and placements, which wait for a throttled store like any other client.
  *
  * <p>Normally each of their transactions waits for a read version of its own; see {@link NewWorkStore}. That holds a
- * thread, and cannot outlast the step timeout. So once such a commit is overdue, the store counts as throttled. New work
- * then waits here, without a thread, while probes request read versions. Each grant admits all that waits, and a prompt
- * grant ends the throttling.
+ * thread, and cannot outlast the step timeout. So once such a commit is overdue, the store counts as throttled. New
+ * work then waits here, without a thread, while probes request read versions. Each grant admits all that waits, and a
+ * prompt grant ends the throttling.
  *
  * <p>TLA+: none; this only delays transactions, or fails them before they commit.
  */

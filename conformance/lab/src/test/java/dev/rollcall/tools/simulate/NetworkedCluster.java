@@ -132,11 +132,11 @@ final class NetworkedCluster implements AutoCloseable {
     return members.stream().filter(member -> !member.isDead);
   }
 
-  /** Crashes all members, and advances time so that threads blocked in a round trip can finish. */
+  /** Crashes all members, and advances time so that threads waiting for a read version or a reply can finish. */
   @Override
   public void close() {
     members.forEach(Member::crash);
-    pass(config.leaseDuration());
+    pass(config.leaseDuration().multipliedBy(10));
   }
 
   /** A simulated process. This class also implements the process's store connection, timer and metrics. */

@@ -31,7 +31,7 @@ public final class Releases {
   private final Path cache;
   private final boolean isHistoryRequired;
 
-  /** @param isHistoryRequired whether a missing commit fails the calling test, which is otherwise reported as skipped */
+  /** @param isHistoryRequired whether a missing commit fails the calling test, which is otherwise skipped */
   Releases(Path repository, Path cache, boolean isHistoryRequired) {
     this.repository = repository;
     this.cache = cache.toAbsolutePath();
