@@ -164,7 +164,7 @@ final class VerifyCommand implements Callable<Integer> {
       throw new BadInputException(
           "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
     }
-    scope.requireIn(set.models(), workspace.specDir());
+    scope.requireIn(set.models(), workspace.spec());
     if (set.deep && accept) {
       throw new BadInputException("--deep does not check the specification, so it can accept nothing");
     } else if (set.deep) {
