@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.rollcall.TestProcesses;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ public final class Releases {
     Path zip = cache.resolve(commit + ".zip");
     Process git;
     try {
-      git = new ProcessBuilder("git", "archive", "--output=" + zip, commit + "^{commit}", SOURCES)
+      git = TestProcesses.builder("git", "archive", "--output=" + zip, commit + "^{commit}", SOURCES)
           .directory(repository.toFile()).redirectErrorStream(true).start();
     } catch (IOException noGit) {
       throw missing(commit, noGit.getMessage());
