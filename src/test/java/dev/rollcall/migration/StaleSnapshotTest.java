@@ -75,7 +75,7 @@ class StaleSnapshotTest {
   private QueueVisit visit(SteppedHost host, Plan plan) {
     NodeContext context = host == n1 ? host.process.contextWith(remote) : host.process.context;
     QueueVisit visit = new QueueVisit(LOCK, plan);
-    Step step = new Step(new ActivateActor(), Map.of(LOCK, host.id), 0, new TakeDueActor(), visit, false);
+    Step step = new Step(new ActivateActor(), Map.of(LOCK, host.id), 0, new TakeDueActor(), visit);
     assertThat(StepGroup.perform(context.forElections(), host.process.state, List.of(step)).orElseThrow())
         .map(Result::thrown).containsOnlyNulls();
     return visit;

@@ -124,7 +124,7 @@ class StepGroupTest {
     long epoch = new Placements(contents, context.keys()).placement(name).epoch() + (random.nextInt(8) == 0 ? 1 : 0);
     boolean ofElections = context.keys().actors().areOfElections();
     return switch (random.nextInt(ofElections ? 2 : 5)) {
-      case 0 -> new Step(new ActivateActor(), here, 0, ofElections ? new TakeDueActor() : null, null, false);
+      case 0 -> new Step(new ActivateActor(), here, 0, ofElections ? new TakeDueActor() : null, null);
       case 1 -> new Step(new DeactivateActor(), here, epoch);
       case 2 -> new Step(new ReleaseActor(), here, epoch);
       case 3 -> new Step(limits.on(new PlaceActor()), Map.of(name, target), 0);
