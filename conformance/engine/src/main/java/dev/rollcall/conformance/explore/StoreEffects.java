@@ -14,6 +14,16 @@ public interface StoreEffects extends ExplorableSystem {
   /** Returns whether the action belongs to this system's protocol layer, not to a lower one such as membership. */
   boolean isOwn(String action);
 
+  /**
+   * Makes a step the latest one, although another instance of the system has executed it. The system must be in the
+   * step's source state. By default, it executes the step again.
+   *
+   * @param after the snapshot that the step left
+   */
+  default void restoreStep(ActionInstance step, Object after) {
+    perform(step.action(), step.params());
+  }
+
   /** Returns at least those {@linkplain #violatedInvariants violations} that depend on the latest step's writes. */
   default List<InvariantViolation> violatedByWrites() {
     return violatedInvariants();

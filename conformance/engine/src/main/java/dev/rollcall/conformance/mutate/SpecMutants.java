@@ -97,10 +97,14 @@ public final class SpecMutants {
    * @throws BadManifestException if the mutant does not fit the spec
    */
   public Optional<Result> follow(Manifest.Mutant mutant, List<String> steps) {
-    Result found = check(mutant, run -> run.along(steps));
     Path unmutated = workDir.resolve(mutant.name()).resolve("unmutated");
-    return found.killed() && Tlc.check(query(mutant, unmutated).along(steps)).passed()
-        ? Optional.of(found) : Optional.empty();
+    return followWithoutBaseline(mutant, steps)
+        .filter(killed -> Tlc.check(query(mutant, unmutated).along(steps)).passed());
+  }
+
+  /** Like {@link #follow}, for a mutant whose unmutated model is known to pass. */
+  public Optional<Result> followWithoutBaseline(Manifest.Mutant mutant, List<String> steps) {
+    return Optional.of(check(mutant, run -> run.along(steps))).filter(Result::killed);
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,7 @@ public final class HiddenState {
     private final Predicate<Bytes> isReadElsewhere;
     private final List<KeyRange> suspicions;
     private final KeyRange changes;
+    private final Map<Bytes, Boolean> isRecognized = new HashMap<>();
 
     // Scratch state for one call of read().
     private final long[] incarnations;
@@ -180,13 +182,16 @@ public final class HiddenState {
     private List<KeyValue> unknown() {
       List<KeyValue> unknown = List.of();
       for (KeyValue entry : cluster.snapshot().store()) {
-        if (!known.contains(entry.key()) && !changes.contains(entry.key()) && !isSuspicion(entry.key())
-            && !isReadElsewhere.test(entry.key())) {
+        if (!isRecognized.computeIfAbsent(entry.key(), this::recognizes)) {
           unknown = unknown.isEmpty() ? new ArrayList<>() : unknown;
           unknown.add(entry);
         }
       }
       return unknown;
+    }
+
+    private boolean recognizes(Bytes key) {
+      return known.contains(key) || changes.contains(key) || isSuspicion(key) || isReadElsewhere.test(key);
     }
 
     private boolean isSuspicion(Bytes key) {

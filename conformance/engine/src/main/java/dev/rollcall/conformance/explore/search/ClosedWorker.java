@@ -248,6 +248,11 @@ public final class ClosedWorker {
     }
 
     @Override
+    public Object snapshot() {
+      return snapshot;
+    }
+
+    @Override
     public VariableMap values() {
       return values;
     }
