@@ -79,7 +79,7 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
   /** Describes each system that is left out, wholly or in part. */
   public List<String> leftOut() {
     return whole.systems().stream().filter(system -> !wholeSystems().contains(system))
-        .map(system -> selected.systems().contains(system) ? "the rest of " + system : system).toList();
+        .map(system -> selected.systems().contains(system) ? system + " (other checks)" : system).toList();
   }
 
   /** Finds the systems that an entry belongs to. Proofs and mutants name none, so their modules decide. */

@@ -263,13 +263,14 @@ public final class Summary {
     return table;
   }
 
-  private static void killed(TextTable table, String world, List<Verdict.MutantRow> mutants, String how) {
+  private void killed(TextTable table, String world, List<Verdict.MutantRow> mutants, String how) {
     if (mutants.isEmpty()) {
       return;
     }
     long killed = mutants.stream().filter(Verdict.MutantRow::killed).count();
-    table.row(marked(killed == mutants.size(), "mutants of " + world),
-        "killed " + killed + " of " + mutants.size() + ", " + how);
+    // A single model lists only the mutants that it killed, so the pass of a part has no total.
+    String total = verdict.scope().names().isEmpty() || killed < mutants.size() ? " of " + mutants.size() : "";
+    table.row(marked(killed == mutants.size(), "mutants of " + world), "killed " + killed + total + ", " + how);
   }
 
   private String conclusion() {

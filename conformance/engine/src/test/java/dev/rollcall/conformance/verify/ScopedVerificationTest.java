@@ -91,7 +91,7 @@ class ScopedVerificationTest extends DoorVerification {
     verdict.write(temp.resolve("verdict.json"));
 
     assertThat(console.toString(UTF_8))
-        .contains("\nVERIFIED (quick, only Wide) in ", "Left out: the rest of gate, door.");
+        .contains("\nVERIFIED (quick, only Wide) in ", "Left out: gate (other checks), door.");
     assertThat(temp.resolve("junit.xml")).content().contains("rollcall quick, only Wide")
         .containsPattern("name=\"door\"[^>]*><skipped");
     assertThat(VerdictSchema.errors(verdict)).isEmpty();
