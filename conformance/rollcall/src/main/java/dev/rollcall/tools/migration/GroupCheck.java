@@ -124,8 +124,7 @@ final class GroupCheck {
     Map<ActorId, NodeId> here = Map.of(name, context.self());
     boolean ofElections = context.keys().actors().areOfElections();
     List<Step> steps = new ArrayList<>(List.of(new Step(actions.action(DeactivateActor.class), here, epoch), new Step(
-        actions.action(ActivateActor.class), here, 0, ofElections ? actions.action(TakeDueActor.class) : null, null,
-        false)));
+        actions.action(ActivateActor.class), here, 0, ofElections ? actions.action(TakeDueActor.class) : null, null)));
     if (!ofElections) {
       steps.add(new Step(actions.action(ReleaseActor.class), here, epoch));
       for (NodeId target : cluster.nodes()) {

@@ -207,8 +207,7 @@ final class QueueMembers {
   }
 
   private StepGroup.Step acquisition(int p) {
-    return new StepGroup.Step(new ActivateActor(), Map.of(LOCK, contexts.get(p).self()), 0, new TakeDueActor(), null,
-        false);
+    return new StepGroup.Step(new ActivateActor(), Map.of(LOCK, contexts.get(p).self()), 0, new TakeDueActor(), null);
   }
 
   private StepGroup.Step release(int p) {
