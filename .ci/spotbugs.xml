@@ -138,6 +138,6 @@
   </Match>
   <!-- The compared hashes are cache keys, not secrets. -->
   <Match>
-    <Bug pattern="UNSAFE_HASH_EQUALS"/><Class name="dev.rollcall.conformance.verify.GeneratedFiles"/><Method name="meaning"/>
+    <Bug pattern="UNSAFE_HASH_EQUALS"/><Class name="dev.rollcall.conformance.verify.Meanings"/><Method name="load"/>
   </Match>
 </FindBugsFilter>
