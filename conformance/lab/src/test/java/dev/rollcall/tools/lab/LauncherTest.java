@@ -282,7 +282,8 @@ class LauncherTest {
   @Test
   void changing_java_home_recompiles_and_runs_with_that_jdk() throws IOException, InterruptedException {
     assertThat(run(0)).isEqualTo("one");
-    String real = environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    String real = System.getProperty("java.home");
+    environment.put("JAVA_HOME", temp.resolve("jdk").toString());
     program("jdk/bin/java", "echo \"$*\"");
     program("jdk/bin/javac",
         "[ $1 != -J-fullversion ] || exec echo 'full version \"99+1\"'; exec '" + real + "/bin/javac' \"$@\"");
