@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Concludes a {@link Verification}: explains a failure or records a new baseline, and builds the verdict. */
@@ -48,8 +49,9 @@ final class VerdictBuilder {
   }
 
   /** Returns the verdict. If the run stopped early, omits the incomplete results for coverage and code mutants. */
-  Verdict build(Scope scope, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
-      throws IOException {
+  Verdict build(Scope scope, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence,
+      Optional<Verification.Generator> accepting) throws IOException {
+    boolean accepts = accepting.isPresent();
     Manifest manifest = scope.selected();
     GeneratedFiles generated = new GeneratedFiles(options, scope);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
@@ -67,7 +69,7 @@ final class VerdictBuilder {
     Answer answer = Answer.NONE;
     if (accepts && !problems.hasAnyUpTo(Kind.UNTESTED)) {
       List<String> lines = new ArrayList<>(answers.behaviour(all, found));
-      lines.addAll(generated.accept(found, !all.isEmpty()));
+      lines.addAll(generated.accept(found, !all.isEmpty(), accepting.orElseThrow()));
       answer = new Answer("accepted", String.join("\n", lines), "");
       all = List.of();
     } else if (!all.isEmpty()) {

@@ -15,6 +15,7 @@ import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.tools.accept.ProjectFiles;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Options;
@@ -118,7 +119,7 @@ final class VerifyCommand implements Callable<Integer> {
   private Boolean failFast;
 
   @Option(names = "--accept",
-      description = "If everything holds, rewrite the pins, stored counterexamples and witness traces, and list them.")
+      description = "If everything holds, rewrite the pins, witness traces and other generated files, and list them.")
   private boolean accept;
 
   @Option(names = "--watch",
@@ -223,7 +224,15 @@ final class VerifyCommand implements Callable<Integer> {
             List.of("membership", "migration")));
     // The simulator's module depends on this one, so its stage is loaded as a service.
     ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
-    return accept ? verification.accept() : verification.run();
+    return accept ? accept(verification) : verification.run();
+  }
+
+  private Verdict accept(Verification verification) throws IOException, InterruptedException {
+    ProjectFiles files = new ProjectFiles(workspace.specDir());
+    if (!workspace.specOption().isEmpty() || !files.exist()) {
+      return verification.accept();
+    }
+    return verification.accept(() -> files.write(scope.names()));
   }
 
   private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {

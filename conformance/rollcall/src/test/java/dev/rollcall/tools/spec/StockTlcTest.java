@@ -6,11 +6,13 @@ import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.tools.accept.DefaultConfigurations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Compares what a user of stock TLC relies on, default configurations and theorems, with the manifest. Runs no TLC. */
 class StockTlcTest {
   private static final Path SPEC = Path.of("../../tla");
-  private static final String MARK = "\\* Copy of model ";
   private static final String WRITE = "rollcall.cfg.write";
   private static final long MAX_STATES = 10_000;
   /** Captures the specification and the properties of {@code THEOREM Hypotheses /\ Spec => Properties}. */
@@ -31,17 +32,12 @@ class StockTlcTest {
 
   @Test
   void each_model_module_has_a_default_configuration_that_is_a_current_copy_of_a_small_model() throws IOException {
-    for (String module : manifest.models().stream().map(Manifest.Model::module).distinct().toList()) {
-      Path file = SPEC.resolve(module + ".cfg");
-      assertThat(file).as("write it as tla/README.md describes").content().startsWith(MARK);
-      Manifest.Model model = manifest.model(Files.readAllLines(file).get(0).substring(MARK.length())).orElseThrow();
+    Map<Path, String> copies = DefaultConfigurations.of(SPEC, manifest);
+    for (Path file : DefaultConfigurations.files(SPEC, manifest)) {
+      assertThat(copies.keySet()).as("write %s as tla/README.md describes", file).contains(file);
+      Manifest.Model model = DefaultConfigurations.original(file, manifest).orElseThrow();
       assertThat(model.distinct()).as("states of %s", file).isBetween(1L, MAX_STATES);
-      String copy = MARK + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
-          + configurations.text(model.cfg()).stripTrailing() + "\n";
-      // Stock TLC checks for deadlock by default. The engine does not, because a model may stop at its bounds.
-      if (!ConfigFile.of(copy).keywords().contains("CHECK_DEADLOCK")) {
-        copy += "CHECK_DEADLOCK FALSE\n";
-      }
+      String copy = copies.get(file);
       if (Boolean.getBoolean(WRITE)) {
         Files.writeString(file, copy);
       }

@@ -1,0 +1,56 @@
+package dev.rollcall.tools.accept;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Lists and writes the generated files of Rollcall's source tree, except the engine's pins and traces. */
+public final class ProjectFiles {
+  private static final String FOOTPRINTS = "src/test/resources/footprints";
+
+  private final Path specDir;
+
+  /** @param specDir the directory {@code tla} of the source tree */
+  public ProjectFiles(Path specDir) {
+    this.specDir = specDir;
+  }
+
+  /** Returns false in the archive of the commands, which has the specification but no sources. */
+  public boolean exist() {
+    return Files.isDirectory(specDir.resolveSibling(FOOTPRINTS));
+  }
+
+  /** Returns the up-to-date text of each generated file that belongs to the scope. */
+  private Map<Path, String> texts(Scope scope) throws IOException {
+    Map<Path, String> texts = new LinkedHashMap<>(DefaultConfigurations.of(specDir, scope.selected()));
+    if (scope.isAll()) {
+      Path guide = specDir.resolveSibling("docs/guides/running-checks.md");
+      texts.put(guide, Files.readString(guide).replaceFirst("It checks \\d+ models",
+          "It checks " + scope.whole().modelsOf(ModelSet.QUICK).size() + " models"));
+    }
+    return texts;
+  }
+
+  /**
+   * Rewrites the files that are outdated, and returns them.
+   *
+   * @param names the systems and models that have passed; empty if all have
+   */
+  public List<Path> write(List<String> names) throws IOException {
+    List<Path> written = new ArrayList<>();
+    for (Map.Entry<Path, String> text : texts(Scope.of(names, Manifest.read(specDir), specDir)).entrySet()) {
+      Path file = text.getKey();
+      if (!Files.exists(file) || !Files.readString(file).equals(text.getValue())) {
+        written.add(Files.writeString(file, text.getValue()));
+      }
+    }
+    return written;
+  }
+}
