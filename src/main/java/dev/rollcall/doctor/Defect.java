@@ -19,7 +19,7 @@ public record Defect(
   public enum Kind {
     /** The value cannot be decoded, or contains a number out of range. */
     DAMAGED,
-    /** This release writes no such key. */
+    /** This release writes no such key, or a newer release wrote this journal event. */
     UNKNOWN,
     /** The entry belongs to a node, process or placement that does not exist. */
     ORPHANED,

@@ -7,17 +7,16 @@ import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Defect.Kind;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.ActorKeys;
-import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Damage;
-import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
-import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.protocol.schema.Suspicion;
@@ -26,7 +25,6 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.ReadView;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,9 +49,8 @@ final class EntryCheck {
    * Malformed keys of these kinds are safe to remove. Members scan these key ranges and report every malformed key, so
    * no Rollcall version can use such a key for valid data.
    */
-  private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
-      StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
-      StoredKey.Kind.AVAILABILITY, StoredKey.Kind.WAITER, StoredKey.Kind.WAKEUP);
+  private static final Set<KeyKind> REMOVABLE_IF_MALFORMED = Set.of(Kinds.HEARTBEAT, Kinds.SUSPICION, Kinds.PLACED,
+      Kinds.HOST, Kinds.ARRIVAL, Kinds.AVAILABILITY, Kinds.WAITER, Kinds.WAKEUP);
 
   private final ReadView reads;
   private final Keys keys;
@@ -79,17 +76,25 @@ final class EntryCheck {
     }
     StoredKey key = stored.get();
     Keys keys = key.keys();
-    return switch (key.kind()) {
-      case NODE -> List.of(keys.incarnation(), keys.format(), keys.viewNumber(), keys.heartbeat(key.node()));
-      case HEARTBEAT -> List.of(keys.node(key.node()));
-      case SUSPICION -> List.of(keys.incarnation(), keys.heartbeat(key.node()));
-      case CHANGE -> List.of(keys.viewNumber(), keys.incarnation());
-      case PLACED, ARRIVAL -> List.of(keys.actors().placement(key.actor()));
-      case PLACEMENT -> relatedToPlacement(keys, key, entry);
-      case VACANCIES -> IntStream.range(0, ActorKeys.GROUPS).mapToObj(keys.actors()::vacancies).toList();
-      case GROUP_VACANCIES -> List.of(keys.actors().vacancies());
-      default -> List.of();
-    };
+    KeyKind kind = key.kind();
+    if (kind == Kinds.NODE) {
+      return List.of(keys.incarnation(), keys.format(), keys.viewNumber(), keys.heartbeat(key.node()));
+    } else if (kind == Kinds.HEARTBEAT) {
+      return List.of(keys.node(key.node()));
+    } else if (kind == Kinds.SUSPICION) {
+      return List.of(keys.incarnation(), keys.heartbeat(key.node()));
+    } else if (kind == Kinds.CHANGE) {
+      return List.of(keys.viewNumber(), keys.incarnation());
+    } else if (kind == Kinds.PLACED || kind == Kinds.ARRIVAL) {
+      return List.of(keys.actors().placement(key.actor()));
+    } else if (kind == Kinds.PLACEMENT) {
+      return relatedToPlacement(keys, key, entry);
+    } else if (kind == Kinds.VACANCIES) {
+      return IntStream.range(0, ActorKeys.GROUPS).mapToObj(keys.actors()::vacancies).toList();
+    } else if (kind == Kinds.GROUP_VACANCIES) {
+      return List.of(keys.actors().vacancies());
+    }
+    return List.of();
   }
 
   private static List<Bytes> relatedToPlacement(Keys keys, StoredKey key, KeyValue entry) {
@@ -115,17 +120,17 @@ final class EntryCheck {
       // Report only damage to this entry. A damaged dependency is reported separately, and this entry cannot be checked
       // until the dependency is repaired.
       if (e.key().equals(entry.key())) {
-        keyCheck.damaged(e.problem());
+        keyCheck.unreadable(e);
       }
     }
     return keyCheck.defects;
   }
 
   private Defect malformed(KeyValue entry) {
-    Optional<StoredKey.Kind> kind = StoredKey.kindOf(keys, entry.key());
+    Optional<KeyKind> kind = StoredKey.kindOf(keys, entry.key());
     boolean removable = kind.filter(REMOVABLE_IF_MALFORMED::contains).isPresent();
     return new Defect(Kind.UNKNOWN, entry.key(), Optional.of(entry.value()), "this release writes no such key",
-        removable ? Advice.REMOVE : kind.equals(Optional.of(StoredKey.Kind.NODE)) ? Advice.NO_NODE : Advice.UNKNOWN,
+        removable ? Advice.REMOVE : kind.equals(Optional.of(Kinds.NODE)) ? Advice.NO_NODE : Advice.UNKNOWN,
         removable);
   }
 
@@ -168,32 +173,40 @@ final class EntryCheck {
     }
 
     private void run() {
-      switch (key.kind()) {
-        case FORMAT -> registry.format();
-        case NODE -> node(registry.existingRecord(key.node()));
-        case HEARTBEAT -> heartbeat(registry.heartbeat(key.node()).orElseThrow());
-        case SUSPICION -> suspicion(Suspicion.decode(entry.key(), entry.value()));
-        case RECEIPT -> Receipt.decode(entry.key(), entry.value());
-        case FAILURES -> Failures.decode(entry.key(), entry.value());
-        case EVICTION -> registry.evicted(key.node());
-        case AVAILABILITY -> Availability.decode(entry.key(), entry.value());
-        case VIEW_NUMBER -> view();
-        case CHANGE -> change(ChangeLog.decode(keys, key.viewNumber(), entry));
-        case PRIMARY -> registry.primary().holder().ifPresent(this::holder);
-        case INCARNATION -> registry.incarnation();
-        case PLACEMENT -> placements.placement(key.actor()).host().ifPresent(this::placedAt);
-        case PLACED, ARRIVAL -> index();
-        case HOST -> host(placements.load(key.host()));
-        case ARRIVED -> placements.arrived(key.node());
-        case VACATED, WAITER, WAKEUP -> requireNoValue();
-        case WOKEN -> placements.woken(key.node());
-        case EPOCH_FLOOR -> placements.epochFloor();
-        case VACANCIES -> vacancies(placements.totalVacancies());
-        case GROUP_VACANCIES -> {
-          placements.vacancies(key.group());
-          checkPresent(keys.actors().vacancies(), "elections became vacant", Advice.VACANCIES);
-        }
-        case JOURNAL -> JournalEntry.of(keys, entry);
+      if (key.kind() == Kinds.JOURNAL) {
+        JournalEntry.of(keys, entry);
+      } else {
+        key.kind().check(entry.key(), entry.value());
+        checkConsistency(key.kind());
+      }
+    }
+
+    /** Compares a decodable entry with the entries that it depends on. A kind without any needs no case. */
+    private void checkConsistency(KeyKind kind) {
+      if (kind == Kinds.FORMAT) {
+        registry.format();
+      } else if (kind == Kinds.NODE) {
+        node(registry.existingRecord(key.node()));
+      } else if (kind == Kinds.HEARTBEAT) {
+        heartbeat(registry.heartbeat(key.node()).orElseThrow());
+      } else if (kind == Kinds.SUSPICION) {
+        suspicion(Suspicion.decode(entry.key(), entry.value()));
+      } else if (kind == Kinds.VIEW_NUMBER) {
+        checkPresent(keys.primary(), "there was a view", Advice.PRIMARY);
+      } else if (kind == Kinds.CHANGE) {
+        change(ChangeLog.decode(keys, key.viewNumber(), entry));
+      } else if (kind == Kinds.PRIMARY) {
+        registry.primary().holder().ifPresent(this::holder);
+      } else if (kind == Kinds.PLACEMENT) {
+        placements.placement(key.actor()).host().ifPresent(this::placedAt);
+      } else if (kind == Kinds.PLACED || kind == Kinds.ARRIVAL) {
+        index();
+      } else if (kind == Kinds.HOST) {
+        host(placements.load(key.host()));
+      } else if (kind == Kinds.VACANCIES) {
+        vacancies(placements.totalVacancies());
+      } else if (kind == Kinds.GROUP_VACANCIES) {
+        checkPresent(keys.actors().vacancies(), "elections became vacant", Advice.VACANCIES);
       }
     }
 
@@ -201,7 +214,7 @@ final class EntryCheck {
       checkAssigned("its incarnation", record.incarnation());
       checkPresent(keys.format(), "there are nodes", Advice.NO_FORMAT);
       if (record.state().isMember()) {
-        checkPresent(keys.viewNumber(), "there are members", Advice.above("a view number"));
+        checkPresent(keys.viewNumber(), "there are members", Advice.VIEW_NUMBER);
       }
       if (record.state().isAlive()) {
         checkPresent(keys.heartbeat(key.node()), key.node() + " is " + record.state().specName(), Advice.HEARTBEAT);
@@ -237,11 +250,6 @@ final class EntryCheck {
     private static boolean isAhead(Heartbeat seen, Heartbeat sent) {
       return seen.incarnation() > sent.incarnation()
           || seen.incarnation() == sent.incarnation() && seen.counter() > sent.counter();
-    }
-
-    private void view() {
-      registry.viewNumber();
-      checkPresent(keys.primary(), "there was a view", Advice.PRIMARY);
     }
 
     private void change(MembershipChange change) {
@@ -284,14 +292,7 @@ final class EntryCheck {
       }
     }
 
-    private void requireNoValue() {
-      if (entry.value().length() > 0) {
-        throw Damage.of(entry.key(), "has " + entry.value().length() + " bytes, but must have none");
-      }
-    }
-
     private void index() {
-      requireNoValue();
       if (!placements.placement(key.actor()).isAt(key.host())) {
         removable(Kind.ORPHANED, key.actor() + " is not placed there");
       }
@@ -323,7 +324,7 @@ final class EntryCheck {
       if (incarnation > registry.incarnation()) {
         report(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "
             + registry.incarnation() + " (key " + Keys.describe(keys.incarnation()) + ")",
-            Advice.above("an incarnation"));
+            Advice.INCARNATION);
       }
     }
 
@@ -334,8 +335,11 @@ final class EntryCheck {
       }
     }
 
-    private void damaged(String problem) {
-      if (isRemovableIfDamaged()) {
+    private void unreadable(DamagedValueException cause) {
+      String problem = cause.problem();
+      if (Damage.isOfNewerRelease(cause)) {
+        report(Kind.UNKNOWN, problem, Advice.NEWER_RELEASE);
+      } else if (isRemovableIfDamaged()) {
         removable(Kind.DAMAGED, problem);
       } else {
         report(Kind.DAMAGED, problem, Advice.ofDamaged(key));
@@ -344,12 +348,9 @@ final class EntryCheck {
 
     private boolean isRemovableIfDamaged() {
       try {
-        return switch (key.kind()) {
-          case SUSPICION, RECEIPT, FAILURES, EVICTION, AVAILABILITY, CHANGE -> true;
-          case HEARTBEAT -> !registry.state(key.node()).isAlive();
-          case HOST -> isUnused();
-          default -> false;
-        };
+        return key.kind().repair().isRemoval()
+            || key.kind() == Kinds.HEARTBEAT && !registry.state(key.node()).isAlive()
+            || key.kind() == Kinds.HOST && isUnused();
       } catch (DamagedValueException e) {
         return false;
       }

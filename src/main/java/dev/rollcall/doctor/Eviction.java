@@ -2,6 +2,7 @@ package dev.rollcall.doctor;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
@@ -39,7 +40,7 @@ public final class Eviction {
         if (record == null || record.incarnation() != incarnation || !record.state().isAlive()) {
           return false;
         }
-        registry.putEviction(node, incarnation);
+        Kinds.EVICTION.put(registry, incarnation, node);
         if (transaction.tryCommit() instanceof CommitOutcome.Committed) {
           return true;
         }

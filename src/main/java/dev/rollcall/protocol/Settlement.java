@@ -1,5 +1,6 @@
 package dev.rollcall.protocol;
 
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Receipt;
 import java.util.function.BiPredicate;
 
@@ -20,7 +21,7 @@ public final class Settlement {
    * harmless, because the retry is refused or starts from scratch.
    */
   public static final BiPredicate<Attempt, Receipt> APPLIED =
-      (attempt, receipt) -> attempt.registry().receipt(attempt.self()).filter(receipt::equals).isPresent()
+      (attempt, receipt) -> Kinds.RECEIPT.get(attempt.registry(), attempt.self()).filter(receipt::equals).isPresent()
           || attempt.registry().heartbeat(attempt.self()).map(Receipt::of).filter(receipt::equals).isPresent();
 
   private final BiPredicate<Attempt, Receipt> applied;

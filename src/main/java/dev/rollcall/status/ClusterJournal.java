@@ -58,6 +58,8 @@ public final class ClusterJournal {
     } else if (change instanceof Change.OfPrimary of) {
       return of.primary().holder().map(holder -> holder.node() + " is primary").orElse("no primary")
           + ", term " + of.primary().term();
+    } else if (change instanceof Change.OfEntry<?> of) {
+      return of.path() + " is " + (of.value().isPresent() ? of.value().get() : "cleared");
     } else if (change instanceof Change.OfElection of) {
       return text("election ", of.change());
     } else if (change instanceof Change.OfForgotten of) {

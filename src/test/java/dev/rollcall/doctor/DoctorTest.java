@@ -18,6 +18,7 @@ import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
@@ -89,8 +90,8 @@ class DoctorTest {
     registry.putPrimary(new PrimaryRecord(4, Optional.of(new PrimaryRecord.Holder(A, 1, -5))));
     registry.putSuspicion(B, A, new Suspicion(1, new Heartbeat(2, 3)));
     registry.putSuspicion(A, GONE, new Suspicion(4, new Heartbeat(1, 7)));
-    registry.putReceipt(A, new Receipt(new UUID(1, 2)));
-    registry.putReceipt(GONE, new Receipt(new UUID(3, -4)));
+    Kinds.RECEIPT.put(registry, new Receipt(new UUID(1, 2)), A);
+    Kinds.RECEIPT.put(registry, new Receipt(new UUID(3, -4)), GONE);
     WritablePlacements placements = Placements.writable(transaction, KEYS);
     placements.place(CART, AT_A);
     placements.place(MAIL, AT_GONE);

@@ -2,6 +2,7 @@ package dev.rollcall.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.NodeId;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.Change;
@@ -71,8 +72,16 @@ final class TestJournal {
       assertThat(registry.viewNumber()).isEqualTo(of.number());
     } else if (change instanceof Change.OfPrimary of) {
       registry.putPrimary(of.primary());
+    } else if (change instanceof Change.OfEntry<?> of) {
+      write(of, registry);
     } else {
       throw new AssertionError("no action of the membership makes " + change);
     }
+  }
+
+  private static <V> void write(Change.OfEntry<V> change, WritableRegistry registry) {
+    NodeId[] nodes = change.nodes().toArray(NodeId[]::new);
+    change.value().ifPresentOrElse(
+        value -> change.kind().put(registry, value, nodes), () -> change.kind().clear(registry, nodes));
   }
 }

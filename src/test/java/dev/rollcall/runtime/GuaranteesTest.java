@@ -9,6 +9,7 @@ import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.Placement;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
@@ -283,8 +284,7 @@ class GuaranteesTest {
     pass(SOON);
     CompletableFuture<Long> waiting = reports.campaign();
 
-    StoreFixture.commit(store, transaction -> Registry.writable(transaction, n1.context().keys())
-        .putEviction(n1.context().self(), n1.driver().process().incarnation()));
+    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()), n1.driver().process().incarnation(), n1.context().self()));
     ManualMember.timeUntil(waiting::isDone, SOON, n1, n2);
 
     for (CompletableFuture<Long> campaign : List.of(waiting, reports.campaign())) {

@@ -6,6 +6,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -129,8 +130,7 @@ class LifecycleTableTest {
         driver.leave();
       }
       case LEFT -> driver.leave();
-      case EVICTED -> store.run(transaction -> Registry.writable(transaction, member.context().keys())
-          .putEviction(member.context().self(), driver.process().incarnation()));
+      case EVICTED -> store.run(transaction -> Kinds.EVICTION.put(Registry.writable(transaction, member.context().keys()), driver.process().incarnation(), member.context().self()));
       case CLOSED -> driver.close();
     }
     pass(LEASE.multipliedBy(2));

@@ -2,10 +2,38 @@ package dev.rollcall.protocol.schema;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.Bytes;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One change to a cluster's shared state, as recorded in the journal. Values use their store encoding. Immutable. */
 public sealed interface Change {
+  /**
+   * The new value of an entry of any declared kind. The other changes have formats of their own, which released
+   * journals fix.
+   *
+   * @param nodes the elements of the entry's key
+   * @param value empty if the entry was cleared
+   */
+  record OfEntry<V>(EntryKind<V> kind, List<NodeId> nodes, Optional<V> value) implements Change {
+    /** @throws IllegalArgumentException if the nodes are not a key of this kind */
+    public OfEntry {
+      nodes = List.copyOf(nodes);
+      kind.requireKey(nodes);
+    }
+
+    /** Returns the value as it is stored. */
+    public Optional<Bytes> encoded() {
+      return value.map(kind::encode);
+    }
+
+    /** Returns the key within its cluster, such as {@code evictions/n1}. */
+    public String path() {
+      return kind.name() + nodes.stream().map(node -> "/" + node.value()).collect(Collectors.joining());
+    }
+  }
+
   /**
    * The new record of a node. TLA+: {@code registry}; the record's incarnation corresponds to {@code owner}.
    *

@@ -1,8 +1,11 @@
 package dev.rollcall.protocol.schema;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -16,6 +19,8 @@ final class ChangeCodec {
   private static final int PLACEMENT = 6;
   private static final int FORGOTTEN = 7;
   private static final int ELECTION = 8;
+  /** The highest code. A new kind of entry needs no new code, because the change names its kind. */
+  private static final int ENTRY = 9;
 
   private ChangeCodec() {}
 
@@ -33,6 +38,10 @@ final class ChangeCodec {
       writer.writeByte(VIEW).writeLong(of.number());
     } else if (change instanceof Change.OfPrimary of) {
       writer.writeByte(PRIMARY).writeValue(of.primary().encode());
+    } else if (change instanceof Change.OfEntry<?> of) {
+      writer.writeByte(ENTRY).writeText(of.kind().name());
+      of.nodes().forEach(node -> writer.writeText(node.value()));
+      writeOptional(of.encoded(), writer);
     } else if (change instanceof Change.OfElection of) {
       write(of.change(), writer.writeByte(ELECTION));
     } else if (change instanceof Change.OfForgotten of) {
@@ -73,12 +82,32 @@ final class ChangeCodec {
       case ELECTION -> {
         int ofElection = reader.readByte();
         if (ofElection != PLACEMENT && ofElection != FORGOTTEN) {
-          throw Damage.of(reader.key(), "no change of an election has code " + ofElection);
+          throw unknownCode(reader, "change of an election", ofElection);
         }
         yield new Change.OfElection(read(ofElection, reader));
       }
-      default -> throw Damage.of(reader.key(), "no change has code " + kind);
+      case ENTRY -> readEntry(reader);
+      default -> throw unknownCode(reader, "change", kind);
     };
+  }
+
+  private static Change readEntry(ValueReader reader) {
+    String name = reader.readText();
+    EntryKind<?> kind = Kinds.entryNamed(name);
+    if (kind == null) {
+      throw Damage.ofNewerRelease(reader.key(), "no kind of entry is named '" + name + "'");
+    }
+    List<NodeId> nodes = new ArrayList<>();
+    while (nodes.size() < kind.parts().size()) {
+      nodes.add(reader.readNodeId());
+    }
+    return kind.change(reader.key(), nodes, readOptional(reader, (key, value) -> value));
+  }
+
+  /** Codes are assigned in ascending order, so only a higher one can come from a newer release. */
+  private static DamagedValueException unknownCode(ValueReader reader, String what, int code) {
+    String problem = "no " + what + " has code " + code;
+    return code > ENTRY ? Damage.ofNewerRelease(reader.key(), problem) : Damage.of(reader.key(), problem);
   }
 
   private static <T> Optional<T> readOptional(ValueReader reader, BiFunction<Bytes, Bytes, T> decode) {

@@ -12,6 +12,7 @@ import dev.rollcall.store.ReadView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The log of recent membership changes, which lets a process update its view incrementally. Each transaction that
@@ -37,14 +38,23 @@ public final class ChangeLog {
 
   /** Decodes the change log entry for the given view number. */
   public static MembershipChange decode(Keys keys, long viewNumber, KeyValue entry) {
-    return ValueReader.read(entry.key(), entry.value(), VERSION, reader -> {
+    return decode(entry.key(), entry.value(), viewNumber, keys::shared);
+  }
+
+  /** Decodes a value without parsing its key, as the change that led to view 1. */
+  static MembershipChange decodeAsFirst(Bytes key, Bytes value) {
+    return decode(key, value, 1, node -> node);
+  }
+
+  private static MembershipChange decode(Bytes key, Bytes value, long viewNumber, UnaryOperator<NodeId> intern) {
+    return ValueReader.read(key, value, VERSION, reader -> {
       int code = reader.readByte();
       if (code < 1 || code > KINDS.size()) {
         throw Damage.of(reader.key(), "its change type is unknown: " + code);
       }
       Kind kind = KINDS.get(code - 1);
       long incarnation = reader.readNumber("its incarnation", 1);
-      NodeId node = keys.shared(reader.readNodeId());
+      NodeId node = intern.apply(reader.readNodeId());
       return kind == Kind.JOINED
           ? new MembershipChange(viewNumber, node, kind, incarnation, reader.readText(), reader.readTags())
           : new MembershipChange(viewNumber, node, kind, incarnation);

@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 
 /** Helpers for reporting and skipping stored values that cannot be decoded. */
 public final class Damage {
+  private static final String NEWER_RELEASE = " in this release, so a newer release wrote the event";
+
   private Damage() {}
 
   /**
@@ -17,6 +19,16 @@ public final class Damage {
    */
   public static DamagedValueException of(Bytes key, String problem) {
     return new DamagedValueException(key, KeyTuple.describe(key), problem);
+  }
+
+  /** Returns the exception for a journal event with a change that this release does not know. */
+  static DamagedValueException ofNewerRelease(Bytes key, String problem) {
+    return of(key, problem + NEWER_RELEASE);
+  }
+
+  /** Returns whether the value is a journal event that only a newer release can read. */
+  public static boolean isOfNewerRelease(DamagedValueException unreadable) {
+    return unreadable.problem().endsWith(NEWER_RELEASE);
   }
 
   static DamagedValueException outOfRange(Bytes key, String what, long found, long min) {

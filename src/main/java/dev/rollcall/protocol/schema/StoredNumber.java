@@ -15,6 +15,10 @@ final class StoredNumber {
 
   static long read(ReadView reads, Bytes key) {
     Bytes value = reads.get(key);
-    return value == null ? 0 : ValueReader.read(key, value, VERSION, reader -> reader.readNumber("the number", 1));
+    return value == null ? 0 : decode(key, value);
+  }
+
+  static long decode(Bytes key, Bytes value) {
+    return ValueReader.read(key, value, VERSION, reader -> reader.readNumber("the number", 1));
   }
 }

@@ -4,6 +4,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
@@ -113,14 +114,14 @@ public final class RejoinDelay {
 
   private boolean isOneOfMany(Registry registry) {
     long now = nowMillis();
-    long failing = registry.failures().values().stream()
+    long failing = Kinds.FAILURES.byNode(registry).values().stream()
         .filter(failures -> failures.count() > FAILURES_WITHOUT_DELAY && isRecent(failures, now)).count();
     return failing > registry.active().size();
   }
 
   /** Treats a damaged count as no failures; the next failure overwrites it. */
   private Optional<Failures> read(Registry registry) {
-    return registry.readable(() -> registry.failures(member.self), Optional.empty());
+    return registry.readable(() -> Kinds.FAILURES.get(registry, member.self), Optional.empty());
   }
 
   private Duration left(Failures failures) {

@@ -8,6 +8,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
    * gracefully since, and older Rollcall versions do not record that.
    */
   private boolean hasCountedFailure(NodeId node) {
-    Optional<Failures> count = registry.readable(() -> registry.failures(node), Optional.empty());
+    Optional<Failures> count = registry.readable(() -> Kinds.FAILURES.get(registry, node), Optional.empty());
     return count.isPresent() && count.get().atMillis() >= recentMillis;
   }
 

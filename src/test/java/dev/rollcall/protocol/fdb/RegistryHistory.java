@@ -6,6 +6,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -40,7 +41,7 @@ final class RegistryHistory {
       Map<NodeId, NodeRecord> records = registry.records();
       registry.heartbeats();
       records.keySet().forEach(registry::voters);
-      records.keySet().forEach(registry::receipt);
+      records.keySet().forEach(node -> Kinds.RECEIPT.get(registry, node));
       check(records, registry.view(), registry.primary(), registry.incarnation());
       observed++;
     } catch (StoreUnavailableException e) {

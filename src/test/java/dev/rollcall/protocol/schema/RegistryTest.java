@@ -205,10 +205,10 @@ class RegistryTest {
   void evictions_and_failures_are_read_as_they_were_written() {
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
-      registry.putEviction(A, 7);
+      Kinds.EVICTION.put(registry, 7L, A);
       registry.countFailure(A, 2, 50);
       assertThat(registry.evicted(A)).isEqualTo(7);
-      assertThat(registry.failures(A)).contains(new Failures(3, 50));
+      assertThat(Kinds.FAILURES.get(registry, A)).contains(new Failures(3, 50));
     }
   }
 

@@ -13,10 +13,11 @@ import dev.rollcall.LeaderInfo;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
@@ -211,8 +212,7 @@ class LocksTest {
   void lock_waiters_fail_when_their_member_is_evicted() {
     granted(request(n2));
     CompletableFuture<Held> waiter = request(n1);
-    StoreFixture.commit(store, transaction -> Registry.writable(transaction, n1.context().keys())
-        .putEviction(n1.context().self(), n1.driver().process().incarnation()));
+    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()), n1.driver().process().incarnation(), n1.context().self()));
     ManualMember.advance(LEASE.multipliedBy(4), n1, n2);
     assertThat(waiter).isCompletedExceptionally();
     assertThatThrownBy(waiter::join).hasMessageContaining("n1 must join again");

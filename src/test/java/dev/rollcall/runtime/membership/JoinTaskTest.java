@@ -8,6 +8,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
@@ -102,7 +103,7 @@ class JoinTaskTest {
     n2.advance(TIMEOUT.plus(POLL));
     assertThat(registry().state(NodeId.of("n1"))).isEqualTo(NodeState.FAILED);
     assertThat(timeToJoin(new ManualMember("n1", store))).isLessThan(AT_ONCE);
-    assertThat(registry().failures(NodeId.of("n1")).orElseThrow().count()).isEqualTo(1);
+    assertThat(Kinds.FAILURES.get(registry(), NodeId.of("n1")).orElseThrow().count()).isEqualTo(1);
   }
 
   @Test

@@ -9,10 +9,11 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
@@ -299,7 +300,7 @@ class LeaveTaskTest {
     });
     assertThat(timeToLeave(n2, n1)).isLessThanOrEqualTo(POLL);
     assertThat(n2.listener().events()).contains("left n2").doesNotContain("failed n2");
-    assertThat(new Registry(store.snapshot(), KEYS).failures(node)).isEmpty();
+    assertThat(Kinds.FAILURES.get(new Registry(store.snapshot(), KEYS), node)).isEmpty();
   }
 
   @Test

@@ -12,9 +12,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
@@ -126,7 +127,7 @@ class PendingRequestsTest {
     link.heal();
     ManualMember.advance(POLL, n2, n3);
     assertThat(n2.listener().events()).contains("leaseLost", "failed n2").doesNotContain("leaseRegained");
-    assertThat(new Registry(store.snapshot(), KEYS).failures(n2.context().self()).orElseThrow().count())
+    assertThat(Kinds.FAILURES.get(new Registry(store.snapshot(), KEYS), n2.context().self()).orElseThrow().count())
         .isEqualTo(1);
     assertThatThrownBy(() -> meanwhile.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
         .hasMessageContaining("n2 was marked as failed or superseded while it was joining");

@@ -9,10 +9,11 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
@@ -201,7 +202,7 @@ class RejoinDelayTest {
     next.advance(Duration.ofSeconds(30));
     next.driver().join();
     next.advance(STEP);
-    return new Registry(store.snapshot(), new Keys("test")).failures(N1).orElseThrow().count();
+    return Kinds.FAILURES.get(new Registry(store.snapshot(), new Keys("test")), N1).orElseThrow().count();
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.ManualMember;
@@ -117,7 +118,7 @@ class CleanupTaskTest {
     hasty.advance(STEP);
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.failures(N2), new Failures(4, 0).encode()));
     Duration keep = MemberSettings.of(ManualMember.CONFIG).rejoinDelay().multipliedBy(2);
-    assertThat(timeUntil(() -> registry().failures(N2).isEmpty(), hasty)).isBetween(keep,
+    assertThat(timeUntil(() -> Kinds.FAILURES.get(registry(), N2).isEmpty(), hasty)).isBetween(keep,
         keep.plus(STEP.multipliedBy(2)));
   }
 

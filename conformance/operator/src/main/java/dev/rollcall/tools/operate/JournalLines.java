@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.Change;
+import dev.rollcall.protocol.schema.EntryKind;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
@@ -92,6 +95,9 @@ public final class JournalLines {
           "holder", holder.map(primary -> primary.node().value()), "incarnation", holder.map(Holder::incarnation));
     } else if (change instanceof Change.OfForgotten of) {
       return JsonLine.object("kind", "forgotten", "actor", of.actor().value(), "epochFloor", of.epochFloor());
+    } else if (change instanceof Change.OfEntry<?> of) {
+      return JsonLine.object("kind", "entry", "key", of.path(),
+          "value", of.encoded().map(value -> HexFormat.of().formatHex(value.toByteArray())));
     } else if (change instanceof Change.OfElection of) {
       return JsonLine.object("kind", "election", "change", fields(of.change()));
     }
@@ -193,8 +199,29 @@ public final class JournalLines {
       case "forgotten" -> new Change.OfForgotten(ActorId.of(text(change, "actor")), number(change, "epochFloor"));
       case "election" ->
           new Change.OfElection(change(checked(change, "change", JsonNode::isObject, "an object")));
-      default -> throw new IllegalArgumentException("unknown kind of change \"" + kind + "\"");
+      case "entry" -> changeOfEntry(change);
+      default -> throw unknownKind("change", kind);
     };
+  }
+
+  private static Change changeOfEntry(JsonNode change) {
+    String key = text(change, "key");
+    String[] path = key.split("/", -1);
+    EntryKind<?> kind = Kinds.entryNamed(path[0]);
+    if (kind == null) {
+      throw unknownKind("entry", path[0]);
+    }
+    try {
+      return kind.change(Bytes.utf8(key), Arrays.stream(path).skip(1).map(NodeId::of).toList(),
+          optional(change, "value", () -> Bytes.of(HexFormat.of().parseHex(text(change, "value")))));
+    } catch (DamagedValueException e) {
+      throw new IllegalArgumentException("\"value\" of " + key + ": " + e.problem(), e);
+    }
+  }
+
+  private static IllegalArgumentException unknownKind(String of, String kind) {
+    return new IllegalArgumentException(
+        "unknown kind of " + of + " \"" + kind + "\"; if a newer release wrote the journal, read it with that release");
   }
 
   private static Optional<NodeRecord> record(JsonNode change) {

@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.KeyValue;
@@ -62,6 +63,7 @@ public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<C
     if (registry.primary().term() > 0) {
       changes.add(new Change.OfPrimary(registry.primary()));
     }
+    Kinds.journaled().forEach(kind -> changes.addAll(kind.snapshot(registry)));
     return changes;
   }
 

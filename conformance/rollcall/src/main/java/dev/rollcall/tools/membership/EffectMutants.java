@@ -1,11 +1,11 @@
 package dev.rollcall.tools.membership;
 
 import dev.rollcall.conformance.explore.StoreEffects;
-import dev.rollcall.protocol.schema.StoredKey.Kind;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import dev.rollcall.tools.membership.StoreDiff.Entry;
+import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 @SuppressWarnings("EnumOrdinal") // Mutants are looked up for each entry after each step.
 final class EffectMutants {
-  private static final int KINDS = Kind.values().length;
+  private static final int KINDS = Kinds.all().size();
   private static final int CHANGES = EntryChange.values().length;
 
   private final SharedStore shared;
@@ -50,14 +50,14 @@ final class EffectMutants {
   }
 
   private static int index(Entry entry) {
-    return ((entry.isOfElections() ? KINDS : 0) + entry.kind().ordinal()) * CHANGES + entry.change().ordinal();
+    return ((entry.isOfElections() ? KINDS : 0) + entry.kind().index()) * CHANGES + entry.change().ordinal();
   }
 
   /** Returns a mutant name such as {@code NodeJoin.drops-insert-of-receipt}. */
   private static String name(String action, Entry entry) {
     String fault = entry.change() == EntryChange.NONE ? "wipes-" : "drops-" + entry.change() + "-of-";
     String data = (entry.isOfElections() ? "election-" : "") + entry.kind();
-    return action + "." + (fault + data).toLowerCase(Locale.ROOT).replace('_', '-');
+    return action + "." + (fault + data).toLowerCase(Locale.ROOT);
   }
 
   private final class Mutant implements StoreEffects.Mutant {

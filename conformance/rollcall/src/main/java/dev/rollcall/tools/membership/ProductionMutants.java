@@ -16,6 +16,7 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.Settlement;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
@@ -168,7 +169,8 @@ public final class ProductionMutants {
    */
   private static boolean isLatest(Attempt attempt, Receipt receipt) {
     return Settlement.APPLIED.test(attempt, receipt)
-        && attempt.registry().records().keySet().stream().map(attempt.registry()::receipt).flatMap(Optional::stream)
+        && attempt.registry().records().keySet().stream()
+            .map(node -> Kinds.RECEIPT.get(attempt.registry(), node)).flatMap(Optional::stream)
             .noneMatch(other -> other.token().compareTo(receipt.token()) > 0);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.store.Bytes;
@@ -25,7 +26,7 @@ final class StoreDiff {
    * @param before the entry's value before the step, or null if the step inserted it
    */
   record Entry(Bytes key, StoredKey stored, Bytes before, EntryChange change) {
-    StoredKey.Kind kind() {
+    KeyKind kind() {
       return stored.kind();
     }
 

@@ -4,15 +4,16 @@ import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeState;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.protocol.schema.ChangeLog;
+import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.StoredKey;
-import dev.rollcall.protocol.schema.StoredKey.Kind;
-import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import dev.rollcall.tools.membership.StoreDiff.Entry;
+import dev.rollcall.tools.membership.StoreDiff.EntryChange;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -30,12 +31,11 @@ final class StoreRules {
   /** Rule: a step must write only declared kinds of key, because effect mutants and {@code doctor} know no others. */
   static final String DECLARED = "KeysAreDeclared";
 
-  private static final Set<Kind> ACTOR_KINDS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
-  private static final Set<Kind> NEED_RECEIPT = EnumSet.of(Kind.NODE, Kind.PRIMARY, Kind.SUSPICION);
+  private static final Set<KeyKind> NEED_RECEIPT = Set.of(Kinds.NODE, Kinds.PRIMARY, Kinds.SUSPICION);
   /** The kinds that no step may delete. The state comparison checks the deletion of modelled data. */
-  private static final Set<Kind> PERMANENT = EnumSet.of(Kind.FORMAT, Kind.RECEIPT, Kind.AVAILABILITY, Kind.VIEW_NUMBER,
-      Kind.PRIMARY, Kind.INCARNATION, Kind.HOST, Kind.ARRIVED, Kind.VACATED, Kind.EPOCH_FLOOR, Kind.VACANCIES,
-      Kind.GROUP_VACANCIES, Kind.WAITER, Kind.WAKEUP, Kind.WOKEN, Kind.JOURNAL);
+  private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY, Kinds.VIEW_NUMBER,
+      Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR, Kinds.VACANCIES,
+      Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL);
 
   private final SimulatedCluster cluster;
   private final Registry registry;
@@ -59,7 +59,7 @@ final class StoreRules {
       SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
     StoreRules rules = new StoreRules(cluster, action, entries);
     entries.stream().filter(entry -> entry.stored() == null)
-        .forEach(entry -> rules.addViolation(DECLARED, entry, "which has no kind: declare one in StoredKey.Kind"));
+        .forEach(entry -> rules.addViolation(DECLARED, entry, "which has no kind: declare one in Kinds"));
     if (!rules.violations.isEmpty()) {
       return rules.violations;
     }
@@ -67,8 +67,8 @@ final class StoreRules {
       if (entry.change() == EntryChange.NONE) {
         continue;
       }
-      if (entry.kind() == Kind.FAILURES || entry.kind() == Kind.EVICTION
-          || ACTOR_KINDS.contains(entry.kind()) && !isInModel.test(entry.stored().keys())) {
+      if (entry.kind() == Kinds.FAILURES || entry.kind() == Kinds.EVICTION
+          || entry.stored().layer() != Layer.MEMBERSHIP && !isInModel.test(entry.stored().keys())) {
         rules.addViolation(KEPT, entry, "which no action may write");
       } else if (entry.change() == EntryChange.DELETE && !rules.mayDelete(entry)) {
         rules.addViolation(KEPT, entry, "which must stay");
@@ -81,41 +81,45 @@ final class StoreRules {
 
   private boolean mayDelete(Entry entry) {
     StoredKey key = entry.stored();
-    return switch (entry.kind()) {
-      case HEARTBEAT -> !registry.state(key.node()).isAlive();
-      case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.MAX_ENTRIES;
-      case ARRIVAL -> action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
-      default -> !PERMANENT.contains(entry.kind());
-    };
+    if (entry.kind() == Kinds.HEARTBEAT) {
+      return !registry.state(key.node()).isAlive();
+    } else if (entry.kind() == Kinds.CHANGE) {
+      return key.viewNumber() <= registry.viewNumber() - ChangeLog.MAX_ENTRIES;
+    } else if (entry.kind() == Kinds.ARRIVAL) {
+      return action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
+    }
+    return !PERMANENT.contains(entry.kind());
   }
 
   private void requireCompanions(Entry entry) {
     StoredKey key = entry.stored();
-    switch (entry.kind()) {
-      case PRIMARY -> requireReceipt(entry);
-      case NODE -> {
-        requireReceipt(entry);
-        require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
-            "a node must have a heartbeat exactly while it is alive");
-        require(
-            entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
-            entry, "a joining node must write the format and take a new incarnation");
-      }
-      case HEARTBEAT -> require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
+    if (entry.kind() == Kinds.PRIMARY) {
+      requireReceipt(entry);
+    } else if (entry.kind() == Kinds.NODE) {
+      requireReceipt(entry);
+      require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
+          "a node must have a heartbeat exactly while it is alive");
+      require(
+          entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kinds.INCARNATION, any -> true),
+          entry, "a joining node must write the format and take a new incarnation");
+    } else if (entry.kind() == Kinds.HEARTBEAT) {
+      require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
           "suspicions of the former heartbeat must be deleted");
-      case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
+    } else if (entry.kind() == Kinds.VIEW_NUMBER) {
+      require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
           "each view must have an entry in the change log");
-      case CHANGE -> requireKindOfChange(entry);
-      case RECEIPT -> require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
+    } else if (entry.kind() == Kinds.CHANGE) {
+      requireKindOfChange(entry);
+    } else if (entry.kind() == Kinds.RECEIPT) {
+      require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
           "only a step that changes a record, the primary or a suspicion needs a receipt. If the action may safely run "
               + "twice, return true from its isRepeatable(); otherwise add its key to StoreRules.NEED_RECEIPT");
-      case ARRIVAL -> require(
-          entry.change() != EntryChange.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
+    } else if (entry.kind() == Kinds.ARRIVAL) {
+      require(
+          entry.change() != EntryChange.INSERT || isWritten(Kinds.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
-      case PLACEMENT -> requireCompanionsOfPlacement(entry);
-      default -> {
-        // Other kinds of entry need no accompanying write.
-      }
+    } else if (entry.kind() == Kinds.PLACEMENT) {
+      requireCompanionsOfPlacement(entry);
     }
   }
 
@@ -146,7 +150,7 @@ final class StoreRules {
    * exempt, because their stored heartbeats serve as receipts.
    */
   private void requireReceipt(Entry entry) {
-    require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
+    require(isWritten(Kinds.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
         entry,
         "it must leave a receipt, or an unknown outcome cannot be settled. Return false from its isRepeatable()");
   }
@@ -157,11 +161,11 @@ final class StoreRules {
       require(placements(key).vacatedBefore(Long.MAX_VALUE, Integer.MAX_VALUE).containsValue(key.actor()), entry,
           "a vacant actor must be listed as vacated, or it is never forgotten");
       require(!entry.isOfElections()
-          || isWritten(Kind.VACANCIES, any -> true) && isWritten(Kind.GROUP_VACANCIES, any -> true), entry,
+          || isWritten(Kinds.VACANCIES, any -> true) && isWritten(Kinds.GROUP_VACANCIES, any -> true), entry,
           "the counters of vacancies must change, or the watches of observers do not fire");
     }
     for (Entry arrival : entries) {
-      if (arrival.kind() == Kind.ARRIVAL && arrival.change() == EntryChange.NONE
+      if (arrival.kind() == Kinds.ARRIVAL && arrival.change() == EntryChange.NONE
           && arrival.isOfElections() == entry.isOfElections() && arrival.stored().actor().equals(key.actor())) {
         addViolation(COMPLETE, entry, "but its arrival at the former host must be deleted");
       }
@@ -172,7 +176,7 @@ final class StoreRules {
     return new Placements(cluster.stored(), key.keys());
   }
 
-  private boolean isWritten(Kind kind, Predicate<StoredKey> which) {
+  private boolean isWritten(KeyKind kind, Predicate<StoredKey> which) {
     return entries.stream()
         .anyMatch(entry -> entry.kind() == kind && entry.change() != EntryChange.NONE && which.test(entry.stored()));
   }

@@ -4,6 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
@@ -40,7 +41,7 @@ final class UnmodelledData {
     store.run(transaction -> {
       WritableRegistry registry = Registry.writable(transaction, cluster);
       registry.countFailure(OUTSIDER.node(), 0, 0);
-      registry.putEviction(OUTSIDER.node(), OUTSIDER.incarnation());
+      Kinds.EVICTION.put(registry, OUTSIDER.incarnation(), OUTSIDER.node());
       transaction.set(cluster.journal(), Bytes.EMPTY);
       Stream.of(cluster, cluster.elections()).filter(isInModel.negate()).forEach(keys -> place(transaction, keys));
     });

@@ -19,6 +19,7 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.PrimaryResign;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ class EffectsTest {
   @Test
   void exploration_reports_an_unexpected_write_to_unmodelled_store_data() {
     Exploration found = explore("QuickClones",
-        resigningAnd(registry -> registry.records().keySet().forEach(node -> registry.putEviction(node, 2))));
+        resigningAnd(registry -> registry.records().keySet().forEach(node -> Kinds.EVICTION.put(registry, 2L, node))));
     assertThat(found.divergence().orElseThrow().text(""))
         .contains(StoreRules.KEPT, "PrimaryResign inserts cluster/replay/evictions/n1, which no action may write");
   }

@@ -14,6 +14,7 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.store.KeyValue;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class StoreRulesTest {
       @Override
       protected Receipt writeReceipt(Attempt attempt) {
         Receipt receipt = new Receipt(attempt.context().tokens().get());
-        attempt.registry().putReceipt(attempt.self(), receipt);
+        Kinds.RECEIPT.put(attempt.registry(), receipt, attempt.self());
         return receipt;
       }
     }));
@@ -59,6 +60,6 @@ class StoreRulesTest {
       transaction.set(key, value);
       transaction.set(new Keys("replay").primary().concat(value), value);
     });
-    assertThat(divergence(factory, "MemberLeaves")).contains(StoreRules.DECLARED, "declare one in StoredKey.Kind");
+    assertThat(divergence(factory, "MemberLeaves")).contains(StoreRules.DECLARED, "declare one in Kinds");
   }
 }
