@@ -51,9 +51,10 @@ public final class Definitions {
 
   private static ObjectNode hashes(Path module) {
     ObjectNode hashes = JsonNodeFactory.instance.objectNode();
-    ModuleFiles.definitions(module).forEach(each -> hashes.put(each.name(), Hash.of(
-        hashes.path(each.name()).asText() + each.text().replaceAll("(?s:\\(\\*.*?\\*\\))|\\\\\\*.*|\\s", ""))
-        .substring(0, DIGITS)));
+    ModuleFiles.definitions(module).forEach(each -> {
+      String code = String.join("", each.code().subList(each.start(), each.end())).replaceAll("\\s", "");
+      hashes.put(each.name(), Hash.of(hashes.path(each.name()).asText() + code).substring(0, DIGITS));
+    });
     return hashes;
   }
 }

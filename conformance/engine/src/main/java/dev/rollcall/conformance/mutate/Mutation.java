@@ -23,7 +23,7 @@ import java.util.Set;
  * </pre>
  *
  * <p>A file may use {@code Drop:} instead of {@code Replace:} and {@code With:}. The line must occur exactly once in
- * the definition. Matching ignores surrounding whitespace and, for a dropped line, its bullet and trailing comment.
+ * the definition. Matching ignores surrounding whitespace, comments, and the bullet of a dropped line.
  *
  * @param source the file that defines the mutation
  * @param what a one-sentence description of the fault
@@ -74,18 +74,16 @@ record Mutation(Path source, String what, String in, String line, String replace
   }
 
   /**
-   * Returns the text of the definition's module with the mutation applied.
+   * Returns the text of the definition's module, without comments and with the mutation applied.
    *
    * @throws BadManifestException if the line does not occur exactly once in the definition, as after a spec edit
    */
   String applyTo(Definition definition) {
-    List<String> changed = new ArrayList<>(definition.lines());
+    List<String> changed = new ArrayList<>(definition.code());
     int found = -1;
     for (int i = definition.start(); i < definition.end(); i++) {
-      String text = changed.get(i).strip();
-      boolean isDropped = replacement.isEmpty()
-          && text.replaceAll("^(/\\\\|\\\\/)\\s+|\\s*\\\\\\*.*", "").equals(line);
-      if (text.equals(line) || isDropped) {
+      // A mutant may also quote the line as it is written, with its comment.
+      if (!changed.get(i).isBlank() && (matches(changed.get(i)) || matches(definition.lines().get(i)))) {
         if (found >= 0) {
           throw new BadManifestException(source, "'" + line + "' occurs more than once in " + in);
         }
@@ -100,5 +98,11 @@ record Mutation(Path source, String what, String in, String line, String replace
     String indent = original.substring(0, original.length() - original.stripLeading().length());
     changed.set(found, replacement.isEmpty() ? "" : indent + replacement);
     return String.join("\n", changed) + "\n";
+  }
+
+  private boolean matches(String candidate) {
+    String text = candidate.strip();
+    return text.equals(line)
+        || (replacement.isEmpty() && text.replaceAll("^(/\\\\|\\\\/)\\s+|\\s*\\\\\\*.*", "").equals(line));
   }
 }

@@ -28,6 +28,11 @@ record JobFindings(
     default boolean mayBeCached() {
       return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
     }
+
+    /** Returns whether the result may contain line numbers of the spec, so that even a comment outdates it. */
+    default boolean citesLines() {
+      return false;
+    }
   }
 
   /**
@@ -85,6 +90,11 @@ record JobFindings(
     public boolean mayBeCached() {
       // Do not cache the proof if the TLC cross-check timed out. TLC may get further on a less busy machine.
       return problems.isEmpty() && notRun.isEmpty() && !row.crossCheck().result().equals("timed_out");
+    }
+
+    @Override
+    public boolean citesLines() {
+      return row.proved().size() < row.properties().size();
     }
   }
 

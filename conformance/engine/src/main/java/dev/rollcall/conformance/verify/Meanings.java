@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.Meaning;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -37,13 +38,18 @@ final class Meanings {
 
   private Meaning load(Manifest.Configured entry) throws IOException {
     ResultCache cache = new ResultCache(options.keptDir());
-    CacheKeys keys = new CacheKeys(options.specDir());
-    String key = keys.of(entry, "meaning");
+    String key = key(entry);
     Meaning meaning = cache.find(key, Meaning.class).filter(any -> !options.fresh())
         .orElseGet(() -> Tlc.evaluate(entry.runIn(options.specDir()), Evaluator::meaning));
-    if (key.equals(keys.of(entry, "meaning"))) {
+    if (key.equals(key(entry))) {
       cache.put(key, meaning);
     }
     return meaning;
+  }
+
+  /** A meaning names each theorem by its line, which a comment can change. */
+  private String key(Manifest.Configured entry) {
+    return new CacheKeys(options.specDir()).of(entry, "meaning", ModuleFiles.of(options.specDir(), entry.module())
+        .stream().map(module -> ModuleFiles.outline(module).theoremLines()).toList());
   }
 }

@@ -69,7 +69,7 @@ final class VerdictBuilder {
     Answer answer = Answer.NONE;
     if (accepts && !problems.hasAnyUpTo(Kind.UNTESTED)) {
       List<String> lines = new ArrayList<>(answers.behaviour(all, found));
-      lines.addAll(generated.accept(found, !all.isEmpty(), accepting.orElseThrow()));
+      lines.addAll(generated.accept(found, !all.isEmpty() || jobs.isEdited(), accepting.orElseThrow()));
       answer = new Answer("accepted", String.join("\n", lines), "");
       all = List.of();
     } else if (!all.isEmpty()) {

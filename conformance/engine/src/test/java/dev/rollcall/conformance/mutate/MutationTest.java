@@ -54,6 +54,7 @@ class MutationTest {
 
   private static String moduleWith(int line, String text) {
     List<String> changed = new ArrayList<>(MODULE);
+    changed.replaceAll(each -> each.replaceFirst(" ?\\\\\\*.*", ""));
     changed.set(line, text);
     return String.join("\n", changed) + "\n";
   }
@@ -118,6 +119,11 @@ class MutationTest {
   void a_mutation_leaves_a_removed_line_blank_so_that_line_numbers_are_preserved() {
     assertThat(applied(replace("TakeMore", "/\\ free", ""))).isEqualTo(moduleWith(9, ""));
     assertThat(applied(replace("Take", "/\\ taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
+  }
+
+  @Test
+  void a_comment_does_not_hide_the_line_to_replace() {
+    assertThat(applied(replace("Take", "\\/ free", "\\/ TRUE"))).isEqualTo(moduleWith(5, "     \\/ TRUE"));
   }
 
   @Test

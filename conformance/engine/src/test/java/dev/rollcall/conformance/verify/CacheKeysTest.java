@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
@@ -12,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cache key changes if and only if an input of its job changes. */
 class CacheKeysTest {
@@ -49,7 +52,7 @@ class CacheKeysTest {
     String tlc = ofTlc();
     String production = withCode();
     Path changed = temp.resolve(file);
-    Files.writeString(changed, Files.readString(changed) + " ");
+    Files.writeString(changed, Files.readString(changed).replaceFirst("(?m)^====|\\z", " Extra\n$0"));
     assertThat(ofTlc()).as(file).isNotEqualTo(tlc);
     assertThat(withCode()).as(file).isNotEqualTo(production);
   }
@@ -61,6 +64,55 @@ class CacheKeysTest {
         "engine/Engine.class")) {
       changesBoth(file);
     }
+  }
+
+  /** Returns everything that decides whether a job runs again or a pin changes. */
+  private List<String> hashes() {
+    return List.of(ofTlc(), withCode(), keys().withCodeAndSpec(), door.small().specHash(door.directory()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" \\* note\n", "\n\\* note\n", " (* a (* nested *)\nNote == 1 *)\n", "\n\n", "\r\n"})
+  void comments_and_blank_lines_change_no_key_and_no_definition(String endOfLine) throws IOException {
+    List<String> before = hashes();
+    String withLines = keys().withLines("", door.small());
+    Definitions.write(door.directory());
+    for (String file : List.of("Door.tla", "Hall.tla", "Small.cfg")) {
+      Files.writeString(door.file(file), Files.readString(door.file(file)).replace("\n", endOfLine));
+    }
+    assertThat(hashes()).isEqualTo(before);
+    assertThat(Definitions.changed(door.directory())).isEmpty();
+    assertThat(keys().withLines("", door.small())).isNotEqualTo(withLines);
+  }
+
+  @Test
+  void deleting_any_character_of_the_code_or_of_its_indentation_changes_every_key() {
+    String code = "A == /\\ \\/ x = \"(* a *)\"\n        \\/ y = \"\\\\* b\"\n     /\\ z > 10";
+    door.with("Bell.tla", "---- MODULE Bell ----", code, "====");
+    List<String> before = hashes();
+    for (int i = 0; i < code.length(); i++) {
+      String edited = code.substring(0, i) + code.substring(i + 1);
+      door.with("Bell.tla", "---- MODULE Bell ----", edited, "====");
+      assertThat(hashes()).as(edited).doesNotContainAnyElementsOf(before);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\\* Next ==", "(* Next ==", "(* moved *) Next =="})
+  void a_comment_that_hides_or_moves_code_changes_every_key(String edit) {
+    List<String> before = hashes();
+    door.replacing("Door.tla", "Next ==", edit);
+    assertThat(hashes()).doesNotContainAnyElementsOf(before);
+  }
+
+  @Test
+  void a_pin_with_the_hash_of_an_earlier_release_is_current_until_the_spec_is_edited() {
+    String earlier = Hash.of(door.file("Door.tla"), door.file("Hall.tla"), door.file("Bell.tla"),
+        door.file("Small.cfg")).substring(0, 16);
+    door.replacing("models.json", "\"specHash\": \"\"", "\"specHash\": \"" + earlier + "\"");
+    assertThat(door.small().isEdited(door.directory())).isFalse();
+    door.replacing("Door.tla", "@ + 1", "@ + 2");
+    assertThat(door.small().isEdited(door.directory())).isTrue();
   }
 
   @Test

@@ -314,6 +314,30 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_comment_runs_no_job_again_and_changes_no_pin() throws Exception {
+    door.replacing("Door.tla", "\\* Situations", "THEOREM Spec => []MutualExclusion\n\\* Situations");
+    verification(CORRECT, ModelSet.QUICK, true).accept();
+    List<String> cached = verification(CORRECT, ModelSet.QUICK, true).run().kept();
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "\\* A note.\n  /\\ uses[c] < MaxUses (* Another. *)");
+    Map<Path, String> before = files();
+    Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).accept();
+    assertThat(verdict.kept()).isEqualTo(cached).contains("Small", "Small on production", "Acquire.free");
+    assertThat(files()).isEqualTo(before);
+    assertThat(verdict.claims().theorems()).extracting(Verdict.TheoremRow::name).containsExactly("(Door.tla, line 35)");
+  }
+
+  @Test
+  void accepting_a_guard_that_only_a_larger_model_feels_names_that_model() throws Exception {
+    door.replacing("Larger.cfg", "MaxUses = 2", "MaxUses = 4")
+        .replacing("models.json", "\"Larger\",", "\"Larger\", \"conformance\": false,");
+    verification(CORRECT, ModelSet.STANDARD, true).accept();
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 3");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text()).endsWith(": Larger");
+    assertThat(verification(CORRECT, ModelSet.STANDARD, true).accept().answer().text())
+        .contains("These larger models behave differently: Larger (65 -> 40 states)");
+  }
+
+  @Test
   void a_directory_without_pinned_claims_still_verifies() throws Exception {
     door.without("claims.json").replacing("Larger.cfg", "{c1, c2}", "{c1}");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
