@@ -230,7 +230,7 @@ class GeneratedFaultsTest {
       boolean passes = Tlc.check(run).passed();
       if (edit == SpecEdit.NONE || !passes) {
         SpecDiff diff = new SpecComparison(before, after, unused, directory, "", Progress.NONE)
-            .compareWithoutManifest(run);
+            .compareWithoutManifest(run, List.of());
         expect("diff", edit, diff.text(),
             () -> Optional.of(diff.text()).filter(text -> !text.endsWith("No behaviour differs in 1 model.\n")));
       }

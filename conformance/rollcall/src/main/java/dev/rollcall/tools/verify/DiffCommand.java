@@ -5,25 +5,19 @@ import dev.rollcall.conformance.diff.SpecDiff;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.verify.RunPage;
-import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -93,6 +87,7 @@ final class DiffCommand implements Callable<Integer> {
             SpecVersion.of(isFile ? model.specDir().toString() : base, model.specDir(), root + ".tla");
         SpecVersion before = SpecVersion.temporary();
         SpecVersion after = SpecVersion.temporary();
+        SpecVersion repository = SpecVersion.temporary();
         Progress progress = Workspace.progress("diff", 1)) {
       Path module = isFile ? Path.of(base) : earlier.directory().resolve(root + ".tla");
       String text = TextFile.read(module).replaceFirst("(----\\s*MODULE\\s+)\\w+", "$1" + root);
@@ -107,9 +102,25 @@ final class DiffCommand implements Callable<Integer> {
       before.add(earlier.directory(), cfg, model);
       before.add(old.specDir(), cfg, model);
       Files.writeString(before.directory().resolve(root + ".tla"), text);
+      List<Path> libraries = new ArrayList<>();
+      for (Path library : model.libraries()) {
+        Optional<Path> counterpart = earlier.isTemporary() ? repository.addLibrary(base, model.specDir(), library)
+            : libraryBeside(old.specDir(), model.specDir(), library);
+        if (counterpart.isEmpty()) {
+          System.out.println("Both versions use the library " + library + ".");
+        }
+        libraries.add(counterpart.orElse(library));
+      }
       return new SpecComparison(before.directory(), after.directory(), Production.systems(),
-          workspace.outDir().resolve("diff"), "", progress).compareWithoutManifest(model);
+          workspace.outDir().resolve("diff"), "", progress).compareWithoutManifest(model, libraries);
     }
+  }
+
+  /** Returns another library that has the same path relative to the earlier version's directory, if there is one. */
+  private static Optional<Path> libraryBeside(Path earlierDir, Path specDir, Path library) {
+    Path current = library.toAbsolutePath().normalize();
+    Path earlier = earlierDir.resolve(specDir.normalize().relativize(current)).normalize();
+    return Files.exists(earlier) && !earlier.equals(current) ? Optional.of(earlier) : Optional.empty();
   }
 
   /** Writes the diff as an HTML page, with a trace player for the newly allowed and newly forbidden steps. */
@@ -121,83 +132,5 @@ final class DiffCommand implements Callable<Integer> {
           step.allowed().equals("after") ? "Newly allowed" : "No longer allowed");
     }
     return page.write(workspace.outDir().resolve("diff.html"));
-  }
-
-  /** A directory with one version of a specification. A temporary directory is deleted on close. */
-  private record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable {
-
-    /**
-     * Finds the old version of the specification. If {@code base} is a directory that contains {@code file}, uses that
-     * directory. Otherwise treats it as a git revision, and extracts the directory {@code now} from git.
-     */
-    static SpecVersion of(String base, Path now, String file) throws IOException, InterruptedException {
-      if (Files.isRegularFile(Path.of(base, file))) {
-        return new SpecVersion(Path.of(base), false);
-      }
-      SpecVersion revision = temporary();
-      try {
-        revision.read(base, now, file);
-        return revision;
-      } catch (IOException | InterruptedException | RuntimeException e) {
-        revision.close();
-        throw e;
-      }
-    }
-
-    static SpecVersion temporary() throws IOException {
-      return new SpecVersion(Files.createTempDirectory("rollcall-diff"), true);
-    }
-
-    /**
-     * Copies all .tla and .cfg files from the source directory. Then copies the given configuration, naming the copy
-     * after the model.
-     */
-    void add(Path source, Path cfg, TlcRun model) throws IOException {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(source, "[!.]*.{tla,cfg}")) {
-        for (Path file : files) {
-          Files.write(directory.resolve(source.relativize(file)), Files.readAllBytes(file));
-        }
-      }
-      Files.write(directory.resolve(model.model() + ".cfg"), Files.readAllBytes(cfg));
-    }
-
-    private void read(String name, Path now, String wanted) throws IOException, InterruptedException {
-      // When run in a subdirectory, git archive exports only that directory's files.
-      Process git = archive(name, now, wanted);
-      try (ZipInputStream files = new ZipInputStream(git.getInputStream())) {
-        for (ZipEntry file = files.getNextEntry(); file != null; file = files.getNextEntry()) {
-          if (!file.isDirectory()) {
-            Path copy = directory.resolve(file.getName());
-            Files.createDirectories(copy.resolveSibling(""));
-            Files.copy(files, copy);
-          }
-        }
-        // Drain the ZIP central directory, which follows the entries; git fails if it cannot write it.
-        git.getInputStream().transferTo(OutputStream.nullOutputStream());
-      }
-      String errors = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      if (git.waitFor() != 0) {
-        throw new BadInputException(
-            "'" + name + "' is not a directory with a " + wanted + ", nor a revision that has " + now + ": " + errors);
-      } else if (!wanted.equals(Manifest.FILE) && !Files.exists(directory.resolve(wanted))) {
-        throw new BadInputException("the revision '" + name + "' has no " + wanted + "; name a later one, or a file");
-      }
-    }
-
-    private static Process archive(String name, Path now, String wanted) {
-      try {
-        return new ProcessBuilder(List.of("git", "archive", "--format=zip", name)).directory(now.toFile()).start();
-      } catch (IOException e) {
-        throw new BadInputException("'" + name + "' is not a directory with a " + wanted
-            + ", and revisions need git and a clone of the sources: " + e.getMessage());
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      if (isTemporary) {
-        Tlc.delete(directory);
-      }
-    }
   }
 }

@@ -6,6 +6,7 @@ import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,40 @@ class DiffCommandTest {
     CommandRun run = diff("HEAD");
     assertThat(run.out()).as(run.err()).startsWith("No behaviour differs in 1 model.");
     assertThat(run.exit()).isZero();
+  }
+
+  private void writeCounter(String project, String library, int limit) throws IOException {
+    Path spec = Files.createDirectories(temp.resolve(project + "/spec"));
+    Files.write(spec.resolve("Counter.tla"), List.of("---- MODULE Counter ----", "EXTENDS Naturals, Limits",
+        "VARIABLE n", "Init == n = 0", "Next == n < Limit /\\ n' = n + 1", "===="));
+    Files.writeString(spec.resolve("Counter.cfg"), "INIT Init NEXT Next");
+    Files.write(Files.createDirectories(temp.resolve(project + "/" + library)).resolve("Limits.tla"),
+        List.of("---- MODULE Limits ----", "Limit == " + limit, "===="));
+  }
+
+  private CommandRun diffCounter(String base, String library) {
+    return CommandRun.of("diff", base, "--spec", temp.resolve("new/spec/Counter.tla").toString(),
+        "--library", temp.resolve("new/" + library).toString(), "--out", temp.resolve("out").toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lib", "spec/lib"})
+  void each_version_has_its_own_library(String library) throws IOException, InterruptedException {
+    writeCounter("old", library, 2);
+    writeCounter("new", library, 2);
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--quiet", "--message", "Two");
+    assertThat(diffCounter("HEAD", library).out()).startsWith("No behaviour differs");
+
+    writeCounter("new", library, 3);
+    for (String base : List.of("HEAD", temp + "/old/spec", temp + "/old/spec/Counter.tla")) {
+      CommandRun run = diffCounter(base, library);
+      assertThat(run.out()).as(run.err()).containsPattern("states +3 -> 4").doesNotContain("Both versions");
+      assertThat(run.exit()).isEqualTo(1);
+    }
+
+    writeCounter("new", "downloaded", 3);
+    assertThat(diffCounter("HEAD", "downloaded").out()).startsWith("Both versions use the library ");
   }
 
   @Test
