@@ -60,25 +60,29 @@ ElectionSpec == ActorInit /\ [][ElectionNext]_allVars
 -----------------------------------------------------------------------------
 (* All of ActorProperties holds too, except the properties about moves by the primary. *)
 
-(* The leader of the current term owns its node's record until that record *)
-(* is closed, which makes the election due.                                *)
+(* The process that the store names as leader owns its node's record until that record *)
+(* is closed.                                                                          *)
+(* Why it holds: The election reads the record.                                        *)
 LeaderOwnsItsRecord ==
   \A a \in Actors : \A p \in Processes :
     Holds(p, a) => IF a \in due THEN ~Owns(p) \/ State(p) = "Failed" ELSE Owns(p)
 
-(* A process becomes leader only by its own step, and with a valid lease. *)
+(* A process becomes leader only through its own action, under a valid lease. *)
+(* Why it holds: Only a candidate's own actions can name it as leader.        *)
 LeadersStood ==
   [][\A a \in Actors : Moved(a) \/ Activated(a) =>
        \E p \in Processes :
          /\ Owns(p) /\ host'[a] = NodeOf(p) /\ hosted'[p][a] = epoch'[a]
          /\ heartbeatReceived[p] \/ "pause" \in Faults]_allVars
 
-(* A leader is not replaced while it may still act. *)
+(* Leadership is never taken from a process that may still act.                         *)
+(* Why it holds: TakeDueActor reads the leader's record and the suspicions of its node. *)
 LeadersAreLeftAlone ==
   [][\A a \in Actors : Moved(a) => a \in due \/ LeaseOver(host[a])]_allVars
 
-(* A leader remembers its current term until it vacates the term or         *)
-(* terminates, so it can still vacate the term after its lease has expired. *)
+(* A leader holds its term in the store until it vacates the term, leaves or dies.  So *)
+(* it can still vacate the term after its lease has expired.                           *)
+(* Why it holds: Nothing else ends the term.                                           *)
 LeadersStay ==
   [][\A a \in Actors : \A p \in Processes :
        Holds(p, a) /\ hosted'[p][a] = 0 /\ host[a] # None =>

@@ -163,27 +163,36 @@ FairSpec ==
   /\ \A t \in Threads : WF_vars(Close(t))
 
 -----------------------------------------------------------------------------
-(* Mutual exclusion.  Even after a loss, the next thread waits until the holder closes the lock. *)
+
+(* At most one thread holds the lock, even after the lock is lost. *)
 OneThreadHolds == Cardinality({t \in Threads : pc[t] = "holding"}) <= 1
 
+(* While a thread holds the lock, no other thread has a fence of the current term. *)
 OnlyTheHoldersFencePasses == holder # Nobody => fences \subseteq {holder}
 
+(* The holder is notified if and only if its term is ending or has ended. *)
 LossIsTold == holder # Nobody => (told <=> claim # "held")
 
+(* If no thread waits or holds, the member neither campaigns nor keeps its term. *)
 NoLockIsLeftBehind ==
   (\A t \in Threads : pc[t] = "idle") => queue = <<>> /\ holder = Nobody /\ ~candidate /\ claim # "held"
 
-(* Threads that keep waiting are granted the lock in order of arrival. *)
+(* The lock is granted to the thread that has waited longest, and the other waiters *)
+(* keep their order.                                                                *)
 NoThreadOvertakes ==
   [][holder = Nobody /\ holder' # Nobody =>
        <<holder'>> \o queue' = SelectSeq(queue, LAMBDA t : t = holder' \/ t \notin trying)
          /\ holder' = Head(queue)]_vars
 
+(* `tryAcquire()` never waits while a thread of the same member holds the lock. *)
 NoTryWaitsForTheHolder == holder # Nobody => trying = {}
 
-(* tryAcquire never fails because of a transaction that began before the call. *)
+(* A transaction that began before a call of `tryAcquire()` never answers it with *)
+(* "busy".                                                                        *)
 NoTryGetsAStaleAnswer == [][Busy => trying \ asked \subseteq trying']_vars
 
+(* Every wait eventually ends, if holders close the lock and the member keeps being *)
+(* elected.                                                                         *)
 EveryWaiterIsServed == \A t \in Threads : pc[t] = "waiting" ~> pc[t] # "waiting"
 
 -----------------------------------------------------------------------------

@@ -81,10 +81,12 @@ Next == Replicate \/ LoseCommits \/ \E n \in Nodes : Renews(n) \/ Starts(n) \/ S
 
 Spec == Init /\ [][Next]_vars /\ \A n \in Nodes : WF_vars(Notices(n)) /\ WF_vars(Rejoins(n))
 
-(* A member whose heartbeat was lost never renews its lease, which would erase the evidence. *)
+(* A member whose last heartbeat the store has lost never renews that lease, which *)
+(* would erase the evidence.                                                       *)
 LossEndsTheLease == [][\A n \in missed : sent'[n] \in {0, sent[n]}]_vars
 
-(* In the end, all nodes are members, and the actor runs only where the store places it. *)
+(* After a loss that includes a heartbeat of each affected member, all nodes are *)
+(* members again, and an actor runs only where the store places it.              *)
 ConvergesAfterLoss == <>[](runs \subseteq {store.host} /\ \A n \in Nodes : sent[n] > 0)
 
 (* Not proved: TLC checks a small instance. *)

@@ -24,7 +24,8 @@ ElectionProgress ==
 ElectionLiveSpec ==
   ElectionLiveInit /\ [][ElectionLiveNext]_allLiveVars /\ WF_allVars(ElectionProgress)
 
-(* If enough processes survive, every election eventually has a leader. *)
+(* Every election with candidates eventually has a leader, if enough processes are *)
+(* running.                                                                        *)
 ElectionsAreLed == []<>(Enough => \A a \in Actors : \E p \in Processes : Runs(p, a))
 
 -----------------------------------------------------------------------------

@@ -58,12 +58,20 @@ Settled ==
   /\ phase = "active" /\ asked = "acquire" => host \in {"here", "other"} \/ (IsActor /\ host = "due")
   /\ phase = "active" /\ (asked \in {"release", "move"} \/ (IsElection /\ asked = "none")) => host # "here"
 
+(* Eventually the application works on exactly the names placed on this member, and the *)
+(* placement matches the latest request.  The exceptions are a request that timed out,  *)
+(* a member that is no longer active, and a name that other members have placed since.  *)
+(*                                                                                      *)
 (* A closed member that has lost its lease can no longer find out what it has acquired. *)
 LastRequestWins == Calms => <>[](Settled \/ (phase = "closed" /\ ~lease /\ work = "idle"))
 
-(* Work that has stopped with the lease starts again, even if faults continue. *)
+(* Work that stopped because the lease expired starts again once the lease is regained, *)
+(* unless the claim ends or the lease expires again first.  This holds even if faults   *)
+(* continue.                                                                            *)
 WorkResumes == Runs ~> (work = "running" \/ ~Runs)
 
+(* Every request eventually completes.  A campaign completes with its start callback, *)
+(* so it waits while another member is the leader.                                    *)
 FuturesComplete == Calms => <>[](request = "none")
 
 -----------------------------------------------------------------------------

@@ -6,22 +6,30 @@
 (***************************************************************************)
 EXTENDS OwnershipSystem
 
-(* Unless `excused` or overdue, the name is placed here from the start callback until the stop callback returns. *)
+(* The application works in an epoch only while the store places the name on this       *)
+(* member in that epoch.  The exceptions are an expired lease, an overdue callback, and *)
+(* a drain that timed out or was cut short.                                             *)
 WorksOnlyWhilePlaced == Works /\ ~excused => Placed(told)
 
-(* Whenever runs(), isLeader() or fence() report ownership, the name is placed here. *)
+(* The member reports that a name runs here only while the store agrees. *)
 RunsOnlyWhilePlaced == Runs => Placed(held)
 
-(* The member knows of each name that is placed here, or will read it from the store.  Actors of a *)
-(* leaving member are found by its batches, and those of a closed one move when its lease expires. *)
+(* For each name placed on an active member, either the member has a claim on it or the *)
+(* store still lists it as an arrival.                                                  *)
+(*                                                                                      *)
+(* Actors of a leaving member are found by its batches, and those of a closed one move  *)
+(* when its lease expires.                                                              *)
 NothingLeftBehind ==
   host = "here" /\ claim = "free" => IsActor /\ (arrival \/ phase \in {"leaving", "closed"})
 
 Starts == work # "starting" /\ work' = "starting"
 
+(* A start callback begins only under a valid lease, and in the epoch that the store *)
+(* has.                                                                              *)
 StartsOnlyUnderLease == [][Starts => lease /\ Placed(told')]_vars
 
-(* One callback at a time.  Each start that returns is followed by one stop, for the same epoch. *)
+(* Only one callback runs at a time, even if it is overdue.  After a start callback *)
+(* returns, the next callback is the stop callback for the same epoch.              *)
 CallbacksAlternate ==
   [][/\ Starts => ~Works /\ ~overdue
      /\ work = "starting" => work' \in {"starting", "running", "idle"} \/ (HasFactory /\ ~lease /\ work' = "stopping")
@@ -30,13 +38,16 @@ CallbacksAlternate ==
      /\ ~Works /\ Works' => Starts
      /\ Works /\ Works' => told' = told]_vars
 
-(* Only a factory's work restarts in the same epoch; StopsOnlyForCause limits when. *)
+(* Each start callback has a higher epoch than the previous one.  A factory may reopen *)
+(* a worker in the same epoch.                                                         *)
 EpochsRise == [][Starts => told' > started \/ (HasFactory /\ told' = started)]_vars
 
-(* Once the expiry is noticed, a factory's work is stopping or idle, unless its start has yet to return. *)
+(* Without a lease, the worker of an actor with a factory (`HasFactory`) is stopping or *)
+(* stopped, unless its start callback has not returned yet.                             *)
 StopsWithLease == HasFactory /\ work = "running" => lease
 
-(* While its claim lasts, a factory's work stops only because the lease has expired. *)
+(* While the member's claim on the actor lasts, such a worker is stopped only because *)
+(* the lease expired.                                                                 *)
 StopsOnlyForCause ==
   [][HasFactory /\ MayWork' /\ work \in {"starting", "running"} /\ work' \in {"stopping", "idle"}
        => work' = "stopping" /\ ~lease']_vars
@@ -46,7 +57,11 @@ Decides(answer) == IsOpen /\ request' = answer
 (* An earlier request has given up on a vacate whose outcome was unknown. *)
 WasVacated == wish = "release" /\ doubt /\ (host = "none" \/ epoch > held)
 
-(* A future's result matches the store.  Without a lease, the placement may already be gone. *)
+(* After a successful activation, the name is placed here and is not marked to stop.  A *)
+(* successful deactivation or move was applied, and a refused request was not.  After a *)
+(* successful resignation, the member is not the leader.                                *)
+(*                                                                                      *)
+(* Without a lease, the placement may already be gone.                                  *)
 FuturesTellTheTruth ==
   [][/\ Decides("granted") =>
           IF IsElection THEN ~MayWork' /\ (lease => host # "here")
@@ -55,9 +70,10 @@ FuturesTellTheTruth ==
      /\ Decides("refused") => IsActor /\ ~applied
      /\ IsOpen => request' # "none"]_vars
 
+(* A worker begins to open only while its member is active. *)
 NothingOpensAfterLeave == [][HasFactory /\ Starts => phase = "active"]_vars
 
-(* After Close, the member only stops work that has begun, and releases the name. *)
+(* A closed member starts no work and begins no acquisition. *)
 NothingStartsAfterClose ==
   [][phase = "closed" => phase' = "closed" /\ ~Starts /\ ~MayWork' /\ (txn' = "acquire" => txn = "acquire")]_vars
 
@@ -90,6 +106,8 @@ TypeOK ==
 
 HasEpoch == claim \in {"held", "releasing"}
 
+(* Auxiliary: the claim agrees with the member's phase, its transaction and its reason *)
+(* to stop.                                                                            *)
 ClaimIsConsistent ==
   /\ claim \in {"free", "held"} => txn = "none" /\ ~doubt
   /\ claim = "free" => ending = "none"
@@ -102,7 +120,8 @@ ClaimIsConsistent ==
   /\ IsElection => /\ ending \in {"none", "vacate"} /\ txn \notin {"abandon", "move"}
                    /\ wish \in {"none", "acquire"} /\ request # "sent"
 
-(* Work that has ended never begins again under the same claim, unless it is a factory's. *)
+(* Auxiliary: work that has ended never begins again under the same claim, unless it is *)
+(* a factory's.                                                                         *)
 WorkFollowsClaim ==
   /\ told = (IF Works THEN started ELSE 0)
   /\ Works /\ ~excused => lease /\ (claim = "held" \/ (IsActor /\ phase = "closed"))
@@ -113,6 +132,8 @@ WorkFollowsClaim ==
 (* The name may have passed to another member. *)
 MayBeLost == failed \/ (IsElection /\ ending # "none")
 
+(* Auxiliary: the claim agrees with the placement in the store, unless the name may *)
+(* have passed to another member.                                                   *)
 ClaimFollowsStore ==
   /\ failed => ~lease /\ phase # "out"
   /\ host = "here" => ~failed /\ phase # "out" /\ epoch > 0
@@ -123,6 +144,7 @@ ClaimFollowsStore ==
        /\ HasEpoch => held = epoch /\ result # "released" /\ (result = "denied" => txn = "move")
        /\ claim = "acquiring" => epoch > started /\ (read = epoch \/ (doubt /\ result = "none"))
 
+(* Auxiliary: a pending result belongs to the transaction in progress. *)
 ResultFitsTransaction ==
   /\ result # "none" => txn # "none"
   /\ result = "released" => claim = "releasing"
@@ -130,6 +152,7 @@ ResultFitsTransaction ==
   /\ result = "acquired" =>
        claim = "acquiring" /\ started < read /\ read <= epoch /\ ~arrival /\ (Placed(read) \/ MayBeLost)
 
+(* Auxiliary: an open request has an intent or a transaction that serves it. *)
 RequestIsServed ==
   /\ request = "sent" => claim = "acquiring" \/ (claim = "releasing" /\ Serves /\ txn \in {"none", ending})
   /\ request = "sent" /\ result = "released" => applied \/ WasVacated

@@ -62,7 +62,8 @@ Next == Revoke \/ Barrier \/ Open \/ \E w \in 1..latest : Read(w) \/ Check(w) \/
 
 Spec == Init /\ [][Next]_vars
 
-(* Once a worker's successor has opened, no write under its fence commits, even if it was checked before. *)
+(* Within one epoch, only the latest worker's fenced writes commit, even if an earlier *)
+(* worker's fence was checked before.                                                  *)
 ClosedWorkersAreFenced == [][\A w \in 1..latest : Commit(w) => w = latest]_vars
 
 (* Not proved: TLC checks a small instance. *)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,24 @@ class ConfigurationsTest {
     assertThat(all.file("sub/Two.cfg")).hasFileName("Two.cfg").hasContent(all.text("sub/Two.cfg"));
   }
 
+  @Test
+  void a_configuration_inherits_the_properties_of_theorems_without_hypotheses() {
+    String base = "SPECIFICATION Spec\n\\* INHERITS THEOREMS OF Claims\nINVARIANT I\n";
+    door.with("Base.cfg", base).with("Claims.tla", "---- MODULE Claims ----", "THEOREM Spec => []I",
+        "THEOREM Named == Spec =>", "  /\\ [] J", "\\* /\\ []Hidden", "  /\\ P (* note *)",
+        "THEOREM N = 1 /\\ Spec => Special", "THEOREM Spec => Q /\\ R => S", "====");
+    Configurations all = with("CONFIG Less EXTENDS Base", "  WITHOUT I P", "CONFIG States",
+        "  \\* INHERITS INVARIANTS OF Claims");
+    String whole = base + "INVARIANT J\nPROPERTY P\n";
+    assertThat(all.file("Base.cfg")).hasFileName("Base.cfg").hasContent(whole);
+    assertThat(all.text("Less.cfg")).isEqualTo("SPECIFICATION Spec\nINVARIANTS\n  J\n");
+    assertThat(all.text("States.cfg")).isEqualTo("INVARIANTS\n  I\n  J\n");
+    assertThat(all.incompleteBase("Less.cfg")).isEqualTo(Map.of(door.file("Base.cfg"), whole));
+
+    door.replacing("Base.cfg", base, whole);
+    assertThat(all.incompleteBase("Less.cfg")).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "CONFIG Mine EXTENDS Tiny | line 1: CONFIG Mine: its base Tiny.cfg is neither a file nor in configs/*.cfgs",
@@ -55,6 +74,8 @@ class ConfigurationsTest {
       "CONFIG Mine EXTENDS Small;WITHOUT Typo | line 1: CONFIG Mine: WITHOUT Typo: its base has no Typo",
       "CONFIG Mine EXTENDS Small;MaxUses = 3 | expected a keyword such as CONSTANTS before MaxUses",
       "CONFIG Mine EXTENDS Small;CONSTANTS MaxUses 3 | expected Name = value",
+      "CONFIG Mine;\\* INHERITS THEOREMS OF Dor | Dor.tla, which does not exist",
+      "CONFIG Mine;\\* INHERITS THEOREMS OF Door | Door.tla, which has no theorem of the form",
       "CONFIG Mine extends Small | line 1: expected CONFIG Name",
       "CONSTANTS MaxUses = 3;CONFIG Mine | line 1: expected CONFIG Name",
       "CONFIG Mine;CONFIG Mine | it is also defined in",

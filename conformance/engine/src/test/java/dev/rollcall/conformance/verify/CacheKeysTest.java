@@ -72,7 +72,7 @@ class CacheKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {" \\* note\n", "\n\\* note\n", " (* a (* nested *)\nNote == 1 *)\n", "\n\n", "\r\n"})
+  @ValueSource(strings = {" \\* note\n", "\n\\* note\n", "\n(* a (* nested *)\nNote == 1 *)\n", "\n\n", "\r\n"})
   void comments_and_blank_lines_change_no_key_and_no_definition(String endOfLine) throws IOException {
     List<String> before = hashes();
     String withLines = keys().withLines("", door.small());

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.accept;
 
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
@@ -30,6 +31,10 @@ public final class ProjectFiles {
   /** Returns the up-to-date text of each generated file that belongs to the scope. */
   private Map<Path, String> texts(Scope scope) throws IOException {
     Map<Path, String> texts = new LinkedHashMap<>(DefaultConfigurations.of(specDir, scope.selected()));
+    Configurations configurations = Configurations.in(specDir);
+    scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
+    Path properties = specDir.resolveSibling(PropertyTables.PAGE);
+    texts.put(properties, new PropertyTables(specDir, scope.whole()).fill(Files.readString(properties)));
     if (scope.isAll()) {
       Path guide = specDir.resolveSibling("docs/guides/running-checks.md");
       texts.put(guide, Files.readString(guide).replaceFirst("It checks \\d+ models",

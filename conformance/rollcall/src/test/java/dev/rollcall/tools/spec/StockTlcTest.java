@@ -46,6 +46,12 @@ class StockTlcTest {
   }
 
   @Test
+  void each_plain_configuration_lists_the_properties_that_it_inherits() {
+    assertThat(manifest.models()).allSatisfy(model -> assertThat(configurations.incompleteBase(model.cfg()).keySet())
+        .as("scripts/verify --quick --accept completes it").isEmpty());
+  }
+
+  @Test
   void tlc_checks_both_invariants_in_every_membership_model() {
     for (Manifest.Model model : manifest.models().stream().filter(each -> each.system().equals("membership"))
         .toList()) {

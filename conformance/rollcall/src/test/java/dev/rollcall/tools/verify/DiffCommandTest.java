@@ -74,7 +74,7 @@ class DiffCommandTest {
     writeCounter("new", library, 3);
     for (String base : List.of("HEAD", temp + "/old/spec", temp + "/old/spec/Counter.tla")) {
       CommandRun run = diffCounter(base, library);
-      assertThat(run.out()).as(run.err()).containsPattern("states +3 -> 4").doesNotContain("Both versions");
+      assertThat(run.out()).as(run.err()).containsPattern("states +3 +4").doesNotContain("Both versions");
       assertThat(run.exit()).isEqualTo(1);
     }
 
