@@ -25,6 +25,7 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture.LayerDepen
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.runtime.MemberActivity;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
@@ -130,9 +131,11 @@ class ArchitectureTest {
       .should(new ArchCondition<>("be taken by a task of a member") {
         @Override
         public void check(JavaClass action, ConditionEvents events) {
+          // One task takes all requested actions, so the API's implementation only has to name such an action.
+          String users = action.isAssignableTo(RequestedAction.class) ? RUNTIME : RUNTIME + ".";
           boolean isTaken = action.getDirectDependenciesToSelf().stream()
-              .anyMatch(use -> use.getOriginClass().getPackageName().startsWith(RUNTIME + "."));
-          events.add(new SimpleConditionEvent(action, isTaken, "no package below runtime uses " + action.getName()));
+              .anyMatch(use -> use.getOriginClass().getPackageName().startsWith(users));
+          events.add(new SimpleConditionEvent(action, isTaken, "the runtime never takes " + action.getName()));
         }
       });
 

@@ -18,14 +18,6 @@ public sealed interface Role {
 
   record Primary() implements Role {}
 
-  /**
-   * A resignation is pending. When it was requested, the member was primary or its latest protocol step had an unknown
-   * outcome.
-   *
-   * @param next the member's role after the resignation; a candidate remains a candidate
-   */
-  record Resigning(Role next) implements Role {}
-
   default Role campaigns() {
     return transition(this, new Candidate(), Follower.class);
   }
@@ -39,25 +31,16 @@ public sealed interface Role {
    * cluster's first node, and the primary's first successor.
    */
   default Role leads() {
-    return this instanceof Resigning ? new Resigning(new Follower()) : new Primary();
+    return new Primary();
   }
 
   /** Becomes a follower from any state: the member has stepped down, has found a primary, or may not campaign. */
   default Role follows() {
-    return this instanceof Resigning ? new Resigning(new Follower()) : new Follower();
-  }
-
-  default Role askedToResign() {
-    return this instanceof Resigning ? this : new Resigning(this instanceof Primary ? new Follower() : this);
-  }
-
-  /** Completes a resignation, once the member is known not to be primary. */
-  default Role resigned() {
-    return transition(this, this instanceof Resigning resigning ? resigning.next() : new Follower(), Resigning.class);
+    return new Follower();
   }
 
   /** Returns whether a peer must answer a probe to count towards this member's quorum. */
   default boolean isProbing() {
-    return (this instanceof Resigning resigning ? resigning.next() : this) instanceof Probing;
+    return this instanceof Probing;
   }
 }

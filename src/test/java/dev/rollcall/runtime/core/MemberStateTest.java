@@ -21,7 +21,7 @@ class MemberStateTest {
       new Goal.Leave(Optional.empty(), LeaveStage.SERVING), new Goal.Leave(Optional.of(WHY), LeaveStage.DRAINING),
       new Goal.Terminal(WHY));
   private static final List<Role> ROLES = List.of(new Role.Follower(), new Role.Candidate(), new Role.Probing(),
-      new Role.Primary(), new Role.Resigning(new Role.Probing()));
+      new Role.Primary());
 
   private static <S> String row(List<S> sources, UnaryOperator<S> transition) {
     return sources.stream().map(source -> {
@@ -34,8 +34,7 @@ class MemberStateTest {
   }
 
   private static String name(Object state) {
-    String detail = state instanceof Role.Resigning resigning ? "/" + name(resigning.next())
-        : state instanceof Goal.Leave leave && leave.why().isPresent() ? "/Terminal" : "";
+    String detail = state instanceof Goal.Leave leave && leave.why().isPresent() ? "/Terminal" : "";
     return state.getClass().getSimpleName() + detail;
   }
 
@@ -74,15 +73,12 @@ class MemberStateTest {
   }
 
   @Test
-  void a_pending_resignation_survives_role_changes_until_it_completes() {
-    assertThat(row(ROLES, Role::campaigns)).isEqualTo("Candidate - - - -");
-    assertThat(row(ROLES, Role::probes)).isEqualTo("- Probing - - -");
-    assertThat(row(ROLES, Role::leads)).isEqualTo("Primary Primary Primary Primary Resigning/Follower");
-    assertThat(row(ROLES, Role::follows)).isEqualTo("Follower Follower Follower Follower Resigning/Follower");
-    assertThat(row(ROLES, Role::askedToResign))
-        .isEqualTo("Resigning/Follower Resigning/Candidate Resigning/Probing Resigning/Follower Resigning/Probing");
-    assertThat(row(ROLES, Role::resigned)).isEqualTo("- - - - Probing");
-    assertThat(ROLES).map(Role::isProbing).containsExactly(false, false, true, false, true);
+  void only_a_follower_campaigns_and_only_a_candidate_probes() {
+    assertThat(row(ROLES, Role::campaigns)).isEqualTo("Candidate - - -");
+    assertThat(row(ROLES, Role::probes)).isEqualTo("- Probing - -");
+    assertThat(row(ROLES, Role::leads)).isEqualTo("Primary Primary Primary Primary");
+    assertThat(row(ROLES, Role::follows)).isEqualTo("Follower Follower Follower Follower");
+    assertThat(ROLES).map(Role::isProbing).containsExactly(false, false, true, false);
   }
 
   @Test

@@ -51,7 +51,7 @@ class SpecConjunctsTest {
       Map.entry(".*: heartbeatReceived' = .*", "a lease may end at once"),
       Map.entry("PrimaryStepDown: (~heartbeatReceived\\[p]|primary' = None)",
           "a process that lost the store may step down without writing, and its lease may have ended"),
-      Map.entry("PrimaryResign: \"resign\" \\\\in Faults", "any primary may be asked"),
+      Map.entry(".*: \"\\w+\" \\\\in Faults", "any member may receive any request"),
       Map.entry("SendHeartbeat: primary' = .*", "no event records whether a primary stepped down by itself"),
       Map.entry(".*: (membershipView|viewNum|believesPrimary|primaryTerm)' = .*",
           "no event records what a process believes"),
@@ -102,13 +102,13 @@ class SpecConjunctsTest {
         NodeOf <- NodeOfProcess
         None = None
         Votes = 1
-        Faults = {"cut", "partition", "pause", "resign"}
+        Faults = %s
         Start <- NothingStored
         Actors = {"actor"}
         BatchSize = 1
         Releasable = {"actor"}
         Forgettable = {"actor"}
-      """;
+      """.formatted(JournalSpec.faults());
   private static final Set<String> LOGGED = Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
       ActorActions.OF_ELECTIONS.all()).flatMap(List::stream).map(GuardedAction::name).collect(Collectors.toSet());
   private static final Set<String> SHOWN = Stream.concat(Stream.of("host", "epoch", "due"),
