@@ -24,11 +24,13 @@ final class EffectMutants {
 
   private final SharedStore shared;
   private final StoreDiff diff;
+  private final LayerRule layerRule;
   private final Map<String, Mutant[]> byAction = new HashMap<>();
 
-  EffectMutants(SharedStore shared, StoreDiff diff) {
+  EffectMutants(SharedStore shared, StoreDiff diff, LayerRule layerRule) {
     this.shared = shared;
     this.diff = diff;
+    this.layerRule = layerRule;
   }
 
   /** Returns the mutants of an action, given the store diff of one of its steps. */
@@ -76,7 +78,7 @@ final class EffectMutants {
 
     @Override
     public <T> T during(Supplier<T> steps) {
-      return shared.amendingCommits(this::amend, steps);
+      return shared.amendingCommits((store, before) -> amend(layerRule.checked(store), before), steps);
     }
 
     private void amend(Store store, MemorySnapshot before) {

@@ -91,7 +91,7 @@ public final class HiddenState {
    * <li>The primary's election time is wall-clock time, for display only.
    * <li>Receipt tokens are compared only to resolve an unknown outcome, which a process does before any other step.
    * <li>The change log yields the same view as the records, which {@link ProductionInvariants#CHANGES} checks.
-   * <li>{@link UnmodelledData} is never read, and {@link StoreRules} checks that it is never written.
+   * <li>{@link UnmodelledData} is never read, and {@link StoreRules} and {@link LayerRule} forbid writing it.
    * <li>Store versions are not persisted by the protocol, and transactions do not span steps.
    * </ul>
    */

@@ -7,7 +7,6 @@ import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
-import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.StoredKey;
@@ -50,13 +49,8 @@ final class StoreRules {
     this.entries = entries;
   }
 
-  /**
-   * Returns the rules that the cluster's last step violated.
-   *
-   * @param isInModel whether the model writes to the given key space of actors or elections
-   */
-  static List<InvariantViolation> violatedBy(
-      SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
+  /** Returns the rules that the cluster's last step violated. */
+  static List<InvariantViolation> violatedBy(SimulatedCluster cluster, String action, List<Entry> entries) {
     StoreRules rules = new StoreRules(cluster, action, entries);
     entries.stream().filter(entry -> entry.stored() == null)
         .forEach(entry -> rules.addViolation(DECLARED, entry, "which has no kind: declare one in Kinds"));
@@ -67,8 +61,7 @@ final class StoreRules {
       if (entry.change() == EntryChange.NONE) {
         continue;
       }
-      if (entry.kind() == Kinds.FAILURES || entry.kind() == Kinds.EVICTION
-          || entry.stored().layer() != Layer.MEMBERSHIP && !isInModel.test(entry.stored().keys())) {
+      if (entry.kind() == Kinds.FAILURES || entry.kind() == Kinds.EVICTION) {
         rules.addViolation(KEPT, entry, "which no action may write");
       } else if (entry.change() == EntryChange.DELETE && !rules.mayDelete(entry)) {
         rules.addViolation(KEPT, entry, "which must stay");

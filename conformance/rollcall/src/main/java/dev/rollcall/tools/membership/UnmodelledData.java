@@ -5,6 +5,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
@@ -16,34 +17,37 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Creates sample store entries, one for each kind of data that the model never writes. Exploration starts with these
- * entries in the store, so {@link StoreRules} catches any action that deletes them.
+ * entries in the store, so that effect mutants can delete them, which {@link StoreRules} or {@link LayerRule} must
+ * detect.
  */
 final class UnmodelledData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
-  /** Cached by cluster and key spaces, because a suite of traces starts thousands of equal systems. */
+  /** Cached by cluster and layer, because a suite of traces starts thousands of equal systems. */
   private static final Map<List<?>, MemorySnapshot> CACHE = new ConcurrentHashMap<>();
 
   private UnmodelledData() {}
 
-  /** @param isInModel tests whether the model writes to a key space; actors and elections each have their own */
-  static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
-    List<?> key = List.of(cluster.journal(), isInModel.test(cluster), isInModel.test(cluster.elections()));
-    return CACHE.computeIfAbsent(key, any -> create(cluster, isInModel));
+  /** @param modelled the highest layer that the model writes to */
+  static MemorySnapshot of(Keys cluster, Layer modelled) {
+    return CACHE.computeIfAbsent(List.of(cluster.journal(), modelled), any -> create(cluster, modelled));
   }
 
-  private static MemorySnapshot create(Keys cluster, Predicate<Keys> isInModel) {
+  private static MemorySnapshot create(Keys cluster, Layer modelled) {
     MemoryStore store = MemoryStore.withoutLimits();
     store.run(transaction -> {
       WritableRegistry registry = Registry.writable(transaction, cluster);
       registry.countFailure(OUTSIDER.node(), 0, 0);
       Kinds.EVICTION.put(registry, OUTSIDER.incarnation(), OUTSIDER.node());
       transaction.set(cluster.journal(), Bytes.EMPTY);
-      Stream.of(cluster, cluster.elections()).filter(isInModel.negate()).forEach(keys -> place(transaction, keys));
+      if (modelled != Layer.ACTORS) {
+        place(transaction, cluster);
+      }
+      if (modelled != Layer.ELECTIONS) {
+        place(transaction, cluster.elections());
+      }
     });
     return store.snapshot();
   }

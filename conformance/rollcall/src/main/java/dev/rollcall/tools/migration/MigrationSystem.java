@@ -25,6 +25,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.runtime.ownership.Entry;
@@ -344,8 +345,8 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  protected boolean writesUnder(Keys keys) {
-    return keys.actors().areOfElections() == ofElections;
+  protected Layer layer() {
+    return ofElections ? Layer.ELECTIONS : Layer.ACTORS;
   }
 
   @Override
@@ -353,15 +354,10 @@ final class MigrationSystem extends MembershipSystem {
     return actorActions.contains(action);
   }
 
-  /**
-   * Returns the stored variables to check for the action. For a membership action, omits the membership variables,
-   * because the membership models already check them.
-   */
+  /** Omits the variables of other layers than the action's, because no step may write their keys. */
   @Override
   public Set<String> storedVariables(String action) {
-    Set<String> variables = new TreeSet<>(ActorProjection.STORED);
-    variables.addAll(isOwn(action) ? super.storedVariables(action) : Set.of());
-    return variables;
+    return isOwn(action) ? ActorProjection.STORED : Set.of();
   }
 
   @Override

@@ -21,6 +21,7 @@ import dev.rollcall.protocol.PrimaryResign;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.tools.migration.MigrationFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,6 +95,16 @@ class EffectsTest {
         "PrimaryResign.wipes-suspicion", "PrimaryResign.wipes-election-placement", "PrimaryResign.wipes-journal",
         "NodeJoin.drops-insert-of-format", "NodeJoin.drops-update-of-incarnation",
         "SendHeartbeat.drops-delete-of-suspicion", "NodeLeaveComplete.drops-delete-of-heartbeat");
+  }
+
+  @Test
+  void no_model_has_to_show_that_an_action_preserves_the_variables_of_another_layer() {
+    Exploration found = explore("ActorsVacant", new MigrationFactory());
+    assertThat(found.effects().situations()).containsKey(EffectCoverage.preserving("ActivateActor", "floor"))
+        .doesNotContainKeys(
+            EffectCoverage.preserving("ActivateActor", "term"), EffectCoverage.preserving("SendHeartbeat", "floor"));
+    assertThat(found.effects().mutants()).doesNotContainValue("")
+        .containsKeys("ActivateActor.wipes-primary", "ActivateActor.wipes-election-placement");
   }
 
   @Test

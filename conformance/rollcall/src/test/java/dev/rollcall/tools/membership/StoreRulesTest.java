@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that incorrect writes are detected even if the resulting state matches the specification. */
 class StoreRulesTest {
-  private static String divergence(SystemUnderTest.Factory factory, String witness) throws IOException {
+  static String divergence(SystemUnderTest.Factory factory, String witness) throws IOException {
     ReplayResult result = new Replayer(factory)
         .replay(ItfReader.readAll(Path.of("../traces", witness + ".itf.json")).stream(witness), new ActionCoverage());
     assertThat(result).isInstanceOf(ReplayResult.Diverged.class);
