@@ -77,11 +77,23 @@ class JournalEventTest {
   }
 
   @Test
-  void a_journal_event_with_an_unknown_change_type_is_reported_as_damaged() {
+  void a_journal_event_with_an_unknown_change_type_is_attributed_to_a_newer_release() {
     Bytes value = new JournalEvent(1, "X", A, 1, 1, Optional.empty(), List.of(new Change.OfView(1))).encode();
     Bytes other = value.slice(0, value.length() - 9).concat(Bytes.of((byte) 99)).concat(Bytes.bigEndian(1));
     assertThatThrownBy(() -> JournalEvent.decode(Bytes.utf8("k"), other)).isInstanceOf(DamagedValueException.class)
-        .hasMessageContaining("'k': no change has code 99");
+        .hasMessageContaining("'k': no change has code 99 in this release, so a newer release wrote the event");
+  }
+
+  @Test
+  void a_change_of_an_entry_is_encoded_with_the_name_of_its_kind() {
+    Change change = new Change.OfEntry<>(Kinds.EVICTION, List.of(B), Optional.of(7L));
+    Bytes value = new JournalEvent(1, "X", A, 1, 1, Optional.empty(), List.of(change)).encode();
+    String expected =
+        "09 0000000000000009 6576696374696f6e73 0000000000000001 62 01 0000000000000009 010000000000000007";
+    assertThat(HexFormat.of().formatHex(value.toByteArray())).endsWith(expected.replace(" ", ""));
+    Bytes renamed = Bytes.utf8(value.toUtf8().replace("evictions", "overrides"));
+    assertThatThrownBy(() -> JournalEvent.decode(Bytes.utf8("k"), renamed)).isInstanceOf(DamagedValueException.class)
+        .hasMessageContaining("no kind of entry is named 'overrides' in this release, so a newer release wrote");
   }
 
   @Test

@@ -55,6 +55,9 @@ final class JournalEvents {
         Combinators.combine(ids, ids, Combinators.combine(numbers, heartbeats).as(Suspicion::new))
             .as(Change.OfSuspicion::new),
         numbers.map(Change.OfView::new),
+        Combinators.combine(ids, numbers.optional())
+            .as((node, value) -> new Change.OfEntry<>(Kinds.EVICTION, List.of(node), value)),
+        numbers.optional().map(value -> new Change.OfEntry<>(Kinds.INCARNATION, List.of(), value)),
         ofActors, ofActors.map(Change.OfElection::new),
         Combinators.combine(numbers, holders.optional()).as(PrimaryRecord::new).map(Change.OfPrimary::new)));
   }

@@ -12,6 +12,7 @@ import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
@@ -30,6 +31,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalLinesTest {
@@ -93,6 +95,24 @@ class JournalLinesTest {
     assertThat(JournalLines.entry(line).event().changes()).isEqualTo(changes);
     assertThatThrownBy(() -> JournalLines.entry(line.replace("forgotten", "view").replace("epochFloor", "number")))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("an election has a placement");
+  }
+
+  @Test
+  void changes_of_entries_survive_a_round_trip_through_json() {
+    Change put = new Change.OfEntry<>(Kinds.EVICTION, List.of(B), Optional.of(7L));
+    Change clear = new Change.OfEntry<>(Kinds.INCARNATION, List.of(), Optional.empty());
+    assertChange(put, "{\"kind\":\"entry\",\"key\":\"evictions/b\",\"value\":\"010000000000000007\"}");
+    assertChange(clear, "{\"kind\":\"entry\",\"key\":\"incarnation\"}");
+    assertThat(JournalLines.entry(line(put, clear)).event().changes()).containsExactly(put, clear);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"evictions, overrides, a newer release", "entry, other, a newer release", "/b, /b/c, consists of [NODE]",
+      "010000000000000007, 01, ends after 1 bytes"})
+  void a_change_of_an_entry_that_fits_no_declared_kind_is_rejected(String part, String instead, String message) {
+    String line = line(new Change.OfEntry<>(Kinds.EVICTION, List.of(B), Optional.of(7L))).replace(part, instead);
+    assertThatThrownBy(() -> JournalLines.entry(line)).isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
   }
 
   @Test

@@ -54,8 +54,8 @@ public final class JournalValidator {
 
   /** Returns a run that loads the specification of journals for one node. Its files are written to {@code work}. */
   public static TlcRun specification(Path specDir, Path work) throws IOException {
-    Set<NodeId> nodes = Set.of(NodeId.of("n1"));
-    return JournalSpec.write(specDir, work, nodes, 1, new JournalSteps(nodes, JournalSnapshot.EMPTY).variables());
+    // Start from the specification's own initial state, which has a new variable before Projection does.
+    return JournalSpec.write(specDir, work, Set.of(NodeId.of("n1")), 1, "ActorInit");
   }
 
   private static <T> T load(Path specDir, Set<NodeId> nodes, int votes, Supplier<JournalSteps> begin,

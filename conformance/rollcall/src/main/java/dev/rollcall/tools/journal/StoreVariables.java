@@ -5,12 +5,15 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.protocol.schema.Change;
+import dev.rollcall.protocol.schema.EntryKind;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord.Holder;
 import dev.rollcall.protocol.schema.Suspicion;
+import dev.rollcall.tools.membership.Projection;
+import dev.rollcall.tools.membership.StoredState;
 import dev.rollcall.tools.operate.JournalSnapshot;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reconstructs the stored variables of {@code ClusterMembership} from a journal's events. Not thread-safe. */
-public final class StoreVariables {
+public final class StoreVariables implements StoredState {
   /** TLA+ {@code None}: the absence of a node or process. */
   static final Value NONE = Value.of("None");
 
@@ -35,20 +38,22 @@ public final class StoreVariables {
   private final Map<NodeId, NodeRecord> records = new HashMap<>();
   private final Map<NodeId, Heartbeat> heartbeats = new HashMap<>();
   private final Map<NodeId, Map<NodeId, Suspicion>> suspicions = new HashMap<>();
+  private final Map<EntryKey, Change.OfEntry<?>> entries = new HashMap<>();
   private final Map<Long, NodeId> joined = new HashMap<>();
   private long latestIncarnation;
   private final long latestAtStart;
+  private long viewNumber;
   private PrimaryRecord primary = PrimaryRecord.NONE;
   private final ActorVariables actors = new ActorVariables();
   private final ActorVariables elections = new ActorVariables();
 
-  /** The current value of each TLA+ variable. A value is recomputed only when the data that it depends on changes. */
-  private final Map<String, Value> variables = new TreeMap<>();
+  /** The TLA+ variables; null if they must be recomputed. Most events are heartbeats, which change none. */
+  private Map<String, Value> variables;
+
+  private record EntryKey(EntryKind<?> kind, List<NodeId> nodes) {}
 
   /** @param start the store's contents before the first event */
   public StoreVariables(Collection<NodeId> nodes, JournalSnapshot start) {
-    updatePrimary();
-    variables.put("viewNumber", Value.of(0));
     add(nodes);
     start.changes().forEach(this::apply);
     latestIncarnation = Math.max(latestIncarnation, start.latestIncarnation());
@@ -58,8 +63,7 @@ public final class StoreVariables {
   /** Adds nodes that no earlier event has mentioned. */
   void add(Collection<NodeId> more) {
     nodes.addAll(more);
-    updateRegistry();
-    updateSuspicions();
+    variables = null;
   }
 
   public void apply(JournalEvent event) {
@@ -73,18 +77,21 @@ public final class StoreVariables {
         latestIncarnation = Math.max(latestIncarnation, record.incarnation());
         joined.put(record.incarnation(), of.node());
       }, () -> records.remove(of.node()));
-      updateRegistry();
-      updateSuspicions();
+      variables = null;
     } else if (change instanceof Change.OfHeartbeat of) {
       apply(of);
     } else if (change instanceof Change.OfSuspicion of) {
       suspicions.computeIfAbsent(of.target(), target -> new HashMap<>()).put(of.voter(), of.suspicion());
-      updateSuspicions();
+      variables = null;
     } else if (change instanceof Change.OfView of) {
-      variables.put("viewNumber", Value.of(of.number()));
+      viewNumber = of.number();
+      variables = null;
+    } else if (change instanceof Change.OfEntry<?> of) {
+      entries.put(new EntryKey(of.kind(), of.nodes()), of);
+      variables = null;
     } else if (change instanceof Change.OfPrimary of) {
       primary = of.primary();
-      updatePrimary();
+      variables = null;
     } else if (change instanceof Change.OfElection of) {
       elections.apply(of.change());
     } else {
@@ -99,21 +106,8 @@ public final class StoreVariables {
       if (of.heartbeat().isEmpty()) {
         suspicions.remove(of.node());
       }
-      updateSuspicions();
+      variables = null;
     }
-  }
-
-  private void updateRegistry() {
-    variables.put("registry", byNode(node -> Value.of(state(node).specName())));
-  }
-
-  private void updateSuspicions() {
-    variables.put("suspicions", byNode(this::voters));
-  }
-
-  private void updatePrimary() {
-    variables.put("term", Value.of(primary.term()));
-    variables.put("primary", primary.holder().map(holder -> Value.of(holder.node().value())).orElse(NONE));
   }
 
   /** Returns the nodes that a change mentions. */
@@ -125,6 +119,8 @@ public final class StoreVariables {
       return List.of(of.node());
     } else if (change instanceof Change.OfSuspicion of) {
       return List.of(of.target(), of.voter());
+    } else if (change instanceof Change.OfEntry<?> of) {
+      return of.nodes();
     } else if (change instanceof Change.OfPlacement of) {
       return of.placement().host().stream().map(ActorHost::node).toList();
     }
@@ -132,8 +128,11 @@ public final class StoreVariables {
         : List.of();
   }
 
-  /** Returns a live view of the variables, by name. */
+  /** Returns the current variables, by name. */
   public Map<String, Value> variables() {
+    if (variables == null) {
+      variables = Projection.variablesOf(this);
+    }
     return variables;
   }
 
@@ -163,7 +162,20 @@ public final class StoreVariables {
     return state(process.node()) == NodeState.ACTIVE && incarnation(process.node()) == process.incarnation();
   }
 
-  PrimaryRecord primary() {
+  @Override
+  @SuppressWarnings("unchecked") // A change is kept under its own kind.
+  public <V> Optional<V> get(EntryKind<V> kind, NodeId... key) {
+    Change.OfEntry<V> latest = (Change.OfEntry<V>) entries.get(new EntryKey(kind, List.of(key)));
+    return latest == null ? Optional.empty() : latest.value();
+  }
+
+  @Override
+  public long viewNumber() {
+    return viewNumber;
+  }
+
+  @Override
+  public PrimaryRecord primary() {
     return primary;
   }
 
@@ -185,20 +197,27 @@ public final class StoreVariables {
     return nodes.stream().filter(node -> ALIVE.contains(state(node)) != heartbeats.containsKey(node)).findFirst();
   }
 
-  private NodeState state(NodeId node) {
+  @Override
+  public NodeState state(NodeId node) {
     return records.containsKey(node) ? records.get(node).state() : NodeState.LEFT;
   }
 
-  private Value voters(NodeId target) {
-    return Value.setOf(suspicions.getOrDefault(target, Map.of()).entrySet().stream()
+  @Override
+  public Set<NodeId> voters(NodeId target) {
+    return suspicions.getOrDefault(target, Map.of()).entrySet().stream()
         .filter(vote -> vote.getValue().seen().equals(heartbeats.get(target)))
         .filter(vote -> VOTERS.contains(state(vote.getKey()))
             && incarnation(vote.getKey()) == vote.getValue().voterIncarnation())
-        .map(vote -> Value.of(vote.getKey().value())).toList());
+        .map(Map.Entry::getKey).collect(Collectors.toSet());
   }
 
-  /** Returns a TLA+ function whose domain is all nodes. */
-  Value byNode(Function<NodeId, Value> value) {
+  @Override
+  public Value byNode(Function<NodeId, Value> value) {
     return Value.recOf(nodes.stream().collect(Collectors.toMap(NodeId::value, value)));
+  }
+
+  @Override
+  public Value nodesWhere(Predicate<NodeId> condition) {
+    return Value.setOf(nodes.stream().filter(condition).map(node -> Value.of(node.value())).toList());
   }
 }

@@ -78,10 +78,9 @@ class SpecConjunctsTest {
 
   private static final String MODULE = """
       ---- MODULE Droppable ----
-      EXTENDS TraceElections
-      NothingStored == [
-        registry |-> [n \\in Nodes |-> "Left"], owner |-> [n \\in Nodes |-> None], viewNumber |-> 0,
-        primary |-> None, term |-> 0, suspicions |-> [n \\in Nodes |-> {}], floor |-> 0]
+      EXTENDS TraceElections, TLC
+      NothingStored == %s
+      DroppableInit == NothingStored /\\ TraceInit
       Drop(i) ==
         /\\ cut' = cut \\cup {<<"dropped", i>>}
         /\\ UNCHANGED <<store, local, partitioned, actors>>
@@ -94,7 +93,7 @@ class SpecConjunctsTest {
       ====
       """;
   private static final String CONFIGURATION = """
-      INIT TraceInit
+      INIT DroppableInit
       NEXT DroppableNext
       CONSTANTS
         Nodes = {"a", "b", "c"}
@@ -103,7 +102,6 @@ class SpecConjunctsTest {
         None = None
         Votes = 1
         Faults = %s
-        Start <- NothingStored
         Actors = {"actor"}
         BatchSize = 1
         Releasable = {"actor"}
@@ -127,7 +125,8 @@ class SpecConjunctsTest {
     for (String module : conjuncts.modules()) {
       Files.writeString(temp.resolve(module + ".tla"), conjuncts.droppable(module));
     }
-    Files.writeString(temp.resolve("Droppable.tla"), MODULE.formatted(conjuncts.all().size()));
+    Files.writeString(temp.resolve("Droppable.tla"),
+        MODULE.formatted(TraceJournals.nothingStored("a", "b", "c"), conjuncts.all().size()));
     return TlcRun.of(SPEC, "Droppable", Files.writeString(temp.resolve("Droppable.cfg"), CONFIGURATION))
         .withOverlay(temp);
   }

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.journal;
 
+import dev.rollcall.NodeId;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
@@ -13,18 +14,26 @@ import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.membership.SharedStore;
 import dev.rollcall.tools.migration.MigrationFactory;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Produces journals by replaying committed traces on the implementation. */
 final class TraceJournals {
   static final Journal JOURNAL = Journal.keeping(Duration.ofDays(900));
 
   private TraceJournals() {}
+
+  /** Returns the TLA+ predicate with which the validation of a journal starts from an empty store. */
+  static String nothingStored(String... nodes) {
+    List<NodeId> ids = Stream.of(nodes).map(NodeId::of).toList();
+    return JournalSpec.predicate(new JournalSteps(ids, JournalSnapshot.EMPTY).variables());
+  }
 
   static List<Trace> traces(String system) {
     return CommittedTraces.of(system).stream().map(TraceJournals::read).toList();

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TraceSpecTest {
   private static final String MODULE = """
       ---- MODULE Small ----
-      EXTENDS TraceElections
+      EXTENDS TraceElections, TLC
       Self(p) == p
-      NothingStored == [
-        registry |-> [n \\in Nodes |-> "Left"], owner |-> [n \\in Nodes |-> None], viewNumber |-> 0,
-        primary |-> None, term |-> 0, suspicions |-> [n \\in Nodes |-> {}], floor |-> 0]
+      NothingStored == %s
+      SmallSpec == NothingStored /\\ TraceElectionsSpec
       Bounds == viewNumber <= 2 /\\ term <= 1 /\\ floor + epoch["a"] <= 1
       BeginsAsTheProtocol == ActorInit
       OnlyTheNetwork ==
@@ -29,17 +28,16 @@ class TraceSpecTest {
         /\\ UNCHANGED <<store, local, cut, actors>>
       StepsOfTheProtocol == [][ActorNext \\/ ElectionNext \\/ OnlyTheNetwork]_allVars
       ====
-      """;
+      """.formatted(TraceJournals.nothingStored("n1", "n2"));
   private static final String CONFIGURATION = """
-      SPECIFICATION TraceElectionsSpec
+      SPECIFICATION SmallSpec
       CONSTANTS
-        Nodes = {n1, n2}
-        Processes = {n1, n2}
+        Nodes = {"n1", "n2"}
+        Processes = {"n1", "n2"}
         NodeOf <- Self
         None = None
         Votes = 1
         Faults = {"cut", "partition", "pause", "resign"}
-        Start <- NothingStored
         Actors = {"a"}
         BatchSize = 1
         Releasable = {"a"}
