@@ -23,6 +23,8 @@
   <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.testkit\..*"/></Match>
   <!-- Registry caches one transaction's reads, and its package updates the cache on writes. -->
   <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="dev.rollcall.protocol.schema.Registry"/></Match>
+  <!-- An EntryKind is immutable: its put and clear change the registry that they are given. -->
+  <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/><Class name="dev.rollcall.protocol.schema.Change$OfEntry"/></Match>
   <!-- The engine and the tools intentionally share mutable objects internally. -->
   <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.(conformance|tools)\..*"/></Match>
 
