@@ -284,7 +284,8 @@ class GuaranteesTest {
     pass(SOON);
     CompletableFuture<Long> waiting = reports.campaign();
 
-    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()), n1.driver().process().incarnation(), n1.context().self()));
+    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()),
+        n1.driver().process().incarnation(), n1.context().self()));
     ManualMember.timeUntil(waiting::isDone, SOON, n1, n2);
 
     for (CompletableFuture<Long> campaign : List.of(waiting, reports.campaign())) {

@@ -130,7 +130,9 @@ class LifecycleTableTest {
         driver.leave();
       }
       case LEFT -> driver.leave();
-      case EVICTED -> store.run(transaction -> Kinds.EVICTION.put(Registry.writable(transaction, member.context().keys()), driver.process().incarnation(), member.context().self()));
+      case EVICTED ->
+          store.run(transaction -> Kinds.EVICTION.put(Registry.writable(transaction, member.context().keys()),
+              driver.process().incarnation(), member.context().self()));
       case CLOSED -> driver.close();
     }
     pass(LEASE.multipliedBy(2));

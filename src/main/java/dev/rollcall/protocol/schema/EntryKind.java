@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A kind of membership key with typed access. A key consists of a fixed number of nodes, possibly none; a method that is
+ * A kind of membership key with typed access. A key consists of a fixed number of nodes, possibly none; a method
  * given another number throws {@link IllegalArgumentException}. Reads fail as those of {@link Registry} do. Immutable.
  *
  * @param <V> the type of the values
  */
 public final class EntryKind<V> extends KeyKind {
   /** Whether the journal records the writes. A variable of the specification must be journaled. */
-  enum Journaling { JOURNALED, NOT_JOURNALED }
+  enum Journaling {
+    JOURNALED, NOT_JOURNALED
+  }
 
   private final Codec<V> codec;
   private final Journaling journaling;

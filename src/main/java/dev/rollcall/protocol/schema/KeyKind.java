@@ -9,7 +9,9 @@ import java.util.Set;
 /** A kind of store key: its layout, its layers, and how to check and repair a value. See {@link Kinds}. Immutable. */
 public sealed class KeyKind permits EntryKind {
   /** The type of a tuple element that follows the kind's name. */
-  enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP }
+  enum Part {
+    NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP
+  }
 
   private final int index;
   private final String label;

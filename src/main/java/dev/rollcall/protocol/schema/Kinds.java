@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Declares every kind of store key; docs/reference/formats.md shows them byte for byte.
  *
  * <p>Declare new membership data with {@code entry}: its accessors, its journal changes and the checks of
- * {@code doctor} follow from that. The other kinds are cached, indexed or updated atomically, so only their own classes,
- * such as {@link Registry} and {@link Placements}, may access them.
+ * {@code doctor} follow from that. The other kinds are cached, indexed or updated atomically, so only their own
+ * classes, such as {@link Registry} and {@link Placements}, may access them.
  */
 public final class Kinds {
   private static final List<KeyKind> ALL = new ArrayList<>();

@@ -212,7 +212,8 @@ class LocksTest {
   void lock_waiters_fail_when_their_member_is_evicted() {
     granted(request(n2));
     CompletableFuture<Held> waiter = request(n1);
-    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()), n1.driver().process().incarnation(), n1.context().self()));
+    StoreFixture.commit(store, transaction -> Kinds.EVICTION.put(Registry.writable(transaction, n1.context().keys()),
+        n1.driver().process().incarnation(), n1.context().self()));
     ManualMember.advance(LEASE.multipliedBy(4), n1, n2);
     assertThat(waiter).isCompletedExceptionally();
     assertThatThrownBy(waiter::join).hasMessageContaining("n1 must join again");

@@ -32,9 +32,9 @@ final class StoreRules {
 
   private static final Set<KeyKind> NEED_RECEIPT = Set.of(Kinds.NODE, Kinds.PRIMARY, Kinds.SUSPICION);
   /** The kinds that no step may delete. The state comparison checks the deletion of modelled data. */
-  private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY, Kinds.VIEW_NUMBER,
-      Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR, Kinds.VACANCIES,
-      Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL);
+  private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY,
+      Kinds.VIEW_NUMBER, Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR,
+      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL);
 
   private final SimulatedCluster cluster;
   private final Registry registry;
@@ -109,7 +109,8 @@ final class StoreRules {
               + "twice, return true from its isRepeatable(); otherwise add its key to StoreRules.NEED_RECEIPT");
     } else if (entry.kind() == Kinds.ARRIVAL) {
       require(
-          entry.change() != EntryChange.INSERT || isWritten(Kinds.ARRIVED, counter -> counter.node().equals(key.node())),
+          entry.change() != EntryChange.INSERT
+              || isWritten(Kinds.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
     } else if (entry.kind() == Kinds.PLACEMENT) {
       requireCompanionsOfPlacement(entry);
