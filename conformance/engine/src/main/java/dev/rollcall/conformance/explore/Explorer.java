@@ -80,6 +80,7 @@ public final class Explorer implements TransitionListener {
   /** An initial state in which the system can start. */
   private volatile StateHandle first;
   private volatile boolean lacksStates;
+  private volatile boolean isStoppedAtKill;
 
   Explorer(String module, String model, ExplorableSystem.Factory factory, ExploreOptions options,
       List<Variant> variants, boolean readsGuards) {
@@ -147,7 +148,9 @@ public final class Explorer implements TransitionListener {
         if (!factory.unobserved().isEmpty()) {
           return trackPossibleStates(run, result);
         }
-        Optional<Outcome> cut = result.passed() ? exploreDetours(run, result.stats().seconds()) : Optional.empty();
+        // TLC reports the exception that stopped it as an error in the spec.
+        Optional<Outcome> cut = isStoppedAtKill ? Optional.of(new Outcome.Cancelled())
+            : result.passed() ? exploreDetours(run, result.stats().seconds()) : Optional.empty();
         Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
         return found.divergence().map(first -> found.with(shortest(run, first, searches))).orElse(found);
       }).without(factory::skips);
@@ -337,6 +340,9 @@ public final class Explorer implements TransitionListener {
       throw new Stop();
     } else if (!factory.unobserved().isEmpty()) {
       return;
+    } else if (options.stopsAtKill() && kills.areAllKilled()) {
+      isStoppedAtKill = true;
+      throw new Stop();
     }
     try {
       if (first == null) {
@@ -420,7 +426,7 @@ public final class Explorer implements TransitionListener {
     return new Stop();
   }
 
-  /** Aborts the search after a check has failed. */
+  /** Aborts the search after a check has failed, or the last mutant is killed. */
   private static final class Stop extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

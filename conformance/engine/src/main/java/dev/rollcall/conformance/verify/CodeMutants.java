@@ -1,5 +1,9 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
@@ -11,22 +15,25 @@ import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.report.CheckNames;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Runs only the mutation tests of an implementation, with the models and checks of a quick verification. */
 public final class CodeMutants {
   private CodeMutants() {}
 
   /**
-   * Tests the mutants in one model after another, smallest first, until all mutants are killed. Uses the same models as
-   * the mutation tests of a quick run.
+   * Tests the mutants in one model after another, smallest first, and stops in the state that kills the last one. Uses
+   * the same models as the mutation tests of a quick run.
    *
    * @param traces traces to replay on the mutants first; the unmutated code must pass them
    * @throws BadSpecException if the spec does not parse
@@ -51,14 +58,12 @@ public final class CodeMutants {
       }
       ModelExploration explored = ModelExploration.run(specDir, model,
           ModelExploration.KnownSpec.pinned(specDir, model, implementation.factory()), threads,
-          implementation.factory(), VerificationJobs.SetPolicy.of(ModelSet.QUICK).checksOf(model), alive,
-          progress.tlc(system));
+          implementation.factory(), checksFor(alive, model), alive, progress.tlc(system));
       if (explored.verdict().isSpecError()) {
         throw new BadSpecException(String.join("\n", explored.verdict().problems()));
       }
       // Count kills only if the unmutated code conforms to the spec; otherwise every mutant would appear killed.
-      // Outdated counts in the manifest do not matter here.
-      boolean conforms = explored.exploration().passed() && explored.contradiction().isEmpty();
+      boolean conforms = conforms(explored);
       tried.add(model.name() + (conforms ? "" : " (fails without the mutation, so it kills nothing)"));
       if (conforms) {
         explored.exploration().noticed().forEach((name, by) -> by.forEach(
@@ -72,6 +77,27 @@ public final class CodeMutants {
         .map(name -> new Verdict.MutantRow(name, killed.containsKey(name), killed.getOrDefault(name, survived),
             List.of()))
         .toList();
+  }
+
+  /** Returns the checks of a quick run, without those that can kill none of the mutants. */
+  private static ExploreOptions checksFor(List<Variant> mutants, Manifest.Model model) {
+    ExploreOptions quick = VerificationJobs.SetPolicy.of(ModelSet.QUICK).checksOf(model);
+    Set<Check> needed = EnumSet.copyOf(ClosedExplorer.CHECKS);
+    mutants.forEach(mutant -> needed.addAll(mutant.checks()));
+    needed.retainAll(quick.checks());
+    return quick.withChecks(needed).stoppingAtKill();
+  }
+
+  /**
+   * Returns whether the unmutated code conforms, in the whole model or up to the last kill. A part of a graph has no
+   * pinned digest, so {@link ModelExploration#run} has compared each of its steps with TLC. Outdated counts do not
+   * matter here.
+   */
+  private static boolean conforms(ModelExploration explored) {
+    Exploration found = explored.exploration();
+    boolean isStoppedAtKill = found.divergence().isEmpty() && found.tlc().outcome() instanceof Outcome.Cancelled
+        && found.noticed().values().stream().noneMatch(Map::isEmpty);
+    return (found.passed() || isStoppedAtKill) && explored.contradiction().isEmpty();
   }
 
   /** Returns the first of these traces from which the implementation diverges; empty if there is none. */

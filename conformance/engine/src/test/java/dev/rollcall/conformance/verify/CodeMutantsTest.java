@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CodeMutantsTest {
   @TempDir
@@ -38,6 +40,27 @@ class CodeMutantsTest {
       throws IOException, InterruptedException {
     assertThat(run(DoorSpec.in(temp), Door.Flaw.TOO_STRICT)).noneMatch(MutantRow::killed)
         .allMatch(row -> row.by().contains("Small (fails without the mutation"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void exploration_stops_at_the_last_kill(boolean isEdited) throws IOException, InterruptedException {
+    DoorSpec door = DoorSpec.in(temp);
+    if (isEdited) {
+      door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    }
+    // This door throws only in states beyond the kill.
+    assertThat(killWith(door, Door.Flaw.THROWS).killed()).isTrue();
+  }
+
+  @Test
+  void a_kill_does_not_count_if_the_unmutated_code_diverges_before_it() throws IOException, InterruptedException {
+    assertThat(killWith(DoorSpec.in(temp), Door.Flaw.STUCK).by()).contains("fails without the mutation");
+  }
+
+  private static MutantRow killWith(DoorSpec door, Door.Flaw unmutated) throws IOException, InterruptedException {
+    Implementation implementation = new Implementation(Door.factory(unmutated), List.of(DoorVerification.NO_FREE));
+    return CodeMutants.run(door.directory(), "door", implementation, List.of(), 1, Progress.NONE).get(0);
   }
 
   @Test

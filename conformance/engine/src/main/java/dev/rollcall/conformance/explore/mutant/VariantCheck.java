@@ -121,6 +121,11 @@ public final class VariantCheck {
       return variants;
     }
 
+    /** Returns whether there are mutants, and none is left. */
+    public boolean areAllKilled() {
+      return !variants.isEmpty() && variants.stream().allMatch(this::isKilled);
+    }
+
     boolean isKilled(Variant variant) {
       return !kills.get(variant.name()).isEmpty();
     }
