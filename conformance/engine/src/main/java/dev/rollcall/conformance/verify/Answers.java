@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class Answers {
   private static final int MAX_LINES_OF_PROOF = 30;
   private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
+  private static final String INDENT = "    ";
   static final int WIDTH = 120;
 
   private final VerifyOptions options;
@@ -56,8 +58,12 @@ final class Answers {
       List<String> lines = new ArrayList<>(List.of(problems.stream().map(Problem::subject).anyMatch(Claims.FILE::equals)
           ? "Everything holds, but what is claimed changed." : "Everything holds, and the behaviour changed."));
       lines.addAll(behaviour(problems, found));
+      lines.addAll(conformance(found));
       lines.add("To accept it: " + advice.accept());
       return new Answer("changed", String.join("\n", lines), "");
+    } else if (kind.isMissingEvidence()) {
+      return new Answer(kind == Kind.UNTESTED ? "implementation" : "specification",
+          String.join("\n", missingEvidence(problems, found)), "");
     }
     Problem cause = problems.get(0);
     Optional<Trace> trace = Optional.empty();
@@ -70,7 +76,7 @@ final class Answers {
         }
       }
     }
-    boolean isCode = kind == Kind.DIVERGED || kind == Kind.UNTESTED;
+    boolean isCode = kind == Kind.DIVERGED;
     String verdict = kind == Kind.INCONSISTENT ? ""
         : isCode ? "The implementation differs: " : "The specification is wrong: ";
     List<String> text = cause.text().lines().toList();
@@ -104,6 +110,33 @@ final class Answers {
     head.addAll(tail);
     return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
         String.join("\n", head), cause.trace());
+  }
+
+  /** Lists all missing evidence, however much, because each omission would cost another run. Groups it by remedy. */
+  private List<String> missingEvidence(List<Problem> problems, JobFindings found) {
+    Map<List<String>, List<String>> byRemedy = new LinkedHashMap<>();
+    for (Problem problem : problems) {
+      if (problem.kind().isMissingEvidence()) {
+        List<String> text = problem.text().lines().toList();
+        byRemedy.computeIfAbsent(text.subList(1, text.size()), any -> new ArrayList<>()).add(text.get(0));
+      }
+    }
+    List<String> lines = new ArrayList<>(List.of("Evidence is missing:"));
+    byRemedy.forEach((remedy, findings) -> {
+      findings.forEach(finding -> lines.addAll(TextLayout.wrap("- " + finding, WIDTH, "  ")));
+      remedy.stream().flatMap(line -> TextLayout.wrap(line, WIDTH - INDENT.length()).stream())
+          .forEach(line -> lines.add(INDENT + line));
+    });
+    lines.addAll(changedDefinitions());
+    lines.addAll(conformance(found));
+    return lines;
+  }
+
+  /** Names the models in which the implementation was explored and conforms, if there are any. */
+  private static List<String> conformance(JobFindings found) {
+    List<String> models = found.explorations().stream().filter(explored -> explored.row().passed())
+        .map(explored -> explored.row().name()).toList();
+    return models.isEmpty() ? List.of() : wrapped("The implementation conforms in " + joinFirst(models) + ".");
   }
 
   private List<String> changedDefinitions() {

@@ -68,7 +68,8 @@ final class CoveringJob {
 
   private static JobFindings.Covering failed(Manifest.Model model, String why) {
     return new JobFindings.Covering(model.name(), 0, 0, "",
-        List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
+        List.of(
+            Problem.Kind.MISCONFIGURED.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
   /** Returns a seeded random sample of traces that covers the same actions and refusal reasons as the whole suite. */

@@ -34,20 +34,17 @@ final class EffectFindings {
    */
   List<String> missing() {
     List<String> problems = new ArrayList<>();
-    String remedy =
-        "; mark a model that shows it with \"mutants\": true in the manifest, or list it with the reason in "
-            + "impossibleEffects() of the system's factory";
+    String remedy = "\nMark a model that shows it with \"mutants\": true in the manifest, or list it with the reason "
+        + "in impossibleEffects() of the system's factory";
     coverage.situations().forEach((situation, isMet) -> {
       if (!isMet && !impossible.containsKey(situation)) {
         problems.add("the implementation of " + system + " never took " + situation
-            + " in this set, so an extra write would "
-            + "go unnoticed" + remedy);
+            + " in this set, so an extra write would go unnoticed" + remedy);
       }
     });
     mutants().stream().filter(mutant -> !mutant.killed())
-        .forEach(mutant -> problems.add("implementation mutant " + mutant.name() + " " + mutant.by()
-            + ". If the mutant drops a write that the specification does not have, remove that write from the class; "
-            + "otherwise" + remedy.substring(1)));
+        .forEach(mutant -> problems.add("implementation mutant " + mutant.name() + " " + mutant.by() + remedy
+            + ". If the mutant drops a write that the specification does not have, remove that write from the class"));
     impossible.forEach((name, reason) -> {
       if (coverage.situations().getOrDefault(name, false) || !coverage.mutants().getOrDefault(name, "").isEmpty()) {
         problems.add(name + " is listed as impossible in " + system + " (" + reason + "), but a model shows it; "

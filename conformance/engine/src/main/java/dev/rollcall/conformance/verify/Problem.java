@@ -7,7 +7,7 @@ import java.util.List;
  * A reason why a verification fails. Immutable.
  *
  * @param subject the name of the affected model, proof, mutant or other entry; may be empty
- * @param text a one-line summary, followed by details
+ * @param text a one-line summary, followed by details or the remedy
  * @param trace the path of the counterexample; may be empty
  */
 record Problem(Kind kind, String subject, String text, String trace) {
@@ -19,12 +19,19 @@ record Problem(Kind kind, String subject, String text, String trace) {
     VIOLATED,
     UNPROVED,
     DIVERGED,
+    /** A check cannot be applied: the manifest lacks its entries, or it does not fit the spec. */
+    MISCONFIGURED,
     /** A spec mutant survives, a required scenario is unreachable, or an action never fires. */
     WEAK_SPEC,
     /** A mutant of the implementation survives, or some of its code is never exercised. */
     UNTESTED,
     /** A generated file does not match this run's results. */
     OUTDATED;
+
+    /** Returns whether nothing was found to be wrong, but too little was checked. */
+    boolean isMissingEvidence() {
+      return this == WEAK_SPEC || this == UNTESTED;
+    }
 
     Problem of(String subject, String text) {
       return new Problem(this, subject, text, "");

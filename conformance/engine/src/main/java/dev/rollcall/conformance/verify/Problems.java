@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects the problems of a run, and stops a fail-fast run once the root cause is found. An outdated generated file
- * never stops the run. After a failed proof, the run continues until TLC has searched for a counterexample. If the code
- * diverges from an edited spec, the spec may be at fault, so the run waits for the first proof. Thread-safe.
+ * Collects the problems of a run, and stops a fail-fast run once the root cause is found. Missing evidence and
+ * outdated generated files never stop the run, so that it reports all of them. After a failed proof, the run continues
+ * until TLC has searched for a counterexample. If the code diverges from an edited spec, the spec may be at fault, so
+ * the run waits for the first proof. Thread-safe.
  */
 final class Problems {
   private final boolean failFast;
@@ -19,6 +20,7 @@ final class Problems {
   private final List<Problem> all = new ArrayList<>();
   private boolean awaitsProof;
   private boolean areModelsChecked;
+  private boolean isAborted;
 
   /** @param listener receives each problem as soon as it is found */
   Problems(boolean failFast, Consumer<String> listener) {
@@ -32,6 +34,16 @@ final class Problems {
       all.addAll(found);
       found.forEach(problem -> listener.accept(problem.text()));
     }
+  }
+
+  /** Adds a problem after which even a run without fail-fast stops. */
+  synchronized void abort(Problem problem) {
+    add(List.of(problem));
+    isAborted = true;
+  }
+
+  synchronized boolean isAborted() {
+    return isAborted;
   }
 
   synchronized void awaitProof(boolean isPending) {
@@ -55,16 +67,16 @@ final class Problems {
 
   /** Returns whether a fail-fast run has failed, and continues only to determine whether the spec is at fault. */
   synchronized boolean isFailingFast() {
-    return failFast && hasAnyUpTo(Kind.UNTESTED);
+    return failFast && hasAnyUpTo(Kind.MISCONFIGURED);
   }
 
   /**
-   * Returns whether a fail-fast run has found the root cause and must skip all remaining checks. Once true, the result
+   * Returns whether the run has found the root cause and must skip all remaining checks. Once true, the result
    * never changes.
    */
   synchronized boolean shouldStop() {
-    return isFailingFast()
-        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
+    return isAborted || (isFailingFast()
+        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof)));
   }
 
   /**

@@ -54,9 +54,11 @@ final class VerdictBuilder {
     boolean accepts = accepting.isPresent();
     Manifest manifest = scope.selected();
     GeneratedFiles generated = new GeneratedFiles(options, scope);
+    Meanings meanings = new Meanings(options);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
-      Meanings meanings = new Meanings(options);
       problems.add(generated.compareClaims(meanings, this::skip));
+    }
+    if (!problems.hasAnyUpTo(Kind.MISCONFIGURED)) {
       matchTheorems(scope, meanings, jobs.findings());
     }
     boolean isComplete = !problems.shouldStop();
@@ -82,7 +84,8 @@ final class VerdictBuilder {
     List<Verdict.NotRun> notRun = isComplete
         ? Stream.concat(skipped(found, accepts ? Stream.empty() : generated.notCompared(), replays).stream(),
             VerificationJobs.SetPolicy.of(options.set()).unsampled(manifest.modelsOf(options.set()))).toList()
-        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
+        : List.of(new Verdict.NotRun("the rest", problems.isAborted() ? "it needs an implementation of every action"
+            : "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfProduction ofCode = new Verdict.OfProduction(
         found.explorations().stream().map(JobFindings.Explored::row).toList(), replays.suites(), notRun,
         completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),

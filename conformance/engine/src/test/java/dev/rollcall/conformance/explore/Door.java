@@ -4,6 +4,7 @@ import dev.rollcall.conformance.explore.ExplorableSystem.FaultedStep;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -69,6 +70,9 @@ public final class Door implements ClosedSystem {
 
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
+    if (!action.equals("Acquire") && !action.equals("Release")) {
+      throw new UnknownActionException(action, List.of("Acquire", "Release"));
+    }
     String client = params.get("c").toString();
     if (inDoubt && flaws.contains(Flaw.THROWS_IN_DOUBT) && action.equals("Release") && !inside.contains(client)) {
       throw new IllegalStateException("the door jammed");

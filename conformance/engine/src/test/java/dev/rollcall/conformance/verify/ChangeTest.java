@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the three outcomes of a spec edit: the spec is wrong, the code diverges from the spec, or the code implements
- * the new behaviour. Only the last can be accepted as the new baseline.
+ * Tests the outcomes of a spec edit: the spec is wrong, the code diverges from the spec, evidence is missing, or the
+ * code implements the new behaviour. Only the last can be accepted as the new baseline.
  */
 @Tag("slow")
 class ChangeTest extends DoorVerification {
@@ -132,12 +132,66 @@ class ChangeTest extends DoorVerification {
         .contains("traces: the same steps as before, with other values, in 2 traces").doesNotContain(".itf.json");
   }
 
-  @Test
-  void an_unimplemented_new_action_is_reported_as_a_divergence() throws Exception {
+  private void addActionWait() {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
         .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
-    assertThat(refused(CORRECT, false).text()).startsWith("The implementation differs: ")
-        .contains("Wait (new, Door.tla");
+  }
+
+  @Test
+  void an_action_without_a_class_is_named_before_any_model_is_checked() throws Exception {
+    addActionWait();
+    assertThat(refused(CORRECT, false).text())
+        .startsWith("The implementation differs: it has no class for the action Wait\n")
+        .contains("#how-to-add-an-action", "Wait (new, Door.tla");
+    assertThat(verification(CORRECT, ModelSet.QUICK, false).run().notRun())
+        .containsExactly(new Verdict.NotRun("the rest", "it needs an implementation of every action"));
+  }
+
+  @Test
+  void without_recorded_definitions_the_exploration_names_the_action_without_a_class() throws Exception {
+    addActionWait();
+    door.without("definitions.json");
+    assertThat(refused(CORRECT, true).text()).contains("no class for the action Wait", "#how-to-add-an-action");
+  }
+
+  @Test
+  void a_step_without_a_name_is_not_taken_for_an_action_without_a_class() throws Exception {
+    door.replacing("Door.tla", "Acquire(c) \\/ Release(c)",
+        "Acquire(c) \\/ Release(c) \\/ (holder' = {} /\\ uses' = uses)");
+    assertThat(refused(CORRECT, true).text()).contains("has no name of its own").doesNotContain("no class");
+  }
+
+  @Test
+  void one_model_shows_that_the_implementation_conforms_to_a_change_that_is_not_yet_accepted() throws Exception {
+    addGuard();
+    assertThat(verification(STRICT, ModelSet.QUICK, true).limitedTo(List.of("Small")).run().answer().text())
+        .startsWith("Everything holds").endsWith("The implementation conforms in Small.\nTo accept it: ACCEPT");
+  }
+
+  @Test
+  void even_a_fail_fast_run_lists_all_missing_evidence() throws Exception {
+    door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]")
+        .replacing("Door.tla", "\\* Situations", "THEOREM Spec => []Init\n\\* Situations")
+        .replacing("models.json", "\"models\":", "\"theoremsNeedEvidence\": true, \"models\":")
+        .replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
+    witnessed = List.of("door");
+    unmatched = List.of("Acquire.limit", "Acquire.same");
+    Implementation code = new Implementation(Door.factory(), List.of(NO_LIMIT, mutant("Acquire.same")));
+    assertThat(refused(code, true).text()).startsWith("Evidence is missing:\n")
+        .contains("spec mutant Acquire.free", "Acquire.same was not killed", "need the guard Acquire.limit",
+            "need the guard Acquire.same", "kills the mutant Acquire.limit", "THEOREM", "conforms in Small.")
+        .containsOnlyOnce("Add a mutant");
+  }
+
+  @Test
+  void the_files_of_a_project_are_written_and_listed_only_if_everything_holds() throws Exception {
+    Path table = temp.resolve("table.md");
+    Verification.Generator project = () -> List.of(Files.writeString(table, "rows"));
+    addGuard();
+    verification(CORRECT, ModelSet.QUICK, true).accept(project);
+    assertThat(table).doesNotExist();
+    assertThat(verification(STRICT, ModelSet.QUICK, true).accept(project).answer().text())
+        .containsSubsequence("Review and commit these files:", "\n  " + table);
   }
 
   @Test
@@ -218,7 +272,7 @@ class ChangeTest extends DoorVerification {
         new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
     assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
-    assertThat(refused(STRICT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");
+    assertThat(refused(STRICT, false).text()).startsWith("Evidence is missing:\n- spec mutant Acquire.free");
   }
 
   @Test
@@ -228,7 +282,7 @@ class ChangeTest extends DoorVerification {
         "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
           "violates": "UsesAreLimited"},""")
         .replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] >= 0").replacing("Door.tla", "@ + 1", "(@ + 1) % 4");
-    assertThat(refused(CORRECT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.often");
+    assertThat(refused(CORRECT, false).text()).startsWith("Evidence is missing:\n- spec mutant Acquire.often");
   }
 
   @Test
@@ -275,7 +329,7 @@ class ChangeTest extends DoorVerification {
     // instead of the checked-in one.
     door.replacing("Door.tla", "uses[c] = MaxUses", "uses[c] = 1");
     assertThat(refused(code, true).text())
-        .startsWith("The specification is wrong: no witness trace kills the mutant Acquire.limit");
+        .startsWith("Evidence is missing:\n- no witness trace kills the mutant Acquire.limit");
 
     witnessed = List.of();
     assertThat(verification(code, ModelSet.QUICK, true).accept().problems()).as("of another system").isEmpty();

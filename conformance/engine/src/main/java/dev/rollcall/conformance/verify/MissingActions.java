@@ -1,0 +1,99 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.explore.ClosedModel;
+import dev.rollcall.conformance.explore.ClosedSystem;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Tlc;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the actions that a spec edit adds and the implementation lacks, without exploring a state. Only a
+ * {@link ClosedSystem} must know every action; for other systems, exploration finds the missing ones. Immutable.
+ */
+final class MissingActions {
+  static final String GUIDE = "docs/guides/changing-the-specification.md";
+
+  private final VerifyOptions options;
+  private final Systems systems;
+
+  MissingActions(VerifyOptions options, Systems systems) {
+    this.options = options;
+    this.systems = systems;
+  }
+
+  /** Loads one model for each edited module, and reports the first whose implementation lacks an edited action. */
+  Optional<Problem> find(Manifest manifest, List<Change> changes) throws IOException {
+    List<String> edited = changes.stream().map(Change::name).toList();
+    List<Manifest.Model> models = changes.stream().map(Change::module).distinct()
+        .flatMap(module -> firstUsing(module, manifest).stream()).distinct().toList();
+    for (Manifest.Model model : models) {
+      List<String> missing = missingIn(model, edited);
+      if (!missing.isEmpty()) {
+        return Optional.of(Problem.Kind.DIVERGED.of(model.name(), describe(missing)
+            + "\nTo check only the specification: " + options.command() + " check " + model.name()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  static String describe(List<String> actions) {
+    return "it has no class for the " + (actions.size() == 1 ? "action " : "actions ") + String.join(", ", actions)
+        + "\nWrite and register it as in \"How to add an action\": " + GUIDE + "#how-to-add-an-action";
+  }
+
+  private Optional<Manifest.Model> firstUsing(Path module, Manifest manifest) {
+    return manifest.modelsOf(options.set()).stream().filter(Manifest.Model::conformance)
+        .filter(model -> ModuleFiles.of(options.specDir(), model.module()).contains(module)).findFirst();
+  }
+
+  private List<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
+    ExplorableSystem.Factory factory = systems.of(model).factory();
+    try {
+      return VerificationJobs.read(options, model, factory.sets()).stream()
+          .flatMap(read -> read.actions().stream().distinct().filter(edited::contains)
+              .filter(action -> !factory.skips(action) && lacks(factory, read, action) && isNamed(model, action)))
+          .toList();
+    } catch (SpecErrorException | UnreplayableTraceException e) {
+      // The model's own jobs report these errors, with more context.
+      return List.of();
+    }
+  }
+
+  /** A step without a name goes by that of the next-state relation. It needs a definition, as the model check says. */
+  private boolean isNamed(Manifest.Model model, String action) {
+    return Tlc.evaluate(model.runIn(options.specDir()), Evaluator::spec).actions().stream()
+        .anyMatch(each -> each.name().equals(action) && each.unnamedAt().isEmpty());
+  }
+
+  private static boolean lacks(ExplorableSystem.Factory factory, ClosedModel model, String action) {
+    try (ExplorableSystem system = factory.start(model.header(), model.first())) {
+      if (system instanceof ClosedSystem closed && !hasStep(closed, action)) {
+        // A known action has no step either if one of its parameters has no value in this model.
+        system.perform(action, Map.of());
+      }
+      return false;
+    } catch (BadParameterException e) {
+      return false;
+    } catch (UnknownActionException e) {
+      return true;
+    }
+  }
+
+  private static boolean hasStep(ClosedSystem system, String action) {
+    return Stream.concat(system.instances().stream(), system.environment().stream())
+        .anyMatch(step -> step.action().equals(action));
+  }
+}
