@@ -27,12 +27,14 @@ class ActorConflictsTest {
   private final SteppedHost n1 = cluster.member("n1");
   private final SteppedHost n2 = cluster.member("n2");
   private final SteppedHost n3 = cluster.member("n3");
-  private final KeyAccessLog found = new KeyAccessLog("actors.txt");
+  private final KeyAccessLog actions = new KeyAccessLog("actors.txt");
+  private final KeyAccessLog lookups = new KeyAccessLog("actor-lookups.txt");
 
   private <T> T recorded(String step, SteppedHost by, ActorHost from, ActorHost to, Function<NodeContext, T> work) {
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
     T result = work.apply(by.process.contextWith(recording));
-    found.add(step, recording, range -> name(range, by.actorHost(), from, to));
+    boolean isAction = ActorActions.STANDARD.all().stream().map(ActorAction::name).anyMatch(step::equals);
+    (isAction ? actions : lookups).add(step, recording, range -> name(range, by.actorHost(), from, to));
     return result;
   }
 
@@ -41,7 +43,7 @@ class ActorConflictsTest {
     boolean single = range.equals(KeyRange.single(range.begin()));
     String name = Keys.describe(range.begin()).replace("cluster/test/", "").replace("/a", "/actor")
         .replaceAll("vacated/\\d+", "vacated/time");
-    return general(general(general(name, "old", from), "new", to), "self", self) + (single ? "" : "/*");
+    return general(general(general(name, "other", from), "target", to), "self", self) + (single ? "" : "/*");
   }
 
   private static String general(String name, String role, ActorHost host) {
@@ -56,7 +58,7 @@ class ActorConflictsTest {
   }
 
   @Test
-  void actor_steps_access_exactly_the_keys_in_the_golden_file() throws IOException {
+  void actor_steps_access_only_the_keys_of_their_footprints() throws IOException {
     activates(n2);
     recorded("HandOverActors", n2, null, n3.actorHost(),
         context -> new HandOverActors().perform(context, n2.process.state, Map.of(A, n3.id)));
@@ -89,9 +91,8 @@ class ActorConflictsTest {
             .forget(n1.process.state, Duration.ZERO));
     recorded("locate", n1, null, null,
         context -> new ActorDirectory(context.store(), context.keys(), Duration.ofSeconds(1)).locate(A));
-    assertThat(found.steps()).as("each action on actors must be recorded here")
-        .containsAll(ActorActions.STANDARD.all().stream().map(ActorAction::name).toList());
-    found.assertMatchesGoldenFile();
+    actions.assertIsWithinGeneratedTable();
+    lookups.assertMatchesGoldenFile();
   }
 
   @Test

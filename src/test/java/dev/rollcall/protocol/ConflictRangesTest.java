@@ -15,11 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that membership steps access only the keys they need, and that heartbeats do not conflict. */
 class ConflictRangesTest {
 
-  private final KeyAccessLog found = new KeyAccessLog("membership.txt");
-
-  private void add(String step, RecordingStore recorded, Keys keys, NodeId self, NodeId target) {
-    found.add(step, recorded, range -> name(range, keys, self, target));
-  }
+  private final KeyAccessLog actions = new KeyAccessLog("membership.txt");
+  private final KeyAccessLog polls = new KeyAccessLog("polls.txt");
 
   /**
    * Labels a key range, replacing the acting node's id with {@code self} and the affected node's with {@code target}.
@@ -48,11 +45,12 @@ class ConflictRangesTest {
         action.perform(process.contextWith(recording), process.state, target == null ? null : target.id);
     assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
     process.state = outcome.process();
-    add(action.name(), recording, cluster.keys, process.id, target == null ? null : target.id);
+    actions.add(action.name(), recording,
+        range -> name(range, cluster.keys, process.id, target == null ? null : target.id));
   }
 
   @Test
-  void membership_steps_access_exactly_the_keys_in_the_golden_file() throws IOException {
+  void membership_steps_access_only_the_keys_of_their_footprints() throws IOException {
     for (Case each : Case.values()) {
       Ready ready = each.ready();
       performs(ready.cluster(), ready.process(), ready.action(), ready.target());
@@ -60,9 +58,8 @@ class ConflictRangesTest {
     recordBootstrap();
     recordFailovers();
     recordClone();
-    assertThat(found.steps()).as("each action of the protocol needs a case in OutcomeTest")
-        .containsAll(Protocol.standard().actions().stream().map(ProtocolAction::name).toList());
-    found.assertMatchesGoldenFile();
+    actions.assertIsWithinGeneratedTable();
+    polls.assertMatchesGoldenFile();
   }
 
   private void recordBootstrap() {
@@ -90,7 +87,7 @@ class ConflictRangesTest {
   private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
     new Observer().poll(process.contextWith(recording), process.state);
-    add(step, recording, cluster.keys, process.id, primary == null ? null : primary.id);
+    polls.add(step, recording, range -> name(range, cluster.keys, process.id, primary == null ? null : primary.id));
   }
 
   private void recordFailovers() {

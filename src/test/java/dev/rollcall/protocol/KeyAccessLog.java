@@ -14,10 +14,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Collects the keys that steps read and write, and compares them with a golden file. An additional read matters because
- * it can cause new conflicts. {@code -Drollcall.footprints.write} updates the file.
+ * Collects the keys that steps read and write, and compares them with a file. An additional read matters because it can
+ * cause new conflicts.
  */
 public final class KeyAccessLog {
+  private static final boolean WRITES = System.getProperty("rollcall.footprints.write") != null;
+
   private final Path file;
   private final SortedMap<String, KeyAccess> steps = new TreeMap<>();
 
@@ -32,7 +34,7 @@ public final class KeyAccessLog {
     }
   }
 
-  /** @param file the name of the golden file in {@code src/test/resources/footprints} */
+  /** @param file the name of the file in {@code src/test/resources/footprints} */
   public KeyAccessLog(String file) {
     this.file = Path.of("test", "resources", "footprints", file);
   }
@@ -50,14 +52,45 @@ public final class KeyAccessLog {
     footprint.conflicting.removeIf(key -> !key.endsWith("/*") && whole.stream().anyMatch(key::startsWith));
   }
 
-  public Set<String> steps() {
-    return steps.keySet();
+  /** Asserts that the table which is generated from the witness traces has each access of each action. */
+  public void assertIsWithinGeneratedTable() throws IOException {
+    if (WRITES) {
+      // The table is outdated until ConflictRangesTest of rollcall-tools, a later module, has rewritten it.
+      return;
+    }
+    Set<String> listed = accesses(Files.readString(file));
+    assertThat(accesses(text())).isNotEmpty()
+        .filteredOn(access -> !listed.contains(access) && !listed.contains(access.replaceFirst("/.*", "/*")))
+        .as("not in %s; run scripts/verify --quick --accept, with a witness in which the action does that", file)
+        .isEmpty();
   }
 
-  public void assertMatchesGoldenFile() throws IOException {
-    String found = steps.entrySet().stream().map(step -> step.getKey() + "\n" + step.getValue())
+  /** Splits a table into entries such as "NodeForget writes: nodes/target". */
+  private static Set<String> accesses(String table) {
+    Set<String> accesses = new TreeSet<>();
+    String step = "";
+    for (String line : table.lines().toList()) {
+      if (line.startsWith(" ")) {
+        String[] labelAndKeys = line.strip().split(": ");
+        for (String key : labelAndKeys[1].split(" ")) {
+          accesses.add(step + " " + labelAndKeys[0] + ": " + key);
+        }
+      } else {
+        step = line;
+      }
+    }
+    return accesses;
+  }
+
+  private String text() {
+    return steps.entrySet().stream().map(step -> step.getKey() + "\n" + step.getValue())
         .collect(Collectors.joining("\n"));
-    if (System.getProperty("rollcall.footprints.write") != null) {
+  }
+
+  /** Asserts that the file has exactly these accesses. {@code -Drollcall.footprints.write} updates it. */
+  public void assertMatchesGoldenFile() throws IOException {
+    String found = text();
+    if (WRITES) {
       Files.createDirectories(file.getParent());
       Files.writeString(file, found);
     }

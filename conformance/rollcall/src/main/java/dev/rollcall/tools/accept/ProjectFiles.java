@@ -4,6 +4,10 @@ import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.tools.membership.FootprintTable;
+import dev.rollcall.tools.membership.MembershipFactory;
+import dev.rollcall.tools.migration.MigrationFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +21,15 @@ public final class ProjectFiles {
   private static final String FOOTPRINTS = "src/test/resources/footprints";
 
   private final Path specDir;
+  private final WitnessFiles witnesses;
 
-  /** @param specDir the directory {@code tla} of the source tree */
-  public ProjectFiles(Path specDir) {
+  /**
+   * @param specDir the directory {@code tla} of the source tree
+   * @param tracesDir the directory of the witness traces, which must be up to date
+   */
+  public ProjectFiles(Path specDir, Path tracesDir) {
     this.specDir = specDir;
+    this.witnesses = new WitnessFiles(tracesDir);
   }
 
   /** Returns false in the archive of the commands, which has the specification but no sources. */
@@ -35,12 +44,32 @@ public final class ProjectFiles {
     scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
     Path properties = specDir.resolveSibling(PropertyTables.PAGE);
     texts.put(properties, new PropertyTables(specDir, scope.whole()).fill(Files.readString(properties)));
+    texts.putAll(footprints(scope));
     if (scope.isAll()) {
       Path guide = specDir.resolveSibling("docs/guides/running-checks.md");
       texts.put(guide, Files.readString(guide).replaceFirst("It checks \\d+ models",
           "It checks " + scope.whole().modelsOf(ModelSet.QUICK).size() + " models"));
     }
     return texts;
+  }
+
+  /** A table needs all witness traces of its system, so a single model has none. */
+  Map<Path, String> footprints(Scope scope) throws IOException {
+    Path directory = specDir.resolveSibling(FOOTPRINTS);
+    Map<Path, String> texts = new LinkedHashMap<>();
+    if (scope.wholeSystems().contains("membership")) {
+      texts.put(directory.resolve("membership.txt"),
+          FootprintTable.of(new MembershipFactory(), traces(scope, "membership")));
+    }
+    if (scope.wholeSystems().contains("migration")) {
+      texts.put(directory.resolve("actors.txt"), FootprintTable.of(new MigrationFactory(), traces(scope, "migration")));
+    }
+    return texts;
+  }
+
+  private List<Path> traces(Scope scope, String system) {
+    return scope.selected().witnesses().stream().filter(witness -> witness.system().equals(system))
+        .map(witnesses::file).toList();
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.accept.ProjectFiles;
+import dev.rollcall.tools.accept.RemainingWork;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Options;
@@ -228,11 +229,18 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private Verdict accept(Verification verification) throws IOException, InterruptedException {
-    ProjectFiles files = new ProjectFiles(workspace.specDir());
+    ProjectFiles files = new ProjectFiles(workspace.specDir(), workspace.tracesDir());
     if (!workspace.specOption().isEmpty() || !files.exist()) {
       return verification.accept();
     }
-    return verification.accept(() -> files.write(scope.names()));
+    Verdict verdict = verification.accept(() -> files.write(scope.names()));
+    List<String> remaining =
+        verdict.verified() ? RemainingWork.in(workspace.specDir(), Production.actions().toList()) : List.of();
+    if (remaining.isEmpty()) {
+      return verdict;
+    }
+    String text = verdict.answer().text() + "\nStill to do by hand:\n  " + String.join("\n  ", remaining);
+    return verdict.with(verdict.checkout(), new Verdict.Answer(verdict.answer().kind(), text, ""));
   }
 
   private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {
@@ -267,10 +275,13 @@ final class VerifyCommand implements Callable<Integer> {
         stage.evidence(), properties);
   }
 
+  /** A single model is only a first try of a change, so the suggested command then accepts the whole set. */
   private String acceptCommand(ModelSet models) {
+    boolean namesOnlySystems = Production.systems().byName().keySet().containsAll(scope.names());
+    List<String> names = namesOnlySystems ? scope.names() : List.of();
     return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
         + workspace.tracesOption() + workspace.outOption()
-        + scope.names().stream().map(name -> " " + name).collect(Collectors.joining());
+        + names.stream().map(name -> " " + name).collect(Collectors.joining());
   }
 
   private void print(String problem) {
