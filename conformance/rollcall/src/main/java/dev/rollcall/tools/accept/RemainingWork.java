@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  */
 public final class RemainingWork {
   private static final String PROTOCOL = "docs/concepts/protocol.md";
-  private static final String PROPERTIES = "docs/reference/properties.md";
   private static final String RUNTIME = "src/main/java/dev/rollcall/runtime";
 
   private RemainingWork() {}
@@ -35,12 +34,12 @@ public final class RemainingWork {
     List<String> names = actions.stream().map(GuardedAction::name).toList();
     List<String> lines = new ArrayList<>();
 
-    Set<String> manual = words(List.of(specDir.resolveSibling(PROTOCOL), specDir.resolveSibling(PROPERTIES)));
+    Set<String> manual = words(List.of(specDir.resolveSibling(PROTOCOL), specDir.resolveSibling(PropertyTables.PAGE)));
     Stream.concat(names.stream(), Arrays.stream(Refusal.values()).map(Refusal::name))
         .filter(name -> !manual.contains(name)).forEach(name -> lines.add(PROTOCOL + ": describe " + name));
     manifest.models().stream().flatMap(model -> model.config(specDir).properties().stream()).distinct()
         .filter(name -> !name.endsWith("TypeOK") && !manual.contains(name))
-        .forEach(name -> lines.add(PROPERTIES + ": describe " + name));
+        .forEach(name -> lines.add(PropertyTables.PAGE + ": describe " + name + " in a comment above its definition"));
 
     try (Stream<Path> files = Files.walk(specDir.resolveSibling(RUNTIME))) {
       Set<String> runtime = words(files.filter(file -> file.toString().endsWith(".java")).toList());

@@ -55,7 +55,7 @@ public final class JournalValidator {
   /** Returns a run that loads the specification of journals for one node. Its files are written to {@code work}. */
   public static TlcRun specification(Path specDir, Path work) throws IOException {
     // Start from the specification's own initial state, which has a new variable before Projection does.
-    return JournalSpec.write(specDir, work, Set.of(NodeId.of("n1")), 1, "ActorInit");
+    return JournalSpec.write(specDir, work, Set.of(NodeId.of("n1")), 1, Map.of());
   }
 
   private static <T> T load(Path specDir, Set<NodeId> nodes, int votes, Supplier<JournalSteps> begin,
