@@ -70,7 +70,7 @@ class ProjectFilesTest {
 
     assertThat(RemainingWork.in(copy.resolve("tla"), Protocol.standard().actions())).satisfiesExactly(
         line -> assertThat(line).endsWith("protocol.md: describe NodeForget"),
-        line -> assertThat(line).endsWith("properties.md: describe MembersForget"),
+        line -> assertThat(line).endsWith("properties.md: describe MembersForget in a comment above its definition"),
         line -> assertThat(line).endsWith("let a member take TakeOver"),
         line -> assertThat(line).contains("MCClusterMembership.cfg", "Copy of model NAME"));
   }
