@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -65,6 +66,14 @@ class ConfigurationsTest {
 
     door.replacing("Base.cfg", base, whole);
     assertThat(all.incompleteBase("Less.cfg")).isEmpty();
+  }
+
+  @Test
+  void a_comment_in_another_encoding_does_not_change_a_model() throws IOException {
+    String before = door.small().specHash(door.directory());
+    Path file = door.file("Small.cfg");
+    Files.writeString(file, "\\* café\n" + Files.readString(file), StandardCharsets.ISO_8859_1);
+    assertThat(door.small().specHash(door.directory())).isEqualTo(before);
   }
 
   @ParameterizedTest
