@@ -123,6 +123,16 @@ public final class SpecMutants {
     return Mutation.of(mutant, specDir).in();
   }
 
+  /** Returns false if an edit has changed or removed the line that a mutant changes. Runs no TLC. */
+  public boolean fits(Manifest.Mutant mutant) {
+    try {
+      write(mutant);
+      return true;
+    } catch (BadManifestException e) {
+      return false;
+    }
+  }
+
   private TlcRun query(Manifest.Mutant mutant, Path overlay) {
     try {
       return ModelCheck.query(specDir, mutant.module(), Files.createDirectories(overlay),

@@ -140,8 +140,14 @@ final class Answers {
   }
 
   private List<String> changedDefinitions() {
-    return changes.isEmpty() ? List.of()
-        : abridged(wrapped("Changed definitions: " + joinFirst(changes.stream().map(Change::text).toList())), 3);
+    List<String> texts = changes.stream().map(Change::text).toList();
+    for (int shown = Math.min(MAX_NAMES, texts.size()); shown > 0; shown--) {
+      List<String> lines = wrapped("Changed definitions: " + TextLayout.joinFirst(texts, shown));
+      if (lines.size() <= 3 || shown == 1) {
+        return lines;
+      }
+    }
+    return List.of();
   }
 
   private List<FalseConjunct> brokenGuards(Trace trace) {

@@ -392,6 +392,28 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_run_of_one_model_reports_any_mutant_whose_line_was_edited() throws Exception {
+    door.replacing("models.json", "\"mutants\": [", """
+        "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Larger.cfg",
+          "violates": "UsesAreLimited"},""").replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    assertOnlyProblem(verification(CORRECT, ModelSet.QUICK, true).limitedTo(List.of("Small")).run(),
+        "spec mutant Acquire.often", "is not a line of Acquire");
+  }
+
+  @Test
+  void an_edit_adds_no_mutant_of_an_unrelated_module_to_a_quick_run() throws Exception {
+    door.with("Gate.tla", Files.readString(door.file("Door.tla")).replace("MODULE Door", "MODULE Gate"))
+        .replacing("models.json", "\"mutants\": [", """
+            "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Gate", "cfg": "Small.cfg",
+              "violates": "UsesAreLimited"},""");
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().specMutants()).hasSize(2);
+    door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).run();
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.specMutants()).hasSize(1);
+  }
+
+  @Test
   void a_directory_without_pinned_claims_still_verifies() throws Exception {
     door.without("claims.json").replacing("Larger.cfg", "{c1, c2}", "{c1}");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
