@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,16 +43,16 @@ class SchemaPageTest {
     Map<String, String> shown = page.table("Keys").stream()
         .collect(
             Collectors.toMap(row -> SchemaPage.codes(row.get(0)).get(0), row -> SchemaPage.codes(row.get(1)).get(0)));
-    Map<String, String> actual = Stream.of(keys.format(), keys.node(N1), keys.heartbeat(N1), keys.suspicion(N1, N2),
-        keys.receipt(N1), keys.failures(N1), keys.eviction(N1), keys.viewNumber(), keys.change(5), keys.primary(),
-        keys.incarnation(), keys.availability(N1),
-        keys.actors().placement(A1),
+    Stream<Bytes> entries = Kinds.all().stream().filter(EntryKind.class::isInstance).map(kind -> keys.key(kind,
+        IntStream.rangeClosed(1, kind.parts().size()).mapToObj(i -> NodeId.of("n" + i)).toList()));
+    Map<String, String> actual = Stream.concat(entries, Stream.of(keys.node(N1), keys.heartbeat(N1),
+        keys.suspicion(N1, N2), keys.viewNumber(), keys.change(5), keys.primary(), keys.actors().placement(A1),
         keys.actors().placed(HOST, A1), keys.actors().host(HOST), keys.actors().arrival(HOST, A1),
         keys.actors().arrived(N1), keys.actors().vacated(1000, A1), keys.actors().epochFloor(),
         elections.placement(E1), elections.placed(HOST, E1), elections.host(HOST), elections.vacated(1000, E1),
         elections.epochFloor(), elections.vacancies(), elections.vacancies(ActorKeys.groupOf(E1)),
         waiter(elections, E1, HOST), elections.wakeups(HOST).begin().concat(STAMP).concat(ActorKeys.encoded(E1)),
-        elections.woken(N1))
+        elections.woken(N1)))
         .collect(Collectors.toMap(Keys::describe, SchemaPageTest::hex));
     assertThat(actual).isEqualTo(shown);
   }

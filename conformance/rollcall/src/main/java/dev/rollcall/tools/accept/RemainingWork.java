@@ -3,6 +3,8 @@ package dev.rollcall.tools.accept;
 import dev.rollcall.Refusal;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.schema.KeyKind;
+import dev.rollcall.protocol.schema.Kinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  */
 public final class RemainingWork {
   private static final String PROTOCOL = "docs/concepts/protocol.md";
+  private static final String FORMATS = "docs/reference/formats.md";
   private static final String RUNTIME = "src/main/java/dev/rollcall/runtime";
 
   private RemainingWork() {}
@@ -40,6 +43,10 @@ public final class RemainingWork {
     manifest.models().stream().flatMap(model -> model.config(specDir).properties().stream()).distinct()
         .filter(name -> !name.endsWith("TypeOK") && !manual.contains(name))
         .forEach(name -> lines.add(PropertyTables.PAGE + ": describe " + name + " in a comment above its definition"));
+
+    Set<String> formats = words(List.of(specDir.resolveSibling(FORMATS)));
+    Kinds.all().stream().map(KeyKind::name).filter(name -> !formats.contains(name))
+        .forEach(name -> lines.add(FORMATS + ": show a key under " + name));
 
     try (Stream<Path> files = Files.walk(specDir.resolveSibling(RUNTIME))) {
       Set<String> runtime = words(files.filter(file -> file.toString().endsWith(".java")).toList());

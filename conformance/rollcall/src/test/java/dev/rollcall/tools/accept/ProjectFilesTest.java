@@ -66,11 +66,13 @@ class ProjectFilesTest {
         edit(file.toString(), "TakeOver", "");
       }
     }
+    edit("docs/reference/formats.md", "evictions", "");
     Files.delete(copy.resolve("tla/MCClusterMembership.cfg"));
 
     assertThat(RemainingWork.in(copy.resolve("tla"), Protocol.standard().actions())).satisfiesExactly(
         line -> assertThat(line).endsWith("protocol.md: describe NodeForget"),
         line -> assertThat(line).endsWith("properties.md: describe MembersForget in a comment above its definition"),
+        line -> assertThat(line).endsWith("formats.md: show a key under evictions"),
         line -> assertThat(line).endsWith("let a member take TakeOver"),
         line -> assertThat(line).contains("MCClusterMembership.cfg", "Copy of model NAME"));
   }
