@@ -66,7 +66,7 @@ class DoctorTest {
   static final ActorHost AT_GONE = new ActorHost(GONE, 4);
   static final Bytes JUNK = Bytes.of((byte) 9);
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   private final Doctor doctor = new Doctor(store, KEYS.cluster(), 3);
 
   /**

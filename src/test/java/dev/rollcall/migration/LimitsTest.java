@@ -19,6 +19,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +119,7 @@ class LimitsTest {
   @ValueSource(longs = {1, 2, 3})
   void concurrent_capacity_reservations_fill_a_node_up_to_its_actor_limit_but_never_beyond(long seed) {
     Random random = new Random(seed);
-    Store store = new MemoryStore();
+    Store store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
     Keys keys = cluster.keys();
     ActorHost host = target.actorHost();
     Bytes counter = keys.actors().host(host);

@@ -16,6 +16,7 @@ import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ class LargeClusterTest {
   private static final NodeId NEXT = id(NODES);
   private static final Lease LIVE = Lease.from(new ClockReading(0, 0), MembershipConfig.DEFAULT.leaseDuration());
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   private final Keys keys = new Keys("orders");
   private long tokens;
 

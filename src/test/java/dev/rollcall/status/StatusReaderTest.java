@@ -43,7 +43,7 @@ class StatusReaderTest {
   private static final Optional<Duration> TEN = Optional.of(Duration.ofSeconds(10));
   private static final Tags RACK = Tags.of(Map.of("rack", "r7"));
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
   private final Keys keys = new Keys("orders");
   private final StatusReader reader = new StatusReader(store, keys.cluster());
 

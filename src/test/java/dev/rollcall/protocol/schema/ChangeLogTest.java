@@ -12,6 +12,7 @@ import dev.rollcall.Tags;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ class ChangeLogTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
 
   private void write(BiConsumer<Transaction, WritableRegistry> work) {
     StoreFixture.commit(store, transaction -> work.accept(transaction, Registry.writable(transaction, KEYS)));
