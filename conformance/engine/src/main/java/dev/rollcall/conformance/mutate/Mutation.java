@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A change to one line of a TLA+ definition. A manifest entry can drop a line; a mutant file can also replace it:
@@ -80,24 +81,25 @@ record Mutation(Path source, String what, String in, String line, String replace
    */
   String applyTo(Definition definition) {
     List<String> changed = new ArrayList<>(definition.code());
-    int found = -1;
-    for (int i = definition.start(); i < definition.end(); i++) {
-      // A mutant may also quote the line as it is written, with its comment.
-      if (!changed.get(i).isBlank() && (matches(changed.get(i)) || matches(definition.lines().get(i)))) {
-        if (found >= 0) {
-          throw new BadManifestException(source, "'" + line + "' occurs more than once in " + in);
-        }
-        found = i;
-      }
-    }
-    if (found < 0) {
+    // A line as it is written takes precedence, because a comment may be all that distinguishes two lines.
+    List<Integer> asWritten = occurrences(definition, definition.lines());
+    List<Integer> candidates = asWritten.isEmpty() ? occurrences(definition, definition.code()) : asWritten;
+    if (candidates.size() > 1) {
+      throw new BadManifestException(source, "'" + line + "' occurs more than once in " + in);
+    } else if (candidates.isEmpty()) {
       throw new BadManifestException(source, "'" + line + "' is not a line of " + in
           + "; if the spec has changed, change the mutant with it");
     }
+    int found = candidates.get(0);
     String original = changed.get(found);
     String indent = original.substring(0, original.length() - original.stripLeading().length());
     changed.set(found, replacement.isEmpty() ? "" : indent + replacement);
     return String.join("\n", changed) + "\n";
+  }
+
+  private List<Integer> occurrences(Definition definition, List<String> lines) {
+    return IntStream.range(definition.start(), definition.end())
+        .filter(i -> !definition.code().get(i).isBlank() && matches(lines.get(i))).boxed().toList();
   }
 
   private boolean matches(String candidate) {

@@ -122,6 +122,13 @@ class MutationTest {
   }
 
   @Test
+  void a_comment_can_distinguish_two_equal_lines() throws IOException {
+    Files.write(temp.resolve("M.tla"), List.of("---- MODULE M ----", "A ==", "  /\\ x \\* other", "  /\\ x", "===="));
+    assertThat(replace("A", "/\\ x", "/\\ y").applyTo(ModuleFiles.definition(temp, "M", "A").orElseThrow()))
+        .contains("  /\\ x\n  /\\ y\n");
+  }
+
+  @Test
   void a_comment_does_not_hide_the_line_to_replace() {
     assertThat(applied(replace("Take", "\\/ free", "\\/ TRUE"))).isEqualTo(moduleWith(5, "     \\/ TRUE"));
   }
