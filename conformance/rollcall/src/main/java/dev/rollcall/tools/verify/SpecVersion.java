@@ -5,6 +5,7 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.tools.cli.BadInputException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -72,9 +73,7 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
    * if that revision does not have it.
    */
   Optional<Path> addLibrary(String revision, Path specDir, Path library) throws IOException, InterruptedException {
-    Process toRoot = git(specDir, "rev-parse", "--show-cdup").start();
-    Path root = specDir.toRealPath()
-        .resolve(new String(toRoot.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip()).normalize();
+    Path root = specDir.toRealPath().resolve(output(git(specDir, "rev-parse", "--show-cdup")).strip()).normalize();
     if (!Files.exists(library) || !library.toRealPath().startsWith(root)) {
       return Optional.empty();
     }
@@ -82,7 +81,28 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
     Process git = git(root, "archive", "--format=zip", revision, "--", "./" + name)
         .redirectError(ProcessBuilder.Redirect.DISCARD).start();
     extract(git);
-    return git.waitFor() == 0 ? Optional.of(directory.resolve(name)).filter(Files::exists) : Optional.empty();
+    if (git.waitFor() != 0 || !Files.exists(directory.resolve(name))) {
+      return Optional.empty();
+    }
+    addUntracked(root, name);
+    return Optional.of(directory.resolve(name));
+  }
+
+  /** Copies the files of a library that no revision has, such as downloaded modules and compiled classes. */
+  private void addUntracked(Path root, Path library) throws IOException {
+    for (String name : output(git(root, "ls-files", "-z", "--others", "--", "./" + library)).split("\0")) {
+      Path copy = directory.resolve(name);
+      if (Files.isRegularFile(root.resolve(name)) && !Files.exists(copy)) {
+        Files.createDirectories(copy.resolveSibling(""));
+        Files.copy(root.resolve(name), copy);
+      }
+    }
+  }
+
+  private static String output(ProcessBuilder git) throws IOException {
+    try (InputStream out = git.start().getInputStream()) {
+      return new String(out.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   private void extract(Process git) throws IOException {

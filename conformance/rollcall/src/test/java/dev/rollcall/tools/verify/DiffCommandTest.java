@@ -83,6 +83,16 @@ class DiffCommandTest {
   }
 
   @Test
+  void both_versions_get_the_untracked_files_of_a_library() throws IOException, InterruptedException {
+    writeCounter("new", "lib", 2);
+    Files.writeString(temp.resolve("new/lib/.gitignore"), "Limits.tla");
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--quiet", "--message", "Two");
+    CommandRun run = diffCounter("HEAD", "lib");
+    assertThat(run.out()).as(run.err()).startsWith("No behaviour differs");
+  }
+
+  @Test
   void diff_fails_if_a_new_action_is_never_taken() {
     door.replacing("Door.tla", "Next == ", "Jam == holder = Clients /\\ UNCHANGED vars\nNext == Jam \\/ ");
     CommandRun run = diff("HEAD");
