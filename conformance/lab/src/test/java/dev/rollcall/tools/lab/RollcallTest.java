@@ -169,11 +169,11 @@ class RollcallTest {
 
   @Test
   @Tag("slow")
-  void exploring_a_mutant_stops_at_the_kill_and_saves_the_diverging_trace() {
+  void exploring_a_mutant_reports_each_model_and_saves_the_diverging_trace() {
     Path spec = Path.of("..", "..", "tla");
     assertThat(run("explore", "Quick", "QuickCuts", "--mutant", "ElectPrimary.vacant", "--spec", spec)).isEqualTo(1);
     assertThat(out).contains("FAIL Quick", "(disabled in the spec)",
-        "scripts/rollcall explore Quick --mutant ElectPrimary.vacant").doesNotContain("QuickCuts");
+        "scripts/rollcall explore Quick --mutant ElectPrimary.vacant").contains("FAIL QuickCuts");
     assertThat(temp.resolve("out/failures/explored-Quick.itf.json")).isRegularFile();
   }
 
