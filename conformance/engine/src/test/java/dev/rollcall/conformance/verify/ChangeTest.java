@@ -414,6 +414,14 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_stale_pin_without_a_digest_is_no_change_of_behaviour() throws Exception {
+    door.replacing("pins.json", door.manifest().model("Larger").orElseThrow().digest(), "");
+    Pins.markStale(door.directory(), "Larger");
+    assertThat(verification(CORRECT, ModelSet.STANDARD, true).accept().answer().text())
+        .contains("pins.json").doesNotContain("behave differently");
+  }
+
+  @Test
   void a_directory_without_pinned_claims_still_verifies() throws Exception {
     door.without("claims.json").replacing("Larger.cfg", "{c1, c2}", "{c1}");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
