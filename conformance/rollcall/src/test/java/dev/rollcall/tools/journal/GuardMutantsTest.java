@@ -27,8 +27,7 @@ class GuardMutantsTest {
     String definition = guard.name().substring(0, guard.name().indexOf(": "));
     String text = guard.name().substring(definition.length() + 2);
     if (!mutant.drops().isEmpty()) {
-      // Actions that share a request share its mutant: one that undoes another can do nothing without the request.
-      return (mutant.in().equals(definition) || text.endsWith("\" \\in Faults")) && mutant.drops().equals(text);
+      return mutant.in().equals(definition) && mutant.drops().equals(text);
     }
     try {
       String file = Files.readString(mutant.file(SPEC)).replaceAll("(?m)^(What|With):.*$", "");
