@@ -11,6 +11,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -105,14 +106,28 @@ public final class FleetMember {
     return askedToLeave;
   }
 
-  /** Returns whether the process will remain a member: no leave is requested or still in progress. */
+  /** Returns whether the process will remain a member: no leave or close is requested or in progress. */
   boolean stays() {
-    return process != null && !askedToLeave && (left == null || left.isDone());
+    return process != null && !process.isAskedToClose() && !askedToLeave && (left == null || left.isDone());
   }
 
   /** Returns whether the process was asked to leave, and has left. */
   public boolean hasLeft() {
     return askedToLeave && left.isDone();
+  }
+
+  /** Closes the member on a thread of the application. The process then exits, and the future completes. */
+  CompletableFuture<Void> close() {
+    SimulatedProcess closing = process;
+    CompletableFuture<Void> exited = new CompletableFuture<>();
+    closing.threads().start("close", () -> {
+      closing.close();
+      if (process == closing) {
+        crash();
+      }
+      exited.complete(null);
+    });
+    return exited;
   }
 
   /** Kills the process, if one runs. */
@@ -160,6 +175,11 @@ public final class FleetMember {
     if (process != null) {
       process.wake();
     }
+  }
+
+  /** Sets the machine's wall clock forward, or back if the offset is negative. The process is not notified. */
+  void stepClock(Duration offset) {
+    clock.step(offset);
   }
 
   /** Sets the latency of the node's link to the store. Unlike a fault, latency is not removed by healing. */

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.protocol.ClockReading;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
@@ -32,7 +33,7 @@ final class MachineClock implements InstantSource {
 
   @Override
   public long millis() {
-    return (wallNanos + elapsed()) / 1_000_000;
+    return Math.floorDiv(wallNanos + elapsed(), 1_000_000);
   }
 
   ClockReading reading() {
@@ -58,6 +59,11 @@ final class MachineClock implements InstantSource {
   void drift(double drift) {
     rebase();
     rate = 1 + drift;
+  }
+
+  /** Moves only the wall clock. */
+  void step(Duration offset) {
+    wallNanos += offset.toNanos();
   }
 
   void suspend() {

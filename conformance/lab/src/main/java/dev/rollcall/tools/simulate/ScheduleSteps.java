@@ -58,6 +58,8 @@ public final class ScheduleSteps {
       case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partitionOneWay);
       case HEAL_PARTITION -> links(entry, fleet::isAnyWayPartitioned, fleet::heal);
       case DRIFT_CLOCK -> each(entry, member -> true, member -> member.drift(entry.number()));
+      case STEP_CLOCK -> each(entry, member -> true, member -> member.stepClock(entry.time()));
+      case NODE_CLOSE -> each(entry, ScheduleSteps::isExecuting, FleetMember::close);
       case NODE_JOIN ->
           each(entry, member -> member.isRunning() && member.isAskedToLeave(), FleetMember::requestJoin);
       case NODE_LEAVE ->
@@ -126,11 +128,14 @@ public final class ScheduleSteps {
     }
   }
 
-  /** Ends all faults. Crashed nodes stay down. If two processes run under one node id, the older one is killed. */
+  /**
+   * Ends all faults. Crashed nodes stay down. A process is killed if it was asked to close its member, or if a newer
+   * one runs under its node id.
+   */
   public void healAll() {
     rollBack();
     for (FleetMember member : List.copyOf(fleet.members())) {
-      if (member.isRunning() && fleet.member(member.node()) != member) {
+      if (member.isRunning() && (fleet.member(member.node()) != member || member.simulated().isAskedToClose())) {
         member.crash();
       }
       healStore(member);

@@ -41,6 +41,8 @@ public enum ScheduledAction {
   CREATE_ONE_WAY_PARTITION(1, Argument.PEERS),
   HEAL_PARTITION(0, Argument.PEERS),
   DRIFT_CLOCK(0.5, Argument.DRIFT),
+  STEP_CLOCK(0, Argument.OFFSET),
+  NODE_CLOSE(0),
   NODE_JOIN(0),
   NODE_LEAVE(2),
   ACTIVATE_ACTOR(5, Argument.ACTOR),
@@ -115,6 +117,8 @@ public enum ScheduledAction {
     PEERS("a list of nodes, such as [\"n1\"]", true, Argument::nodes),
     /** How much faster than real time the clocks run; 0.01 is one percent. */
     DRIFT("a number from -0.9 to 10", false, json -> number(json, -0.9, 10)),
+    /** How far the wall clock jumps; back if negative. */
+    OFFSET("a duration from -PT24H to PT24H", false, json -> duration(json, Duration.ofDays(-1), Duration.ofDays(1))),
     ACTOR("the name of an actor", false, json -> ActorId.of(text(json))),
     ELECTION("the name of an election", false, json -> ActorId.of(text(json)));
 

@@ -6,6 +6,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * A discrete-event scheduler, whose clock jumps from one scheduled task to the next.
@@ -61,6 +62,31 @@ public final class VirtualTime {
   /** Schedules an action. If its time has passed, it runs after the tasks that are already due. */
   public void at(long atNanos, Runnable action) {
     queue.add(new QueuedTask(Math.max(atNanos, nowNanos), sequence++, action, null));
+  }
+
+  /**
+   * Schedules a task for now, on a new thread. Other tasks share pooled threads in no repeatable way, so code that
+   * remembers or interrupts its thread needs this.
+   */
+  Thread start(ThreadFactory factory, Runnable task) {
+    if (!isSleepEnabled) {
+      throw new IllegalStateException("call allowSleep before a task starts a thread");
+    }
+    Semaphore turn = new Semaphore(0);
+    Thread thread = factory.newThread(() -> {
+      turn.acquireUninterruptibly();
+      try {
+        task.run();
+        THREADS.execute(this::runQueue);
+      } catch (Throwable e) {
+        failure = e;
+        finished.release();
+      }
+    });
+    thread.setDaemon(true);
+    thread.start();
+    wake(turn, nowNanos);
+    return thread;
   }
 
   /** Allows tasks to sleep in all later calls of {@link #pass}. This adds a few microseconds per call. */

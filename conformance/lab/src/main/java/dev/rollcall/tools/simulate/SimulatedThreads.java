@@ -1,0 +1,114 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.runtime.loop.Scheduler;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The threads of one simulated process, which block in virtual time. Timeouts follow the machine's monotonic clock, and
+ * no thread proceeds while the process is paused. Only one thread of a simulation runs at a time.
+ */
+final class SimulatedThreads implements Scheduler {
+  /** A timeout of at least this length never expires. Adding it to a clock could overflow. */
+  private static final long FOREVER_NANOS = Duration.ofDays(3650).toNanos();
+
+  private final SimulatedProcess process;
+  private final VirtualTime time;
+  private final MachineClock clock;
+  private final Map<Thread, Semaphore> parked = new HashMap<>();
+
+  SimulatedThreads(SimulatedProcess process, VirtualTime time, MachineClock clock) {
+    this.process = process;
+    this.time = time;
+    this.clock = clock;
+  }
+
+  /** Starts a thread of the application. An exception in it ends the simulation. */
+  Thread start(String name, Runnable work) {
+    return start(task -> new Thread(task, name), work);
+  }
+
+  @Override
+  public Thread start(ThreadFactory factory, Runnable work) {
+    return time.start(factory, () -> {
+      process.store().awaitResumption();
+      work.run();
+      process.afterTask();
+    });
+  }
+
+  @Override
+  public void interrupt(Thread thread) {
+    thread.interrupt();
+    unpark(thread, parked.get(thread));
+  }
+
+  /** Waits like {@link Thread#sleep(long)}. */
+  void sleep(Duration duration) throws InterruptedException {
+    await(new CompletableFuture<>(), TimeUnit.NANOSECONDS.convert(duration));
+  }
+
+  @Override
+  public <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException {
+    await(future, FOREVER_NANOS);
+    return future.get();
+  }
+
+  @Override
+  public <T> T get(CompletableFuture<T> future, long nanos)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    await(future, nanos);
+    if (!future.isDone()) {
+      throw new TimeoutException();
+    }
+    return future.get();
+  }
+
+  @Override
+  public void join(CompletableFuture<?> future) {
+    while (!future.isDone()) {
+      park(future, FOREVER_NANOS);
+    }
+    future.join();
+  }
+
+  private void await(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    long began = clock.nanos();
+    while (!future.isDone()) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      long waited = clock.nanos() - began;
+      if (waited >= nanos) {
+        return;
+      }
+      park(future, nanos - waited);
+    }
+  }
+
+  /** Blocks until the future completes, the thread is interrupted or the time has passed. May return earlier. */
+  private void park(CompletableFuture<?> future, long nanos) {
+    Thread thread = Thread.currentThread();
+    Semaphore turn = new Semaphore(0);
+    parked.put(thread, turn);
+    future.whenComplete((value, failure) -> unpark(thread, turn));
+    if (nanos < FOREVER_NANOS) {
+      time.at(clock.virtualTimeOf(clock.nanos() + nanos), () -> unpark(thread, turn));
+    }
+    time.sleep(turn);
+    process.store().awaitResumption();
+  }
+
+  private void unpark(Thread thread, Semaphore turn) {
+    if (parked.remove(thread, turn)) {
+      time.wake(turn, time.nowNanos());
+    }
+  }
+}
