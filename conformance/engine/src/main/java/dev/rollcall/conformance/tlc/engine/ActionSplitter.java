@@ -37,6 +37,7 @@ import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.Value;
 
 /**
  * Splits the next-state relation into named actions, further than TLC does. TLC splits the relation only once, without
@@ -80,8 +81,14 @@ final class ActionSplitter {
         && BuiltInOPs.getOpCode(definition.getName()) == 0 ? definition : null;
   }
 
-  /** A condition in the next-state relation. An action is enabled only if the condition has the expected value. */
-  record Guard(Scoped condition, boolean expected) {}
+  /** A guard that the next-state relation puts before an action. */
+  sealed interface Guard {}
+
+  /** Holds if the formula has the expected value. */
+  record Condition(Scoped formula, boolean expected) implements Guard {}
+
+  /** Holds if the range of a quantifier contains the element. */
+  record Membership(Value element, Scoped range) implements Guard {}
 
   /** A candidate action and its guards from the next-state relation. The guards are not evaluated yet. */
   record Offer(Action action, List<Guard> guards) {
@@ -309,19 +316,17 @@ final class ActionSplitter {
       return false;
     }
     FormalParamNode name = exists.getBdedQuantSymbolLists()[0][0];
-    BiConsumer<Object, Scoped> split = (element, condition) -> body.split(context.cons(name, element), state,
-        offer -> found.accept(offer.guardedBy(new Guard(condition, true))));
+    BiConsumer<Object, Guard> split = (element, guard) -> body.split(context.cons(name, element), state,
+        offer -> found.accept(offer.guardedBy(guard)));
     int code = BuiltInOPs.getOpCode(use.getOperator().getName());
     int wider = code == ToolGlobals.OPCODE_cap && isConstant(use.getArgs()[0]) ? 1 : 0;
     if ((code == ToolGlobals.OPCODE_cap || code == ToolGlobals.OPCODE_setdiff)
         && tool.eval(use.getArgs()[wider], set.names(), state) instanceof Enumerable all) {
-      OpApplNode member = new OpApplNode(ToolGlobals.OP_in, new ExprOrOpArgNode[] {new OpApplNode(name), bound},
-          bound.getTreeNode(), tool.getSpecProcessor().getRootModule());
-      member.levelCheck(1);
-      all.elements().forEach(element -> split.accept(element, new Scoped(member, context.cons(name, element))));
+      all.elements().forEach(element -> split.accept(element, new Membership(element, new Scoped(bound, context))));
     } else if (code == ToolGlobals.OPCODE_sso && bindsOneName(use)) {
+      FormalParamNode filtered = use.getBdedQuantSymbolLists()[0][0];
       guardReader.orElseThrow().choices(use, set.names(), state)
-          .forEach(filter -> split.accept(filter.names().lookup(use.getBdedQuantSymbolLists()[0][0]), filter));
+          .forEach(filter -> split.accept(filter.names().lookup(filtered), new Condition(filter, true)));
     } else {
       return false;
     }
@@ -329,14 +334,14 @@ final class ActionSplitter {
   }
 
   private static boolean bindsOneName(OpApplNode binder) {
-    FormalParamNode[][] countNamedActions = binder.getBdedQuantSymbolLists();
-    return countNamedActions.length == 1 && countNamedActions[0].length == 1 && !binder.isBdedQuantATuple()[0];
+    FormalParamNode[][] names = binder.getBdedQuantSymbolLists();
+    return names.length == 1 && names[0].length == 1 && !binder.isBdedQuantATuple()[0];
   }
 
   private Part when(SemanticNode condition, boolean expected, Part then) {
     if (guardReader.isPresent()) {
       return new Part(then, true, (context, state, found) -> then.split(context, state,
-          offer -> found.accept(offer.guardedBy(new Guard(new Scoped(condition, context), expected)))));
+          offer -> found.accept(offer.guardedBy(new Condition(new Scoped(condition, context), expected)))));
     }
     return new Part(then, isConstant(condition), (context, state, found) -> {
       if (((BoolValue) tool.eval(condition, context, state)).val == expected) {

@@ -258,6 +258,10 @@ final class GuardReader {
     return at;
   }
 
+  boolean contains(Scoped set, tlc2.value.impl.Value element, TLCState state) {
+    return ((tlc2.value.impl.Value) tool.eval(set.formula, set.names, state)).member(element);
+  }
+
   boolean isTrue(SemanticNode formula, Context names, TLCState state) {
     return tool.eval(formula, names, state) instanceof BoolValue bool && bool.val;
   }

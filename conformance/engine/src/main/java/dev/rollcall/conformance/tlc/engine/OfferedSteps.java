@@ -1,6 +1,9 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Condition;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Guard;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Membership;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Offer;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
 import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -220,10 +224,16 @@ final class OfferedSteps {
     }
 
     GuardResult of(Offer offer) {
-      return GuardResult.all(Stream.concat(
-          offer.guards().stream().map(
-              before -> before.expected() ? of(before.condition(), MAX_DEPTH) : guard(before.condition(), false)),
+      return GuardResult.all(Stream.concat(offer.guards().stream().map(this::of),
           Stream.of(of(new Scoped(offer.action().pred, offer.action().con), MAX_DEPTH))).toList());
+    }
+
+    private GuardResult of(Guard guard) {
+      if (guard instanceof Membership member) {
+        return guard("", member.range(), () -> reader.contains(member.range(), member.element(), state));
+      }
+      Condition condition = (Condition) guard;
+      return condition.expected() ? of(condition.formula(), MAX_DEPTH) : guard(condition.formula(), false);
     }
 
     private GuardResult of(Scoped at, int depth) {
@@ -253,15 +263,18 @@ final class OfferedSteps {
     }
 
     private GuardResult guard(Scoped at, boolean expected) {
-      String text =
-          (expected ? "" : "not ") + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
+      return guard(expected ? "" : "not ", at, () -> reader.isTrue(at.formula(), at.names(), state) == expected);
+    }
+
+    private GuardResult guard(String prefix, Scoped at, BooleanSupplier holds) {
+      String text = prefix + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
       if (text.startsWith("TRUE (")) {
         // PlusCal translates skip to TRUE, which is not a guard.
         return GuardResult.HOLDS;
       }
       guards.put(text, false);
       GuardResult result = evaluated(
-          () -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
+          () -> !isEvaluated.test(text) || holds.getAsBoolean()
               ? GuardResult.HOLDS : new GuardResult(false, List.of(text)));
       hasFalse |= !result.holds;
       return result;
