@@ -18,8 +18,10 @@ final class ConfigSections {
   private static final String CONSTANTS = "CONSTANTS";
   private static final Map<String, String> SYNONYMS = Map.of("CONSTANT", CONSTANTS, "INVARIANT", "INVARIANTS",
       "PROPERTY", "PROPERTIES", "CONSTRAINTS", "CONSTRAINT", "ACTION_CONSTRAINTS", "ACTION_CONSTRAINT");
-  /** Sections whose entries accumulate when the keyword is repeated. Any other section has a single value. */
+  /** Sections whose entries accumulate when the keyword is repeated. Any other section is replaced. */
   private static final Set<String> LISTS = Set.of("CONSTRAINT", "ACTION_CONSTRAINT", "INVARIANTS", "PROPERTIES");
+  private static final Set<String> SINGLE_VALUES =
+      Set.of("SPECIFICATION", "INIT", "NEXT", "SYMMETRY", "VIEW", "ALIAS", "CHECK_DEADLOCK");
   private static final List<String> ORDER = List.of("SPECIFICATION", "INIT", "NEXT", CONSTANTS, "CONSTRAINT",
       "ACTION_CONSTRAINT", "SYMMETRY", "VIEW", "INVARIANTS", "PROPERTIES");
   private static final Pattern STRING_OR_ASSIGNMENT =
@@ -75,6 +77,30 @@ final class ConfigSections {
         section.clear();
       }
       words.forEach(name -> section.put(name, name));
+    }
+  }
+
+  /**
+   * Refuses words after the value of a constant or a section, which is where a misspelt keyword leaves its properties.
+   * A configuration that replaces the value would drop them.
+   */
+  void requireSeparateEntries() {
+    sections.forEach((keyword, entries) -> {
+      if (keyword.equals(CONSTANTS)) {
+        entries.values().forEach(ConfigSections::requireOneValue);
+      } else if (SINGLE_VALUES.contains(keyword)) {
+        requireOneValue(String.join(" ", entries.values()));
+      }
+    });
+  }
+
+  private static void requireOneValue(String entry) {
+    List<String> words = ConfigFile.words(entry);
+    for (int i = 1; i < words.size(); i++) {
+      if (words.get(i - 1).matches(".*[\\w}\"]") && words.get(i).matches("\\w.*")) {
+        throw new IllegalArgumentException("unexpected " + words.get(i) + " after " + words.get(i - 1)
+            + "; look for a misspelt keyword, or a missing = or comma");
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.tlc;
 
-import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -80,7 +79,7 @@ public final class UnpatchedTlc {
         Files.copy(module, scratch.resolve(String.valueOf(module.getFileName())));
       }
     }
-    String config = TextFile.read(run.configFile());
+    String config = ConfigFile.text(run.configFile());
     Files.writeString(scratch.resolve("Model.cfg"), config);
     // Opts out of TLC's usage statistics.
     Files.writeString(Files.createDirectory(scratch.resolve(".tlaplus")).resolve("esc.txt"), "NO_STATISTICS\n");

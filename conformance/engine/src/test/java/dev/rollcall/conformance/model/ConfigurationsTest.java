@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,23 @@ class ConfigurationsTest {
           K
         """);
     assertThat(all.file("sub/Two.cfg")).hasFileName("Two.cfg").hasContent(all.text("sub/Two.cfg"));
+  }
+
+  @Test
+  void a_syntax_error_is_reported_where_it_is_written() {
+    door.with("Base.cfg", "CONSTANT A = 1;", "INVARIANT I");
+    Configurations all = with("CONFIG One EXTENDS Base", "  CONSTANT A = 2", "CONFIG Two", "  (* INVARIANT I");
+    assertThatThrownBy(() -> all.text("One.cfg")).hasMessageContainingAll("Base.cfg", "line 1, column 15", "SEMICOLON");
+    assertThatThrownBy(() -> all.text("Two.cfg")).hasMessageContainingAll("door.cfgs", "line 4, column 3", "comment");
+  }
+
+  @Test
+  void an_override_cannot_drop_the_properties_after_a_misspelt_keyword() {
+    for (String entry : List.of("CONSTANT A = {1}", "SPECIFICATION Spec")) {
+      door.with("Base.cfg", entry, "INVARIANTT I");
+      assertThatThrownBy(() -> with("CONFIG One EXTENDS Base", entry).text("One.cfg"))
+          .hasMessageContainingAll("Base.cfg", "unexpected INVARIANTT");
+    }
   }
 
   @Test

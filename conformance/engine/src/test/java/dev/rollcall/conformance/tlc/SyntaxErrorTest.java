@@ -62,6 +62,23 @@ class SyntaxErrorTest {
   }
 
   @Test
+  void a_configuration_that_tlc_would_not_read_to_its_end_is_refused_with_the_line_and_the_cause() throws IOException {
+    assertThat(message(" x = 0", "INIT Init\rNEXT Next;\rINVARIANT Never"))
+        .startsWith("Outer.cfg, line 2, column 10: syntax error: the character U+003B (SEMICOLON)");
+    assertThat(message(" x = 0", CONFIG + "(* (* *)\nINVARIANT Never")).contains("line 3, column 1", "this comment");
+    assertThat(message(" x = 0", CONFIG + "\"\nINVARIANT Never \"\"")).contains("line 3, column 1", "this string");
+    assertThat(message(" x = 0", CONFIG + "INVARIANT \"`\" Never")).contains("Outer.cfg, line 3", "in a string");
+    assertThat(message(" x = 0", CONFIG + "INVARIANT Never, Init")).startsWith("Outer.cfg, line 3: The invariant , ");
+  }
+
+  @Test
+  void a_semicolon_after_the_last_word_is_harmless() throws IOException {
+    String config = "INVARIANT Never " + CONFIG + "; \\* the end";
+    assertThat(Specs.violated(Tlc.check(run(" x = 0", config))).property()).isEqualTo("Never");
+    assertThat(ConfigFile.of(config).checkingOnly("Never")).isEqualTo(CONFIG + "INVARIANT Never\n");
+  }
+
+  @Test
   void a_configuration_may_have_non_ascii_comments_and_strings() throws IOException {
     String config = "\\* é\n(* é\n (* é *) é *)\nCONSTANT Never = \"\\\"é\"\n" + CONFIG;
     assertThat(Tlc.check(run(" x = 0", config)).outcome()).isInstanceOf(Outcome.Passed.class);

@@ -37,7 +37,7 @@ public final class DefaultConfigurations {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    return Configurations.decoded(file).lines().findFirst().filter(line -> line.startsWith(MARK))
+    return ConfigFile.text(file).lines().findFirst().filter(line -> line.startsWith(MARK))
         .flatMap(line -> manifest.model(line.substring(MARK.length())));
   }
 

@@ -8,12 +8,12 @@ import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Theorem;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.tools.spec.CheckCommand;
@@ -74,7 +74,7 @@ final class ModuleVerification {
   }
 
   private static Verdict.ClaimResults claims(TlcRun model, CheckResult checked) throws IOException {
-    TheoremMatch match = new TheoremMatch(TextFile.read(model.configFile()), checked.spec().properties());
+    TheoremMatch match = new TheoremMatch(ConfigFile.text(model.configFile()), checked.spec().properties());
     List<Verdict.TheoremRow> rows = new ArrayList<>();
     for (Theorem theorem : Tlc.evaluate(model, Evaluator::meaning).theorems()) {
       boolean isChecked = match.checks(theorem);

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.prove.crosscheck;
 
+import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.GeneratedModule;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
@@ -42,7 +43,7 @@ public final class TemporaryModule {
         }
       }
       Path config = directory.resolve(run.model() + ".cfg");
-      files.put(config, edit.apply(TextFile.read(run.configFile())));
+      files.put(config, edit.apply(ConfigFile.text(run.configFile())));
       files.put(directory.resolve(name + ".tla"), GeneratedModule.text(name, run.rootModule(), definitions));
       // Cleans up after Ctrl-C. The JVM deletes in reverse order, so the directory is registered first.
       Stream.concat(Stream.of(directory), files.keySet().stream()).forEach(path -> path.toFile().deleteOnExit());

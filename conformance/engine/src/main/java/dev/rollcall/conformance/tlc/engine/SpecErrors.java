@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
+import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import java.util.List;
@@ -20,6 +21,8 @@ public final class SpecErrors {
       Pattern.compile("line (\\d+), col(?:umn)? (\\d+)", Pattern.CASE_INSENSITIVE);
   private static final Pattern IN_CONFIG =
       Pattern.compile("configuration file at line (\\d+)", Pattern.CASE_INSENSITIVE);
+  private static final Pattern UNDEFINED_IN_CONFIG =
+      Pattern.compile("(\\S+) specified in the configuration file\\s+is not defined");
   private static final Pattern UNPARSED = Pattern.compile("Could not parse module (\\w+)");
   private static final Pattern NO_MODULE = Pattern.compile("Cannot find source file for module (\\w+)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
@@ -56,6 +59,13 @@ public final class SpecErrors {
       return new SpecError(
           message, Optional.of(run.configFile().getFileName().toString()),
           Integer.parseInt(inConfig.group(1)), 0, List.of());
+    }
+    Optional<LoadedSpec.Keyword> undefined =
+        last(UNDEFINED_IN_CONFIG, message).flatMap(name -> LoadedSpec.word(run, name::equals));
+    if (undefined.isPresent()) {
+      String config = run.configFile().getFileName().toString();
+      int line = undefined.get().line();
+      return new SpecError(config + ", line " + line + ": " + message, Optional.of(config), line, 0, List.of());
     }
     if (!message.contains("arsing") && !message.isBlank()) {
       String file =

@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc;
 
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import java.util.List;
@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Rewrites the parser's syntax errors as messages with a location, a cause and a remedy. */
-final class SyntaxErrors {
+/** Internal: describes a syntax error of a module or a configuration with a location, a cause and a remedy. */
+public final class SyntaxErrors {
   private static final Pattern LEXICAL = Pattern.compile("Lexical error at line (\\d+), column (\\d+)\\.([^\n]*)");
   private static final Pattern CODE = Pattern.compile("\" \\((\\d{1,7})\\), after : \"");
   private static final Pattern UNEXPECTED =
       Pattern.compile("Encountered \"([^\n]*)\" at line (\\d+), column (\\d+)");
   private static final Pattern EXPECTED = Pattern.compile("Was expecting \"([^\n]*)\"");
   private static final Pattern OPEN_COMMENT = Pattern.compile("open comment starting around line (\\d+)");
+  private static final Pattern UNREADABLE_TOKEN = Pattern.compile("\\(\\*|[\";`?\\P{Print}]|\".*`[^']*");
   private static final int MAX_ASCII = 127;
 
   private SyntaxErrors() {}
 
   /** Returns the syntax error in the parser's output; empty if it reports something else. */
-  static Optional<SpecError> inModule(String file, String output) {
+  public static Optional<SpecError> inModule(String file, String output) {
     Matcher lexical = LEXICAL.matcher(output);
     if (lexical.find()) {
       return Optional.of(at(file, Integer.parseInt(lexical.group(1)), Integer.parseInt(lexical.group(2)),
@@ -59,33 +60,24 @@ final class SyntaxErrors {
   }
 
   /**
-   * Reports the first non-ASCII character outside comments and strings. TLC treats such a character as the end of the
-   * configuration, and silently ignores the properties after it.
+   * Reports the first lexical error of a configuration. TLC treats such an error as the end of the file, and silently
+   * ignores the properties after it.
    */
-  static Optional<SpecError> inConfiguration(String file, String text) {
-    List<String> lines = text.lines().toList();
-    int depth = 0;
-    for (int row = 0; row < lines.size(); row++) {
-      String line = lines.get(row);
-      boolean isInString = false;
-      int at = 0;
-      while (at < line.length() && (depth > 0 || isInString || !line.startsWith("\\*", at))) {
-        char next = line.charAt(at);
-        if (isInString) {
-          isInString = next != '"';
-          at += next == '\\' ? 1 : 0;
-        } else if (line.startsWith("(*", at) || (depth > 0 && line.startsWith("*)", at))) {
-          depth += next == '(' ? 1 : -1;
-          at++;
-        } else if (depth == 0 && next > MAX_ASCII) {
-          return Optional.of(at(file, row + 1, at + 1, misplaced(line.codePointAt(at))));
-        } else {
-          isInString = depth == 0 && next == '"';
-        }
-        at++;
-      }
-    }
-    return Optional.empty();
+  public static Optional<SpecError> inConfiguration(String file, String text) {
+    return ConfigFile.tokens(text).stream().filter(token -> UNREADABLE_TOKEN.matcher(token.group()).matches())
+        .findFirst().map(token -> {
+          List<String> lines = (text.substring(0, token.start()) + "^").lines().toList();
+          return at(file, lines.size(), lines.get(lines.size() - 1).length(), unreadableToken(token.group()));
+        });
+  }
+
+  private static String unreadableToken(String token) {
+    return switch (token) {
+      case "(*" -> "the file ends inside this comment. Close it with *)";
+      case "\"" -> "this string does not end on its line, or has an unknown escape. Close it, or correct its \\";
+      default -> token.startsWith("\"") ? "a ` in a string begins a quotation that only ' ends. Remove it"
+          : misplaced(token.codePointAt(0));
+    };
   }
 
   private static String misplaced(int character) {
