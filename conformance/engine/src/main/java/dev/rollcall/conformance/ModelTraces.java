@@ -43,7 +43,6 @@ final class ModelTraces {
     if (!result.passed()) {
       throw conformance.error(List.of(conformance.modelFailure(result.outcome(), result.spec().variables())));
     }
-    result.warnings().forEach(warning -> System.out.println("warning: " + warning));
     suite = covering.suite();
     if (suite.walks().isEmpty()) {
       throw conformance.error(List.of(Conformance.NO_STEP));

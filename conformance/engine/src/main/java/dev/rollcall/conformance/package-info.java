@@ -1,3 +1,5 @@
+package dev.rollcall.conformance;
+
 /**
  * Checks an implementation against its TLA+ specification. Start at {@link dev.rollcall.conformance.Conformance}.
  *
@@ -21,10 +23,10 @@
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
  *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest,
  *       UnreplayableTraceException
- *   <li>{@link dev.rollcall.conformance.report}: Checkout, Progress, ReportPage.Guarantee, ReportPage.Style,
- *       ReportPage.Track, Verdict
+ *   <li>{@link dev.rollcall.conformance.report}: Checkout, MessageRow, Progress, ReportPage.Guarantee,
+ *       ReportPage.Style, ReportPage.Track, Verdict
  *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
- *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcRun, Transition,
+ *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcMessage, TlcRun, Transition,
  *       TransitionListener
  *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource,
  *       TraceState, TraceStream, Value, VariableMap
@@ -33,4 +35,3 @@
  *       StageResult, Systems, Verification, VerifyOptions
  * </ul>
  */
-package dev.rollcall.conformance;

@@ -61,7 +61,8 @@ public final class Preflight {
     if (found.divergence().isPresent()) {
       return "the engine does not understand this spec: " + found.divergence().get().text("");
     }
-    boolean isCut = outcome instanceof Outcome.TimedOut || outcome instanceof Outcome.Cancelled;
+    boolean isCut = outcome instanceof Outcome.TimedOut || outcome instanceof Outcome.Cancelled
+        || outcome.equals(Outcome.SpecError.STOPPED_EARLY);
     if (isCut && found.performed() == 0) {
       return isLoaded() ? "no step was taken within the time limit; raise it, or use smaller constants"
           : "the specification was still loading; raise the time limit, or check for constants that evaluate slowly";

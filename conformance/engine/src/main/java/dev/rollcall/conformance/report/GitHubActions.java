@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class GitHubActions {
         out.println(
             "::error" + sources.of(problem).map(GitHubActions::properties).orElse("") + "::" + escaped(problem));
       }
+      annotateMessages(verdict, sources, out);
     }
     String summary = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
     if (!summary.isEmpty()) {
@@ -43,6 +45,22 @@ public final class GitHubActions {
           StandardOpenOption.APPEND), false, StandardCharsets.UTF_8)) {
         new Summary(verdict, file).printMarkdown();
       }
+    }
+  }
+
+  /** Joins all output into one notice, because GitHub shows only the first annotations of a step. */
+  private static void annotateMessages(Verdict verdict, SourceLines sources, PrintStream out) throws IOException {
+    List<String> output = new ArrayList<>();
+    for (MessageRow message : verdict.messages()) {
+      if (message.isWarning()) {
+        out.println("::warning" + sources.ofWarning(message).map(GitHubActions::properties).orElse("") + "::"
+            + escaped(message.withSources()));
+      } else {
+        output.add(message.withSources());
+      }
+    }
+    if (!output.isEmpty()) {
+      out.println("::notice title=Output of the specification::" + escaped(String.join("\n", output)));
     }
   }
 
@@ -63,6 +81,8 @@ public final class GitHubActions {
         Pattern.compile("^(?:model \\S+: |walk \\S+: )?(\\S+), line (\\d+)(?:: |, column )");
     private static final Pattern NAMED_BY_PROVER =
         Pattern.compile("^\\S+ (?:is not|cannot be) proved: .*\\((\\S+), line (\\d+)\\)$", Pattern.MULTILINE);
+    private static final Pattern RANGE =
+        Pattern.compile("line (\\d+), col \\d+ to line \\d+, col \\d+ of module (\\w+)");
     /** The start of the line that names the action in a divergence report. */
     private static final String DIVERGED = "DIVERGED ";
     private static final Pattern NAME = Pattern.compile("\\w+");
@@ -118,6 +138,20 @@ public final class GitHubActions {
           return found;
         }
       }
+      return model(headline);
+    }
+
+    Optional<Place> ofWarning(MessageRow warning) throws IOException {
+      for (MatchResult range : RANGE.matcher(warning.text()).results().toList()) {
+        Path module = specDir.resolve(range.group(2) + ".tla");
+        if (Files.exists(module)) {
+          return Optional.of(place(module, Integer.parseInt(range.group(1))));
+        }
+      }
+      return model(String.join(" ", warning.sources()));
+    }
+
+    private Optional<Place> model(String headline) throws IOException {
       return Files.exists(specDir.resolve("models.json")) ? manifest(headline) : find(modules, "\\bMODULE\\b");
     }
 

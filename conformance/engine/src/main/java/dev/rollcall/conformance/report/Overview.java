@@ -139,10 +139,10 @@ final class Overview {
         .toList();
   }
 
-  /** Returns a note for the assumptions, for each warning, and for checks that were skipped, incomplete or cached. */
+  /** Returns a note for the assumptions, for each message, and for checks that were skipped, incomplete or cached. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>(assumptions());
-    verdict.models().forEach(row -> row.warnings().forEach(text -> notes.add("warning: " + row.name() + ": " + text)));
+    verdict.messages().forEach(message -> notes.add(message.toString()));
     List<Verdict.ModelRow> covered = verdict.models().stream().filter(row -> !row.skipped().isEmpty()).toList();
     if (!covered.isEmpty()) {
       long skipped = covered.stream().flatMap(row -> row.skipped().stream()).distinct().count();

@@ -36,6 +36,7 @@ public final class Summary {
       line("");
       table.lines().forEach(this::line);
     }
+    printMessages();
     printConclusion();
   }
 
@@ -50,6 +51,7 @@ public final class Summary {
       printProblems();
       return;
     } else if (!verdict.verified()) {
+      printMessages();
       printAnswer();
       line("");
       line(conclusion() + " " + verdict.answer().text().split("[:.]", 2)[0].toLowerCase(Locale.ROOT) + ".");
@@ -59,6 +61,14 @@ public final class Summary {
     line("");
     Overview.lines(verdict, headline).forEach(this::line);
     printConclusion();
+  }
+
+  /** Prints the warnings about the spec, and its output. */
+  public void printMessages() {
+    if (!verdict.messages().isEmpty()) {
+      line("");
+      verdict.messages().forEach(message -> line("--   " + message));
+    }
   }
 
   private void printAnswer() {
@@ -76,10 +86,11 @@ public final class Summary {
     verdict.problems().forEach(problem -> line("  - " + problem.lines().findFirst().orElse("")));
   }
 
-  /** Prints only the conclusion, the problems and the skipped checks. */
+  /** Prints only the conclusion, the problems, the skipped checks and the messages. */
   public void printProblems() {
     printConclusion();
     verdict.notRun().forEach(part -> line(notRun(part)));
+    printMessages();
   }
 
   private static String notRun(Verdict.NotRun part) {
@@ -93,6 +104,10 @@ public final class Summary {
     leftOut().ifPresent(text -> out.println(text + "\n"));
     Stream.concat(Stream.of(verdict.answer().text()).filter(text -> !text.isEmpty()), verdict.problems().stream())
         .forEach(problem -> line("<pre>" + TextTable.escapedHtml(problem.strip()) + "</pre>\n"));
+    if (!verdict.messages().isEmpty()) {
+      String messages = verdict.messages().stream().map(MessageRow::toString).collect(Collectors.joining("\n"));
+      line("<pre>" + TextTable.escapedHtml(messages) + "</pre>\n");
+    }
     if (verdict.models().isEmpty()) {
       return;
     }
@@ -164,7 +179,6 @@ public final class Summary {
     for (Verdict.ModelRow row : verdict.models()) {
       table.row(marked(row.passed(), row.name()), row.distinct(), row.transitions(), row.depth(),
           time(row.name(), row.seconds()), row.about());
-      row.warnings().forEach(warning -> table.row(NOTE + "warning: " + warning));
       note(table, "proved, so TLC skipped: ", row.skipped());
     }
     for (Verdict.WalkRow row : verdict.walks()) {

@@ -44,7 +44,12 @@ public sealed interface Outcome {
    * @param trace the states up to the evaluation that failed; empty for other errors
    */
   record SpecError(String message, Optional<String> file, int line, int column, List<TraceState> trace)
-      implements Outcome {}
+      implements Outcome {
+    /** The outcome of a search that TLC ended early, without a violation. TLC itself reports that as a success. */
+    public static final SpecError STOPPED_EARLY = new SpecError("the search is incomplete, because TLCSet(\"exit\") or "
+        + "-Dtlc2.TLC.stopAfter stopped it. Remove that limit, and bound the model with a CONSTRAINT or smaller "
+        + "constants", Optional.empty(), 0, 0, List.of());
+  }
 
   /** The run reached its time limit before the search was complete. */
   record TimedOut() implements Outcome {}

@@ -49,7 +49,8 @@ public final class UnpatchedTlc {
     }
   }
 
-  private static String check(TlcRun run, Path scratch, long seconds) throws IOException {
+  /** Runs TLC and summarizes its result. Its console output stays in the file {@code output} of {@code scratch}. */
+  static String check(TlcRun run, Path scratch, long seconds) throws IOException {
     Path log = scratch.resolve("output");
     Process process = new ProcessBuilder(prepare(run, scratch)).directory(scratch.toFile()).redirectErrorStream(true)
         .redirectOutput(log.toFile()).start();

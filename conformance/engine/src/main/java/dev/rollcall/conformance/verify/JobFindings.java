@@ -5,11 +5,15 @@ import dev.rollcall.conformance.explore.EffectCoverage;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.TlcMessage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The results of a run's jobs, from which the verdict is built.
@@ -24,6 +28,11 @@ record JobFindings(
   interface Finding {
     List<Problem> problems();
 
+    /** Returns the warnings about the unmutated spec, and its output. */
+    default List<TlcMessage> messages() {
+      return List.of();
+    }
+
     /** Returns whether the result may be reused until the job's inputs change. */
     default boolean mayBeCached() {
       return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
@@ -31,7 +40,7 @@ record JobFindings(
 
     /** Returns whether the result may contain line numbers of the spec, so that even a comment outdates it. */
     default boolean citesLines() {
-      return false;
+      return !messages().isEmpty();
     }
   }
 
@@ -40,8 +49,8 @@ record JobFindings(
    *
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
-  record Model(String system, Verdict.ModelRow row, Pin pin, boolean isSpecError, List<Problem> problems)
-      implements Finding {}
+  record Model(String system, Verdict.ModelRow row, Pin pin, boolean isSpecError, List<TlcMessage> messages,
+      List<Problem> problems) implements Finding {}
 
   /**
    * The result of exploring the implementation within the bounds of a model.
@@ -70,7 +79,8 @@ record JobFindings(
   }
 
   /** The result of exporting random walks; {@code traces} is the hash of the written files. */
-  record Walk(Verdict.WalkRow row, String traces, List<Problem> problems) implements Finding {}
+  record Walk(Verdict.WalkRow row, String traces, List<TlcMessage> messages, List<Problem> problems)
+      implements Finding {}
 
   /**
    * The result of exporting transition-covering traces for replay on additional store backends.
@@ -85,7 +95,8 @@ record JobFindings(
   record Mutant(Verdict.MutantRow row, List<String> steps, List<Problem> problems) implements Finding {}
 
   /** @param notRun the reason why the proof was skipped; empty if it ran */
-  record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
+  record Proof(Verdict.ProofRow row, String notRun, List<TlcMessage> messages, List<Problem> problems)
+      implements Finding {
     @Override
     public boolean mayBeCached() {
       // Do not cache the proof if the TLC cross-check timed out. TLC may get further on a less busy machine.
@@ -94,7 +105,7 @@ record JobFindings(
 
     @Override
     public boolean citesLines() {
-      return row.proved().size() < row.properties().size();
+      return !messages.isEmpty() || row.proved().size() < row.properties().size();
     }
   }
 
@@ -112,6 +123,17 @@ record JobFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
         explorations.stream().filter(e -> e.system().equals(system)).toList(), witnesses, walks, mutants, proofs,
         compared, cached);
+  }
+
+  /** Returns the warnings and the output, by the name of each model, walk and proof. */
+  Map<String, List<TlcMessage>> messages() {
+    Map<String, List<TlcMessage>> all = new LinkedHashMap<>();
+    BiConsumer<String, Finding> add =
+        (name, finding) -> all.computeIfAbsent(name, any -> new ArrayList<>()).addAll(finding.messages());
+    models.forEach(model -> add.accept(model.row().name(), model));
+    walks.forEach(walk -> add.accept(walk.row().name(), walk));
+    proofs.forEach(proof -> add.accept(proof.row().name(), proof));
+    return all;
   }
 
   /** Returns the properties that hold, by the name of each model and proof that has passed. */

@@ -14,6 +14,8 @@ import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcMessage;
+import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.io.IOException;
@@ -39,7 +41,8 @@ final class ProofJob {
 
   /** Runs one proof. The worker count is capped, because more workers only add setup time. */
   JobFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
-    TlcRun run = entry.runIn(options.specDir());
+    TlcMessages messages = new TlcMessages();
+    TlcRun run = entry.runIn(options.specDir()).withMessages(messages);
     Thread job = Thread.currentThread();
     try {
       Z3Library.require();
@@ -48,7 +51,8 @@ final class ProofJob {
           throw new CancellationException(entry.name());
         }
       });
-      return finding(entry, CrossCheck.of(proof, run, VerificationJobs.SetPolicy.of(options.set()).effort()));
+      Proof checked = CrossCheck.of(proof, run, VerificationJobs.SetPolicy.of(options.set()).effort());
+      return finding(entry, checked, messages.all());
     } catch (UnprovableException e) {
       return unproved(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {
@@ -77,11 +81,11 @@ final class ProofJob {
   }
 
   private static JobFindings.Proof unproved(Manifest.Proof entry, String notRun, List<String> problems) {
-    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun,
+    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun, List.of(),
         Kind.UNPROVED.of(entry.name(), problems));
   }
 
-  private JobFindings.Proof finding(Manifest.Proof entry, Proof proof) throws IOException {
+  private JobFindings.Proof finding(Manifest.Proof entry, Proof proof, List<TlcMessage> messages) throws IOException {
     List<Problem> problems = new ArrayList<>();
     String command = options.command() + " prove " + entry.name();
     CrossCheck check = proof.crossCheck();
@@ -114,6 +118,7 @@ final class ProofJob {
         (isTimedOut ? CrossCheck.Result.TIMED_OUT : check.result()).name().toLowerCase(Locale.ROOT), check.states(),
         check.transitions(), check.summary(), check.details());
     return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
-        proof.seconds() + check.seconds(), checked, proof.hypotheses()), "", problems.stream().distinct().toList());
+        proof.seconds() + check.seconds(), checked, proof.hypotheses()), "", messages,
+        problems.stream().distinct().toList());
   }
 }

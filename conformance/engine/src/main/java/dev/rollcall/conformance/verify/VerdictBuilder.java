@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
+import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.report.Verdict.Answer;
 import dev.rollcall.conformance.verify.Problem.Kind;
@@ -94,7 +95,8 @@ final class VerdictBuilder {
     return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems, scope), ofCode,
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
         .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
-        .withSimulations(simulations).withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut()));
+        .withSimulations(simulations).withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut()))
+        .withMessages(MessageRow.of(found.messages()));
   }
 
   private void matchTheorems(Scope scope, Meanings meanings, JobFindings found) throws IOException {

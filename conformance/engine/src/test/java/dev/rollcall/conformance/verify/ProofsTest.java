@@ -170,7 +170,7 @@ class ProofsTest {
   @Test
   void a_proof_is_not_cached_if_cross_checking_it_with_tlc_timed_out() {
     Function<String, Boolean> isCached = result -> new JobFindings.Proof(
-        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of())
+        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of(), List.of())
         .mayBeCached();
     assertThat(isCached.apply("bounded")).isTrue();
     assertThat(isCached.apply("timed_out")).isFalse();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ResultCacheTest {
   private static final JobFindings.Model MODEL = new JobFindings.Model("door",
       new Verdict.ModelRow("Small", "2 nodes", true, true, "", List.of("Safe"), 21, 24, 9, 1.25),
-      new Pin(21, 24, 9, "00ff", "ab", new TreeMap<>(Map.of("Acquire", 12L)), new TreeMap<>()), false, List.of());
+      new Pin(21, 24, 9, "00ff", "ab", new TreeMap<>(Map.of("Acquire", 12L)), new TreeMap<>()), false, List.of(),
+      List.of());
   private static final JobFindings.Explored EXPLORED = new JobFindings.Explored("door",
       new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), "00ff", Map.of("Acquire", 12L),
       Map.of("Acquire", Map.of("OCCUPIED", 3L)),

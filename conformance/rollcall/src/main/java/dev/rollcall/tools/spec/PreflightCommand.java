@@ -6,6 +6,7 @@ import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -58,7 +59,8 @@ public final class PreflightCommand implements Callable<Integer> {
     } else if (!List.of(libraries.paths).stream().allMatch(Files::exists)) {
       throw new BadInputException("--library: not all of " + List.of(libraries.paths) + " exist");
     }
-    Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time));
+    Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time)
+        .withMessages(Workspace.messagePrinter()));
     System.out.print(preflight.text());
     if (adapter != null && preflight.fits()) {
       write(preflight.adapter());

@@ -71,7 +71,7 @@ final class DiffCommand implements Callable<Integer> {
         Progress progress = Workspace.progress("diff", models.size())) {
       return new SpecComparison(earlier.directory(), workspace.specDir(), Production.systems(),
           workspace.outDir().resolve("diff"), Rollcall.COMMAND + " explore" + workspace.specOption(),
-          progress).compare(models);
+          progress).reporting(Workspace.messagePrinter()).compare(models);
     }
   }
 
@@ -112,7 +112,8 @@ final class DiffCommand implements Callable<Integer> {
         libraries.add(counterpart.orElse(library));
       }
       return new SpecComparison(before.directory(), after.directory(), Production.systems(),
-          workspace.outDir().resolve("diff"), "", progress).compareWithoutManifest(model, libraries);
+          workspace.outDir().resolve("diff"), "", progress).reporting(model.messages())
+          .compareWithoutManifest(model, libraries);
     }
   }
 

@@ -6,10 +6,12 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.report.GitHubActions;
+import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.StageResult;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
@@ -147,8 +150,12 @@ final class VerifyCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
+  /** The messages of a single module. The verdict shows them. */
+  private final TlcMessages messages = new TlcMessages();
+
   @Override
   public Integer call() throws Exception {
+    module.own.reportTo(messages);
     Optional<TlcRun> own = module.own.model(workspace.spec(),
         set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
         "--quick, --full, --deep, --accept, --watch or --store fdb");
@@ -189,9 +196,12 @@ final class VerifyCommand implements Callable<Integer> {
     Verdict verdict;
     Optional<FdbStores> stores = store.connect();
     try {
-      verdict = own.isPresent() ? module.run(own.get(), workspace, random.seed) : verify(models, stores);
+      verdict = own.isPresent() ? withMessages(module.run(own.get(), workspace, random.seed), own)
+          : verify(models, stores);
     } catch (BadSpecException | BadInputException | ChildProcessException e) {
-      publish(Verdict.unreadable(models.toString(), random.seed, e.getMessage()), file, own);
+      Verdict unreadable = withMessages(Verdict.unreadable(models.toString(), random.seed, e.getMessage()), own);
+      new Summary(unreadable, System.out).printMessages();
+      publish(unreadable, file, own);
       throw e;
     } finally {
       stores.ifPresent(FdbStores::close);
@@ -241,6 +251,10 @@ final class VerifyCommand implements Callable<Integer> {
     }
     String text = verdict.answer().text() + "\nStill to do by hand:\n  " + String.join("\n  ", remaining);
     return verdict.with(verdict.checkout(), new Verdict.Answer(verdict.answer().kind(), text, ""));
+  }
+
+  private Verdict withMessages(Verdict verdict, Optional<TlcRun> own) {
+    return own.map(model -> verdict.withMessages(MessageRow.of(Map.of(model.model(), messages.all())))).orElse(verdict);
   }
 
   private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {

@@ -2,12 +2,14 @@ package dev.rollcall.tools.workspace;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +25,9 @@ public final class OwnSpec {
 
   @Mixin
   private Libraries libraries;
+
+  /** Shared by all of a command's runs of TLC, so that each message appears once. */
+  private Consumer<TlcMessage> messages = Workspace.messagePrinter();
 
   /**
    * The option {@code --library}, which requires --spec FILE.tla. A specification directory cannot use it, because the
@@ -62,7 +67,7 @@ public final class OwnSpec {
     } else if (!Files.isRegularFile(config)) {
       throw new BadInputException("no such file: " + config + "; give the TLC configuration with --cfg FILE.cfg");
     }
-    return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths));
+    return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths).withMessages(messages));
   }
 
   /** Like {@link #model(Path)}, but rejects a single module if other arguments require a manifest. */
@@ -71,6 +76,11 @@ public final class OwnSpec {
       throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
     }
     return model(spec);
+  }
+
+  /** Sends the messages of the models that are selected from now on to a listener, instead of printing them. */
+  public void reportTo(Consumer<TlcMessage> listener) {
+    messages = listener;
   }
 
   /** Creates a manifest entry for a standalone model, so that messages and traces can refer to it by name. */

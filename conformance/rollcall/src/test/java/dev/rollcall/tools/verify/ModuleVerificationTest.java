@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +79,57 @@ class ModuleVerificationTest {
     assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
     run(0, "verify", "--exec", program("none"));
     assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
+  }
+
+  private void addWarningAndOutput() throws IOException {
+    edit("Naturals", "Naturals, TLC");
+    edit("![n] = 0]", "![n] = 0, ![\"c\"] = 0]");
+    edit("count[n] = 2", "count[n] = 2 /\\ PrintT(<<\"clearing\", count[n]>>)");
+  }
+
+  @Test
+  void warnings_and_output_reach_the_console_the_report_and_github() throws IOException {
+    addWarningAndOutput();
+    Path summary = temp.resolve("summary.md");
+    CommandRun run = CommandRun.of(Map.of("GITHUB_ACTIONS", "true", "GITHUB_STEP_SUMMARY", summary.toString()),
+        "verify", "--spec", spec.toString(), "--out", out.toString());
+
+    assertThat(run.exit()).isZero();
+    assertThat(run.out()).containsOnlyOnce("--   warning: Counter: The EXCEPT")
+        .contains("--   output: Counter: <<\"clearing\", 2>>", "Counter.tla,line=11::Counter: The EXCEPT", "::notice");
+    assertThat(verdict().messages()).hasSize(2);
+    assertThat(summary).content().contains("The EXCEPT", "&lt;&lt;");
+    assertThat(out.resolve("report.html")).content().contains("The EXCEPT");
+  }
+
+  @Test
+  void each_command_prints_a_message_once_and_nothing_from_behind_a_false_guard() throws IOException {
+    Path earlier = CounterFiles.write(temp.resolve("earlier"));
+    addWarningAndOutput();
+
+    assertThat(List.of(run(0, "check"), run(0, "export"), run(0, "explore", "--exec", program("none")),
+        run(0, "diff", earlier.toString()))).allSatisfy(
+            text -> assertThat(text).containsOnlyOnce("warning: The EXCEPT").containsOnlyOnce("output: "));
+  }
+
+  @Test
+  void a_stopped_search_is_not_verified_and_keeps_its_output() throws IOException {
+    edit("Naturals", "Naturals, TLC");
+    edit("====", "Budget == PrintT(\"counting\") /\\ TLCSet(\"exit\", count[\"a\"] = 1)\n====");
+    configure(2, "CONSTRAINT Budget");
+
+    assertThat(run(2, "verify")).contains("the search is incomplete", "output: Counter: \"counting\"");
+    assertThat(verdict().verified()).isFalse();
+  }
+
+  @Test
+  void a_program_that_passes_under_symmetry_gets_a_warning() throws IOException {
+    edit("Naturals", "Naturals, TLC");
+    edit("====", "Alike == Permutations(Names)\n====");
+    Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(2).replace("\"", "") + "SYMMETRY Alike");
+
+    assertThat(run(0, "verify")).doesNotContain("warning");
+    assertThat(run(0, "verify", "--exec", program("none"))).contains("warning: Counter: under SYMMETRY");
   }
 
   @Test

@@ -93,7 +93,8 @@ public final class CrossChecker {
         .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)), sampler::readSamples);
     // The sampler stops TLC at the transition limit by throwing an exception. TLC reports that as a spec error,
     // sometimes without the exception's message, so check the sampler's flag.
-    boolean isAtBound = found.outcome() instanceof Outcome.SpecError && sampler.isSpent;
+    boolean isAtBound = (found.outcome() instanceof Outcome.SpecError && sampler.isSpent)
+        || found.outcome().equals(Outcome.SpecError.STOPPED_EARLY);
     if (found.outcome() instanceof Outcome.Cancelled) {
       throw new CancellationException(run.model());
     }

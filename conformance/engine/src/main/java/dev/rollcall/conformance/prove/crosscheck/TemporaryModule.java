@@ -51,7 +51,9 @@ public final class TemporaryModule {
         for (Map.Entry<Path, String> file : files.entrySet()) {
           Files.writeString(file.getKey(), file.getValue());
         }
-        return work.apply(run.withRootModule(name).withOverlay(directory).withConfigFile(config));
+        // Messages about generated formulas or varied constants are not about the user's model.
+        return work.apply(
+            run.withRootModule(name).withOverlay(directory).withConfigFile(config).withMessages(message -> {}));
       } finally {
         for (Path file : files.keySet()) {
           Files.deleteIfExists(file);

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.distributed;
 
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.io.Serializable;
@@ -31,6 +32,9 @@ public interface ServerApi extends InternRMI {
 
   /** Returns a bit vector that marks the fingerprints that the server has not seen yet. */
   BitVector unseen(LongVec fingerprints) throws IOException;
+
+  /** Passes a worker's warning or output on to the user. */
+  void report(TlcMessage message) throws RemoteException;
 
   boolean isOver() throws RemoteException;
 

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.Distributed.ClusterException;
 import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.distributed.RmiEndpoint.Dialer;
 import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
@@ -54,7 +55,7 @@ final class WorkJob {
     // Do this before interning any string. TLC orders strings by intern number, so all processes must use the same
     // numbers.
     UniqueString.setSource(serverApi);
-    Recorder.install();
+    Recorder.install(message -> report(message, serverApi));
     Job job = job(serverApi);
     TlcRun model = job.unpack(Files.createDirectory(scratch.resolve("spec")));
     LoadedSpec spec = load(model);
@@ -74,6 +75,14 @@ final class WorkJob {
       workers.forEach(BlockWorker::close);
     }
     return expanded.get();
+  }
+
+  private static void report(TlcMessage message, ServerApi serverApi) {
+    try {
+      serverApi.report(message);
+    } catch (RemoteException e) {
+      // The next ping reports the lost server. An exception here would look like an error in the spec.
+    }
   }
 
   /** Loads the spec. Even a valid spec can fail here, because interning calls the server, which may have exited. */

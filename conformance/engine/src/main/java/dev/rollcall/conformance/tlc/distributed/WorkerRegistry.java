@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.distributed.BlockWorker.Block;
 import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
 import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
@@ -50,6 +51,11 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
     this.job = job;
     this.server = server;
     this.recorder = recorder;
+  }
+
+  @Override
+  public void report(TlcMessage message) {
+    recorder.report(message);
   }
 
   @Override
@@ -149,7 +155,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         if (e.getCause() instanceof WorkerException found) {
           // Record the error first, so that it precedes TLC's messages about the exiting thread.
           if (finding.compareAndSet(null, found)) {
-            recorder.record(found instanceof CheckFailure known ? known.code : EC.GENERAL, found.getMessage());
+            recorder.recordError(found instanceof CheckFailure known ? known.code : EC.GENERAL, found.getMessage());
           }
           // A WorkerException that carries no TLC state makes TLC end the run without printing an error trace.
           throw new WorkerException("ended by " + name);

@@ -220,7 +220,7 @@ final class GuardReader {
   /** Evaluates an expression, or returns empty for an infinite set or an evaluation error. */
   private Optional<Value> value(Scoped at, TLCState state) {
     try {
-      return Optional.of(ValueConverter.convert(tool.eval(at.formula, at.names, state)));
+      return Optional.of(ValueConverter.convert(evaluate(at.formula, at.names, state)));
     } catch (RuntimeException e) {
       return Optional.empty();
     }
@@ -263,6 +263,10 @@ final class GuardReader {
   }
 
   boolean isTrue(SemanticNode formula, Context names, TLCState state) {
-    return tool.eval(formula, names, state) instanceof BoolValue bool && bool.val;
+    return evaluate(formula, names, state) instanceof BoolValue bool && bool.val;
+  }
+
+  private IValue evaluate(SemanticNode formula, Context names, TLCState state) {
+    return TlcHooks.recorder().withoutOutput(() -> tool.eval(formula, names, state));
   }
 }

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.Outcome.Kind;
 import dev.rollcall.conformance.tlc.Outcome.Violated;
 import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.Recorder.Message;
 import dev.rollcall.conformance.trace.TraceState;
@@ -22,7 +23,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import tlc2.output.EC;
-import tlc2.output.MP;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
@@ -34,17 +34,6 @@ public final class OutcomeReader {
       EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
       EC.TLC_PROPERTY_VIOLATED_INITIAL, EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR,
       EC.TLC_DEADLOCK_REACHED, EC.TLC_TEMPORAL_PROPERTY_VIOLATED, EC.TLC_ASSUMPTION_FALSE);
-  private static final Set<Integer> INFORMATIONAL = Set.of(
-      EC.TLC_STARTING, EC.TLC_FINISHED, EC.TLC_COMPUTING_INIT, EC.TLC_COMPUTING_INIT_PROGRESS,
-      EC.TLC_INIT_GENERATED1, EC.TLC_INIT_GENERATED2, EC.TLC_INIT_GENERATED3, EC.TLC_INIT_GENERATED4,
-      EC.TLC_PROGRESS_STATS, EC.TLC_STATS, EC.TLC_SEARCH_DEPTH, EC.TLC_STATE_GRAPH_OUTDEGREE,
-      EC.TLC_CHECKING_TEMPORAL_PROPS, EC.TLC_CHECKING_TEMPORAL_PROPS_END, EC.TLC_LIVE_IMPLIED,
-      EC.TLC_BEHAVIOR_UP_TO_THIS_POINT, EC.TLC_COUNTER_EXAMPLE, EC.TLC_STATE_PRINT1,
-      EC.TLC_STATE_PRINT2, EC.TLC_SANY_START, EC.TLC_SANY_END, EC.TLC_FEATURE_UNSUPPORTED,
-      EC.TLC_FEATURE_LIVENESS_CONSTRAINTS, EC.TLC_NESTED_EXPRESSION, EC.TLC_ENVIRONMENT_JVM_GC,
-      EC.TLC_MODULE_VALUE_JAVA_METHOD_OVERRIDE_LOADED, EC.TLC_DISTRIBUTED_WORKER_REGISTERED,
-      EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
-
   /** Describes how TLC decomposes one configured property, by counting the resulting formulas of each kind. */
   public record PropertyFormulas(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
@@ -71,18 +60,23 @@ public final class OutcomeReader {
     this.traces = new ErrorTraceBuilder(actions);
   }
 
-  /** Returns the outcome, or empty if the run was stopped before TLC reported success or an error. */
+  /**
+   * Returns the outcome, or empty if the run was stopped before TLC reported success or an error. If TLC printed
+   * several errors, reports the others as warnings.
+   */
   public Optional<Outcome> outcome() {
     List<Message> messages = recorder.messages();
-    Optional<Message> violation = messages.stream().filter(m -> VIOLATIONS.contains(m.code())).findFirst();
-    if (violation.isPresent()) {
-      return Optional.of(violated(violation.get()));
+    List<Message> errors =
+        messages.stream().takeWhile(m -> m.code() != EC.TLC_SUCCESS).filter(Message::isError).toList();
+    if (errors.isEmpty()) {
+      return messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS) ? Optional.of(new Outcome.Passed())
+          : Optional.empty();
     }
-    // If TLC reports success, ignore its error messages. TLC recovers from some errors in temporal properties.
-    if (messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS)) {
-      return Optional.of(new Outcome.Passed());
-    }
-    return messages.stream().filter(m -> !INFORMATIONAL.contains(m.code())).findFirst().map(this::error);
+    Optional<Message> violation = errors.stream().filter(m -> VIOLATIONS.contains(m.code())).findFirst();
+    Message decisive = violation.orElse(errors.get(0));
+    errors.stream().filter(other -> !other.equals(decisive))
+        .forEach(other -> recorder.report(TlcMessage.warning("a further error: " + plain(other.withoutPrefix()))));
+    return Optional.of(violation.isPresent() ? violated(decisive) : error(decisive));
   }
 
   private Outcome violated(Message message) {
@@ -189,7 +183,7 @@ public final class OutcomeReader {
   }
 
   private Outcome error(Message message) {
-    String text = MP.getMessage(MP.NONE, message.code(), message.parameters().toArray(String[]::new));
+    String text = message.withoutPrefix();
     List<TLCState> states = recorder.states().isEmpty() ? initial() : shown((a, b) -> true);
     String stack = stackOfInvariant(states, text).or(() -> recorder.messages().stream()
         .filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION).map(m -> m.parameter(0)).findFirst()).orElse("");

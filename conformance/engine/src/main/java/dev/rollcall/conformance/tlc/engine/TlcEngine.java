@@ -44,7 +44,7 @@ public final class TlcEngine implements Engine {
   }
 
   private static <T> T load(TlcRun run, Path scratch, Function<LoadedSpec, T> reader) {
-    Recorder recorder = Recorder.install();
+    Recorder recorder = Recorder.install(run.messages());
     try {
       return reader.apply(LoadedSpec.load(run, scratch, Optional.empty()));
     } catch (Throwable e) {

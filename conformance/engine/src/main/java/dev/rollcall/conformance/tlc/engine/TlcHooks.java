@@ -54,6 +54,11 @@ public final class TlcHooks {
     observer = target;
   }
 
+  /** Returns the recorder of the current run. */
+  static Recorder recorder() {
+    return recorder;
+  }
+
   /** Replaces {@link System#exit}, which TLC calls on fatal errors. */
   @SuppressWarnings("DoNotCallSuggester") // Called by patched TLC code.
   public static void exit(int code) {
@@ -108,7 +113,7 @@ public final class TlcHooks {
     }
   }
 
-  /** Receives each message that TLC prints. TLC's own message recorder is bypassed, as its type varies by version. */
+  /** Receives each message that TLC composes. TLC's own recorder is bypassed, as its type varies by version. */
   public static void record(Object tlcRecorder, int code, Object[] parameters) {
     recorder.record(code, parameters);
   }

@@ -40,7 +40,7 @@ final class Walker {
 
   private final TlcRun run;
   private final WalkOptions options;
-  private final Recorder recorder = Recorder.install();
+  private final Recorder recorder;
   private final RunClock clock;
   private LoadedSpec spec;
   private FastTool tool;
@@ -49,6 +49,7 @@ final class Walker {
   Walker(TlcRun run, WalkOptions options) {
     this.run = run;
     this.options = options;
+    this.recorder = Recorder.install(run.messages());
     this.clock = new RunClock(run);
   }
 

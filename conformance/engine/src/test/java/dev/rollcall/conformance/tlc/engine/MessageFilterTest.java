@@ -1,0 +1,20 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.tlc.TlcMessage;
+import org.junit.jupiter.api.Test;
+
+class MessageFilterTest {
+  @Test
+  void everything_that_the_parser_prints_besides_its_progress_is_a_warning() {
+    assertThat(MessageFilter.ofParser("""
+        Parsing file /specs/Lock.tla
+        !! WARNING: The PlusCal algorithm in module Lock has changed since its last translation.
+        Semantic processing of module Lock
+        A remark of a later version.
+        """)).containsExactly(
+        TlcMessage.warning("The PlusCal algorithm in module Lock has changed since its last translation."),
+        TlcMessage.warning("A remark of a later version."));
+  }
+}
