@@ -30,18 +30,20 @@ final class ModelTraces {
   private final TraceHeader header;
   private final SystemUnderTest.Factory factory;
   private final List<ActionInstance> offered;
+  private final TestFailures failures;
 
   /**
    * Runs TLC.
    *
    * @throws AssertionError if model checking fails or the model has no step
    */
-  ModelTraces(Conformance conformance) {
+  ModelTraces(Conformance conformance, TestFailures failures) {
+    this.failures = failures;
     // With several workers, the traces would differ from run to run.
     TlcRun run = conformance.run().withWorkers(1).withSets(conformance.factory().sets());
     CheckResult result = covering.explore(run);
     if (!result.passed()) {
-      throw conformance.error(List.of(conformance.modelFailure(result.outcome(), result.spec().variables())));
+      throw conformance.error(List.of(conformance.modelFailure(result, failures)));
     }
     suite = covering.suite();
     if (suite.walks().isEmpty()) {
@@ -55,7 +57,7 @@ final class ModelTraces {
 
   /** Returns a replayer that tries every step of the model where it is disabled. */
   Replayer replayer() {
-    return new Replayer(factory, offered);
+    return new Replayer(factory, offered).assumingUnobserved();
   }
 
   CoveringSuite suite() {
@@ -88,7 +90,7 @@ final class ModelTraces {
       Optional<Diverged> diverged = replayFrom(known, trace, name, coverage);
       if (diverged.isPresent()) {
         return Optional.of(new SharedCheck.Failed(diverged,
-            ReplayFailure.report(name, trace.source(name), replayer(), diverged.get())));
+            failures.ofSharedReplay(name, trace.source(name), replayer(), diverged.get())));
       }
       edges(walk).forEach(compared::set);
     }
@@ -104,7 +106,7 @@ final class ModelTraces {
       throws IOException {
     List<TraceState> rest = trace.states().stream().skip(start).map(state -> state.at(state.index() - start)).toList();
     String json = ItfWriter.toString(new Trace(header, rest), ItfWriter.Layout.COMPACT);
-    Replayer replayer = new Replayer(new ResumingFactory(factory, trace.prefix(start)), offered);
+    Replayer replayer = new Replayer(new ResumingFactory(factory, trace.prefix(start)), offered).assumingUnobserved();
     if (replayer.replay(TraceSource.of(name, () -> ItfReader.of(name, json)), coverage) instanceof Diverged found) {
       int step = start + found.step();
       return Optional.of(new Diverged(step, found.kind(), trace.states().get(step), found.tried(), found.details()));

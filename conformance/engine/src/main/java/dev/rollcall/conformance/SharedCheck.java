@@ -34,11 +34,15 @@ sealed interface SharedCheck {
   record Failed(Optional<Diverged> diverged, AssertionError error) implements SharedCheck {}
 
   /** Explores the model beside the implementation. */
-  static SharedCheck explore(Conformance conformance) {
+  static SharedCheck explore(Conformance conformance, TestFailures failures) {
+    Optional<Failed> saved = failures.replaySaved();
+    if (saved.isPresent()) {
+      return saved.get();
+    }
     Exploration found = conformance.explore();
     if (!found.passed()) {
       return new Failed(found.divergence().map(Exploration.Divergence::diverged),
-          conformance.error(List.of(conformance.failure(found))));
+          conformance.error(List.of(conformance.failure(found, failures))));
     }
     if (conformance.coverageGaps(found, action -> true).isEmpty()) {
       conformance.printSummary(found);
@@ -47,10 +51,15 @@ sealed interface SharedCheck {
   }
 
   /** Checks the model with TLC, replays its covering traces from JSON, and then replays the given files. */
-  static SharedCheck replay(Conformance conformance, List<String> actions, List<Path> files) throws IOException {
+  static SharedCheck replay(Conformance conformance, List<String> actions, List<Path> files, TestFailures failures)
+      throws IOException {
+    Optional<Failed> saved = failures.replaySaved();
+    if (saved.isPresent()) {
+      return saved.get();
+    }
     ModelTraces model;
     try {
-      model = new ModelTraces(conformance);
+      model = new ModelTraces(conformance, failures);
     } catch (AssertionError e) {
       return new Failed(Optional.empty(), e);
     }
@@ -60,12 +69,12 @@ sealed interface SharedCheck {
       return failed.get();
     }
     // A file has its own constants, so the model's steps may not exist in it.
-    Replayer replayer = new Replayer(conformance.factory());
+    Replayer replayer = new Replayer(conformance.factory()).assumingUnobserved();
     for (Path file : files) {
       TraceSource source = TraceSource.file(file);
       if (replayer.replay(source, coverage) instanceof Diverged diverged) {
         return new Failed(Optional.of(diverged),
-            ReplayFailure.report(String.valueOf(file.getFileName()), source, replayer, diverged));
+            failures.ofSharedReplay(String.valueOf(file.getFileName()), source, replayer, diverged));
       }
     }
     Set<String> neverTaken = coverage.missing(actions);

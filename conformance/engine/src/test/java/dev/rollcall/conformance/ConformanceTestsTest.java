@@ -316,6 +316,51 @@ class ConformanceTestsTest {
     }
   }
 
+  private static Path savedBy(Throwable failure) {
+    return Path.of(failure.getMessage().replaceFirst("(?s).* saved as ([^\n]*).*", "$1"));
+  }
+
+  @Test
+  void a_long_failure_saves_all_of_its_steps() throws IOException {
+    Throwable failure = catchThrowable(of("Max = 50", () -> new Level(0, 51, 0))::check);
+
+    assertThat(failure).hasMessageContainingAll("steps not shown",
+        "mvn test -Dtest='ConformanceTestsTest#a_long_failure_saves_all_of_its_steps' -Drollcall.replay=");
+    assertThat(ItfReader.readAll(savedBy(failure)).steps()).isEqualTo(50);
+  }
+
+  @Test
+  void a_saved_trace_fails_before_tlc_runs_but_never_replaces_the_whole_check() throws IOException {
+    Conformance wrongDrop = of("Max = 3", () -> new Level(0, 3, 1));
+    Path saved = savedBy(catchThrowable(wrongDrop::check));
+    try {
+      System.setProperty("rollcall.replay", saved.toString());
+      assertThatThrownBy(ConformanceTests.perAction(wrongDrop).toList().get(1).getExecutable()::execute)
+          .hasMessageContaining("still diverges");
+      Files.delete(directory.resolve("Level.tla"));
+      assertThatThrownBy(wrongDrop::check).hasMessageContainingAll("still diverges", "at step 4, Drop");
+      assertThatThrownBy(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0))::check)
+          .hasMessageContaining("Low is violated");
+      Files.delete(saved);
+      assertThatThrownBy(wrongDrop::check).hasMessageContaining("cannot be read");
+    } finally {
+      System.clearProperty("rollcall.replay");
+    }
+  }
+
+  @Test
+  void a_violated_property_and_a_trace_test_save_their_traces() throws IOException {
+    String command = "-Dtest='ConformanceTestsTest#a_violated_property_and_a_trace_test_save_their_traces'";
+    Throwable violated = catchThrowable(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0))::check);
+    assertThat(violated).hasMessageEndingWith(command);
+    assertThat(ItfReader.readAll(savedBy(violated)).steps()).isEqualTo(2);
+
+    DynamicTest first = ConformanceTests.perTrace(of("Max = 3", () -> new Level(1, 3, 0))).toList().get(0);
+    Throwable diverged = catchThrowable(first.getExecutable()::execute);
+    assertThat(diverged).hasMessageContaining(command + " -Drollcall.trace='trace 1'");
+    assertThat(savedBy(diverged)).isRegularFile().isNotEqualTo(savedBy(violated));
+  }
+
   private void writeStepUp(String file, int to) throws IOException {
     ItfWriter.write(new Trace(TraceHeader.of("Level", "", "", List.of("n")),
         List.of(new TraceState(0, TraceState.INIT, Map.of(), Map.of("n", Value.of(0))),

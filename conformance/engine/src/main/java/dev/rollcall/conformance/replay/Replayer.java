@@ -13,6 +13,7 @@ import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 public final class Replayer {
   private final SystemUnderTest.Factory factory;
   private final List<ActionInstance> offered;
+  private final boolean assumesUnobserved;
 
   public Replayer(SystemUnderTest.Factory factory) {
     this(factory, List.of());
@@ -43,8 +45,21 @@ public final class Replayer {
    * have to list these steps.
    */
   public Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered) {
+    this(factory, offered, false);
+  }
+
+  private Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered, boolean assumesUnobserved) {
     this.factory = factory;
     this.offered = List.copyOf(offered);
+    this.assumesUnobserved = assumesUnobserved;
+  }
+
+  /**
+   * Returns a replayer that accepts {@linkplain SystemUnderTest.Factory#unobserved unobserved} variables, and assumes
+   * that they have the trace's values. That is true if the steps determine them, or if the system is steered.
+   */
+  public Replayer assumingUnobserved() {
+    return new Replayer(factory, offered, true);
   }
 
   /**
@@ -77,11 +92,19 @@ public final class Replayer {
 
   private ReplayResult replay(Run run) {
     try {
-      return run.start();
+      ReplayResult result = run.start();
+      return result instanceof Diverged diverged && run.hasUnobserved ? withAssumption(diverged) : result;
     } catch (UnreplayableTraceException e) {
       e.locate(run.trace.name(), run.state.index());
       throw e;
     }
+  }
+
+  private Diverged withAssumption(Diverged found) {
+    Mismatch noted = new Mismatch(found.kind(), found.details()).withNote("Not observed, and assumed to be as in the"
+        + " trace: " + String.join(", ", new TreeSet<>(factory.unobserved())) + ". If the implementation may choose"
+        + " other values, steer it with @Wanted, or explore the model instead.");
+    return new Diverged(found.step(), found.kind(), found.expected(), found.tried(), noted.details());
   }
 
   private final class Run {
@@ -90,6 +113,7 @@ public final class Replayer {
     private final RefusalPass pass;
     /** The states replayed so far. They are kept only if later passes will try the disabled steps one at a time. */
     private final List<TraceState> kept = new ArrayList<>();
+    private final boolean hasUnobserved;
     private boolean keeps;
     private TraceState state;
 
@@ -98,15 +122,25 @@ public final class Replayer {
       this.trace = trace;
       this.coverage = coverage;
       this.state = trace.next();
+      this.hasUnobserved = !Collections.disjoint(factory.unobserved(), state.vars().keySet());
+    }
+
+    private Map<String, Value> observed(TraceState of) {
+      if (!hasUnobserved) {
+        return of.vars();
+      }
+      Map<String, Value> shown = new LinkedHashMap<>(of.vars());
+      shown.keySet().removeAll(factory.unobserved());
+      return shown;
     }
 
     ReplayResult start() {
-      if (!Collections.disjoint(factory.unobserved(), state.vars().keySet())) {
+      if (hasUnobserved && !assumesUnobserved) {
         throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
             + " determine these variables, leave them out of the trace with --ignore or ItfOptions.ignoring");
       }
-      StepCheck.checkVariables(state.vars().keySet(), factory.variables());
+      StepCheck.checkVariables(observed(state).keySet(), factory.variables());
       SystemUnderTest system;
       try {
         system = factory.start(trace.header(), state);
@@ -121,11 +155,11 @@ public final class Replayer {
     private ReplayResult of(SystemUnderTest system, StepCheck check) {
       long refusedBefore = coverage.refusals().total();
       Optional<Diverged> diverged =
-          check.compare(state.vars()).map(this::diverged).or(() -> tryDisabled(system, check));
+          check.compare(observed(state)).map(this::diverged).or(() -> tryDisabled(system, check));
       while (diverged.isEmpty() && trace.hasNext()) {
         state = trace.next();
-        diverged = check.take(state.action(), params(system), state.vars()).or(() -> compareReturned(check))
-            .map(this::diverged);
+        diverged = check.take(state.action(), params(system), state.vars(), observed(state))
+            .or(() -> compareReturned(check)).map(this::diverged);
         if (diverged.isEmpty()) {
           coverage.count(state.action());
           diverged = tryDisabled(system, check);
@@ -161,7 +195,7 @@ public final class Replayer {
     private void close(TraceState loop, StepCheck check) {
       boolean isNamed = loop.index() > 0 && loop.hasAction();
       if (!loop.vars().equals(state.vars())
-          && !(isNamed && check.take(loop.action(), loop.params(), loop.vars()).isEmpty())) {
+          && !(isNamed && check.take(loop.action(), loop.params(), loop.vars(), observed(loop)).isEmpty())) {
         throw new UnreplayableTraceException(
             "the trace loops back to state " + loop.index()
                 + ", but does not name the action that leads there from here"
@@ -206,7 +240,7 @@ public final class Replayer {
       }
       List<ActionInstance> disabled = Stream.concat(instances.stream(), unlisted(system).stream())
           .filter(step -> !isEnabled(step, system)).toList();
-      return pass.tryDisabled(disabled, step -> check.refuse(step, before, state.vars(), coverage.refusals())
+      return pass.tryDisabled(disabled, step -> check.refuse(step, before, observed(state), coverage.refusals())
           .map(mismatch -> Diverged.trying(step, state, mismatch)));
     }
 

@@ -2,8 +2,10 @@ package dev.rollcall.conformance.adopting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.ConformanceTests;
 import dev.rollcall.conformance.adopt.AnnotatedSystem;
 import dev.rollcall.conformance.adopt.In;
 import dev.rollcall.conformance.adopt.SpecAction;
@@ -30,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /** Checks classes that do not expose every variable of their specification. */
 class UnobservedTest {
@@ -292,6 +295,21 @@ class UnobservedTest {
 
     assertThatThrownBy(() -> replayer.replay(trace.stream("game"), new ActionCoverage()))
         .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("does not observe [prize]");
+  }
+
+  @Test
+  void the_tests_of_traces_pass_for_a_correct_class_and_find_each_fault() throws IOException {
+    for (Fault fault : Fault.values()) {
+      Conformance game = game(Copied.class, fault);
+      for (var tests : List.of(ConformanceTests.perTrace(game), ConformanceTests.replayPerAction(game, List.of()))) {
+        List<Throwable> failures = tests.map(test -> catchThrowable(test.getExecutable()::execute))
+            .filter(thrown -> thrown != null && !(thrown instanceof TestAbortedException)).toList();
+
+        assertThat(failures.isEmpty()).as("%s: %s", fault, failures).isEqualTo(fault == Fault.NONE);
+        assertThat(failures).allSatisfy(failure -> assertThat(failure).isInstanceOf(AssertionError.class)
+            .hasMessageContaining("assumed to be as in the trace: prize"));
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,165 @@
+package dev.rollcall.conformance;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.Hash;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.DivergenceReport;
+import dev.rollcall.conformance.replay.PrefixShrinker;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+
+/** Describes the failures of one test method. Each saves its trace, and says how to run it alone. Immutable. */
+final class TestFailures {
+  /** The system property that names a saved trace, which is replayed before TLC starts. */
+  private static final String REPLAY = "rollcall.replay";
+  /** The note of a saved trace that names the check which saved it. */
+  private static final String SAVED_BY = "saved-by";
+  private static final Path DIRECTORY = Path.of("target", "rollcall", "failures");
+  private static final Set<Check> REPLAYABLE = Set.of(Check.TRANSITION, Check.REFUSAL, Check.LIVE_WALK);
+  private static final int SHRINKING_REPLAYS = 200;
+  private static final int HASH_DIGITS = 8;
+
+  private final TestCommand command = TestCommand.ofCaller();
+  private final SystemUnderTest.Factory factory;
+  private final String check;
+
+  /**
+   * Must be called within the test method.
+   *
+   * @param check distinguishes the checks of one test run, so that a saved trace is not replayed on another class
+   */
+  TestFailures(SystemUnderTest.Factory factory, String check) {
+    this.factory = factory;
+    this.check = check;
+  }
+
+  /** Replays the trace that {@code rollcall.replay} names, if this check saved it, and returns its divergence. */
+  Optional<SharedCheck.Failed> replaySaved() {
+    String file = System.getProperty(REPLAY);
+    if (file == null) {
+      return Optional.empty();
+    }
+    Trace trace;
+    try {
+      trace = ItfReader.readAll(Path.of(file));
+    } catch (IOException e) {
+      throw new AssertionError("-D" + REPLAY + "=" + file + " cannot be read. Run without it to save the trace", e);
+    }
+    if (!check.equals(trace.header().notes().get(SAVED_BY))) {
+      System.out.println(file + " was not saved by " + check + ", so it is not replayed");
+      return Optional.empty();
+    }
+    Optional<Diverged> diverged = replay(trace);
+    if (diverged.isEmpty()) {
+      System.out.println(file + " no longer diverges; the whole model is checked now");
+      return Optional.empty();
+    }
+    int step = diverged.get().step();
+    var failure = new PrefixShrinker.Failure(trace.prefix(step), diverged.get());
+    String text = new DivergenceReport(file, step, failure, command.with(REPLAY, file)).text();
+    return Optional.of(new SharedCheck.Failed(diverged, new AssertionError(file + " still diverges\n\n" + text)));
+  }
+
+  /** Describes a divergence that exploration found. */
+  String ofExploration(Divergence divergence) {
+    DivergenceReport report = divergence.report("found by exploration", "");
+    Path file = fileFor(divergence.trace().header().model(), report.text());
+    return "Its trace is "
+        + save(report, file, REPLAYABLE.contains(divergence.check()) ? replaying(report, file) : command.alone());
+  }
+
+  /** Describes a behaviour of the model that violates a property, or ends in an error. */
+  String ofModel(Trace trace) {
+    String text = Counterexamples.text(trace);
+    Path file = fileFor(trace.header().model(), text);
+    return text + "\nThis trace is " + save(file, to -> ItfWriter.write(trace, to, ItfWriter.Layout.READABLE))
+        + "\nTo see it again:\n\n  " + command.alone();
+  }
+
+  /** Returns the error for one trace of a replay that several tests share. */
+  AssertionError ofSharedReplay(String name, TraceSource source, Replayer replayer, Diverged diverged)
+      throws IOException {
+    DivergenceReport report = shortened(source, replayer, diverged);
+    Path file = fileFor(name, report.text());
+    return new AssertionError(name + " diverges; " + save(report, file, replaying(report, file)));
+  }
+
+  /**
+   * Returns the error of a test that replays one trace. Its first line names the trace, because build tools identify a
+   * generated test only by its number.
+   */
+  AssertionError ofTraceTest(String test, TraceSource source, Replayer replayer, Diverged diverged) throws IOException {
+    DivergenceReport report = shortened(source, replayer, diverged);
+    String name = (check + " " + test).strip();
+    return new AssertionError(name + " diverges; "
+        + save(report, fileFor(name, report.text()), command.with(ConformanceTests.ONLY_TRACE, test)));
+  }
+
+  private static DivergenceReport shortened(TraceSource source, Replayer replayer, Diverged diverged)
+      throws IOException {
+    try (TraceStream stream = source.open()) {
+      PrefixShrinker.Failure failure =
+          new PrefixShrinker(replayer, SHRINKING_REPLAYS).shrink(Trace.read(stream, diverged.step()), diverged);
+      return new DivergenceReport(source.name(), diverged.step(), failure, "");
+    }
+  }
+
+  /** Returns the command that replays the saved trace, or the whole test's command if that would miss the failure. */
+  private String replaying(DivergenceReport report, Path file) {
+    try {
+      return replay(report.failure().trace()).isPresent() ? command.with(REPLAY, file.toString()) : command.alone();
+    } catch (UnreplayableTraceException e) {
+      return command.alone();
+    }
+  }
+
+  private Optional<Diverged> replay(Trace trace) {
+    Replayer replayer = new Replayer(factory).assumingUnobserved();
+    return replayer.replay(trace.stream("the saved trace"), new ActionCoverage()) instanceof Diverged diverged
+        ? Optional.of(diverged) : Optional.empty();
+  }
+
+  /** The hash keeps two failures in one model from overwriting each other. */
+  private static Path fileFor(String name, String failure) {
+    String stem = name.replace(ItfWriter.SUFFIX, "").replace(' ', '-');
+    return DIRECTORY.resolve(stem + "-" + Hash.of(failure).substring(0, HASH_DIGITS) + ItfWriter.SUFFIX)
+        .toAbsolutePath();
+  }
+
+  private String save(DivergenceReport found, Path file, String again) {
+    Trace trace = found.failure().trace();
+    Trace noted = new Trace(trace.header().withNote(SAVED_BY, check), trace.states());
+    DivergenceReport report = new DivergenceReport(found.traceName(), found.foundAt(),
+        new PrefixShrinker.Failure(noted, found.failure().diverged()), again);
+    return save(file, report::writePrefix) + "\n\n" + report.text();
+  }
+
+  private static String save(Path file, TraceOutput output) {
+    try {
+      Files.createDirectories(DIRECTORY);
+      output.writeTo(file);
+      return "saved as " + file;
+    } catch (IOException e) {
+      // A read-only working directory must not hide the failure.
+      return "not saved: " + e;
+    }
+  }
+
+  private interface TraceOutput {
+    void writeTo(Path file) throws IOException;
+  }
+}
