@@ -173,12 +173,22 @@ public final class ExportCommand implements Callable<Integer> {
     }
     CoveringSuite suite = traces.suite();
     Path directory = workspace.coveringDir(name);
-    traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
-    System.out.println(directory + ": " + suite);
+    List<Path> files =
+        traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+    System.out.println(directory + ": " + suite + "; " + size(files));
     if (isOwn && !result.neverTaken().isEmpty()) {
       System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
     }
     return Rollcall.VERIFIED;
+  }
+
+  private static String size(List<Path> files) throws IOException {
+    long bytes = 0;
+    for (Path file : files) {
+      bytes += Files.size(file);
+    }
+    return bytes < 1_000_000 ? String.format(Locale.ROOT, "%.1f kB", bytes / 1e3)
+        : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
   }
 
   private int diagrams(Diagrams wanted) throws IOException {

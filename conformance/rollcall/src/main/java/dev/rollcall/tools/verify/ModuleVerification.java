@@ -49,12 +49,21 @@ final class ModuleVerification {
       description = "With --exec: pass even if these actions are never taken.")
   private List<String> rare = List.of();
 
+  @Option(names = "--no-export",
+      description = "With --spec FILE.tla: do not write the covering traces, which can take hundreds of megabytes. "
+          + "Every check still runs.")
+  private boolean skipsExport;
+
   private final List<String> problems = new ArrayList<>();
   private final List<Verdict.NotRun> notRun = new ArrayList<>();
   private final List<Verdict.ExplorationRow> explorations = new ArrayList<>();
   private final List<Verdict.ExportRow> exports = new ArrayList<>();
   private ActionCoverage coverage = new ActionCoverage();
   private Verdict.Answer answer = Verdict.Answer.NONE;
+
+  boolean skipsExport() {
+    return skipsExport;
+  }
 
   Verdict run(TlcRun model, Workspace workspace, long seed) throws IOException, InterruptedException {
     long start = System.nanoTime();
@@ -98,7 +107,9 @@ final class ModuleVerification {
 
   private void export(TlcRun model, CheckResult checked, Workspace workspace) throws IOException {
     long transitions = checked.stats().transitions();
-    if (checked.spec().lacksStates() || transitions == 0 || transitions > MAX_EXPORTED_TRANSITIONS) {
+    if (skipsExport) {
+      notRun.add(new Verdict.NotRun("export", "--no-export was given"));
+    } else if (checked.spec().lacksStates() || transitions == 0 || transitions > MAX_EXPORTED_TRANSITIONS) {
       notRun.add(new Verdict.NotRun("export", checked.spec().lacksStates() ? "the model has a SYMMETRY or a VIEW"
           : transitions == 0 ? "the model has no step" : "the model is large; " + own.command("export", workspace)));
     } else if (ExportCommand.covering(workspace, model) != 0) {

@@ -167,6 +167,8 @@ final class VerifyCommand implements Callable<Integer> {
       throw new BadInputException("a single module has no systems or models to select; leave out names and --list");
     } else if (scope.wantsList()) {
       return ScopeOptions.printList(Manifest.read(workspace.specDir()));
+    } else if (own.isEmpty() && module.skipsExport()) {
+      throw new BadInputException("--no-export needs --spec FILE.tla; this run replays the traces that it exports");
     } else if (watch && accept) {
       throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
     } else if (watch) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,17 @@ class ModuleVerificationTest {
     assertThat(TraceFiles.in(out.resolve("traces/covering-Counter"))).isNotEmpty();
     assertThat(out.resolve("junit.xml")).content().contains("rollcall.explorations").doesNotContain("<failure");
     assertThat(out.resolve("report.html")).content().doesNotContain("NoSplitBrain");
+  }
+
+  @Test
+  void an_export_prints_its_size_and_can_be_skipped() throws IOException {
+    assertThat(run(0, "verify", "--no-export")).contains("export not run: --no-export was given");
+    assertThat(out.resolve("traces")).doesNotExist();
+
+    String output = run(0, "verify");
+    long bytes =
+        TraceFiles.in(out.resolve("traces/covering-Counter")).stream().mapToLong(file -> file.toFile().length()).sum();
+    assertThat(output).contains(String.format(Locale.ROOT, "; %.1f kB", bytes / 1e3));
   }
 
   @Test
