@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.apple.foundationdb.FDBException;
+import com.apple.foundationdb.Transaction;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.ReadView;
+import java.time.Duration;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link FdbStore#callFenced} against a fake database. */
 class FdbFencedCallTest {
+  private static final Bytes KEY = Bytes.utf8("key");
+
   private final FakeDatabase database = new FakeDatabase();
   private final FdbStore store = database.store();
 
@@ -18,6 +25,29 @@ class FdbFencedCallTest {
       throw stale;
     }, transaction -> "unreached")).isSameAs(stale);
     assertThat(database.transactions.get(0).calls).containsExactly("close");
+  }
+
+  /** FoundationDB adds a read conflict for every read that is not on a snapshot. */
+  @Test
+  void on_every_route_the_fence_reads_with_a_conflict_in_the_transaction_that_writes() {
+    Consumer<ReadView> fence = view -> view.get(KEY);
+    store.callFenced(fence, FdbFencedCallTest::write);
+    database.connection.call(Duration.ofSeconds(5), transaction -> {
+      fence.accept(store.within(transaction));
+      return write(transaction);
+    });
+    store.run(transaction -> {
+      fence.accept(transaction);
+      transaction.set(KEY, KEY);
+    });
+
+    assertThat(database.transactions).hasSize(3)
+        .allSatisfy(transaction -> assertThat(transaction.calls).containsSubsequence("get", "set", "commit"));
+  }
+
+  private static Transaction write(Transaction transaction) {
+    transaction.set(KEY.toByteArray(), KEY.toByteArray());
+    return transaction;
   }
 
   @Test
