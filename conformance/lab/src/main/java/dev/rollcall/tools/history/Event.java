@@ -143,8 +143,12 @@ public sealed interface Event {
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,
-    /** Either the lease ended early, or it may have expired between two clock samples. */
+    /** The process was killed. On real threads: the lease ended early, or may have expired between two samples. */
     LEASE_BROKEN,
+    /** The member has given up a valid lease by leaving the cluster. Unlike an expiry, this excuses no work. */
+    LEASE_RETURNED,
+    /** An expired lease is valid again, because the wall clock was set back. The member may have missed the expiry. */
+    LEASE_REVIVED,
     /** The {@code leaseLost} callback was invoked. */
     LEASE_LOST,
     /** The {@code leaseRegained} callback was invoked. */
@@ -160,6 +164,7 @@ public sealed interface Event {
     LEAVE_OVERDUE,
     /** A join has completed, and no leave was requested in the meantime. */
     JOINED,
+    ASKED_TO_CLOSE,
     /** The member's {@code close} method has returned. */
     CLOSED
   }

@@ -90,6 +90,15 @@ public final class History {
     all.forEach(sampler -> known.forEach(sampler::sample));
   }
 
+  /** Samples the placements that have changed under running work, before a later expiry can excuse the change. */
+  public synchronized void sampleChanges() {
+    for (Name name : checker.namesAtWork()) {
+      if (!store.apply(name).equals(checker.stored(name))) {
+        samplers.forEach(sampler -> sampler.sample(name));
+      }
+    }
+  }
+
   /** Returns the safety violations so far; see {@link HistoryChecker#violations}. */
   public synchronized Map<Property, String> violations() {
     return checker.violations();

@@ -67,11 +67,15 @@ public final class HistoryChecker {
      * The index of the latest event at which the lease may have been invalid. Meaningful only while the lease is valid.
      */
     int leaselessAt;
+    /** The index of the latest event that showed an expiry, or the end of the process. */
+    int expiredAt;
     boolean isLossReported;
     boolean isLossReportDue;
     boolean isLeaving;
     boolean isLeaveOverdue;
+    int leaveOverdueAt;
     int askedToLeaveAt;
+    boolean isAskedToClose;
     boolean isClosed;
     int waits;
 
@@ -80,7 +84,7 @@ public final class HistoryChecker {
     }
 
     boolean isActive() {
-      return hasLease && !isLeaving && !isClosed;
+      return hasLease && !isLeaving && !isAskedToClose && !isClosed;
     }
   }
 
@@ -119,8 +123,19 @@ public final class HistoryChecker {
         member.hasLease = true;
         member.leaselessAt = position;
       }
+      case LEASE_REVIVED -> {
+        member.hasLease = true;
+        member.leaselessAt = position;
+        member.isLossReportDue = false;
+        expired.removeIf(worker -> worker.source.equals(event.source()));
+      }
+      case LEASE_RETURNED -> {
+        member.hasLease = false;
+        requireNoWork(event.source());
+      }
       case LEASE_EXPIRED, LEASE_BROKEN -> {
         member.hasLease = false;
+        member.expiredAt = position;
         // A leaving member gives up its lease deliberately, so it need not report the loss.
         member.isLossReportDue |= event.fact() == Fact.LEASE_EXPIRED && !member.isLossReported && !member.isLeaving;
       }
@@ -130,7 +145,10 @@ public final class HistoryChecker {
             () -> "leaseLost and leaseRegained do not alternate: " + event);
         member.isLossReported = isLost;
         member.isLossReportDue = member.isLossReportDue && !isLost;
-        member.leaselessAt = isLost ? position : member.leaselessAt;
+        if (isLost && !event.source().isExact()) {
+          // On real threads, the samples can miss an expiry.
+          member.leaselessAt = position;
+        }
       }
       case ASKED_TO_LEAVE -> {
         member.isLeaving = true;
@@ -138,11 +156,15 @@ public final class HistoryChecker {
       }
       case WAITS -> member.waits++;
       case HAS_WAITED -> member.waits--;
-      case LEAVE_OVERDUE -> member.isLeaveOverdue = true;
+      case LEAVE_OVERDUE -> {
+        member.isLeaveOverdue = true;
+        member.leaveOverdueAt = position;
+      }
       case JOINED -> {
         member.isLeaving = false;
         member.isLeaveOverdue = false;
       }
+      case ASKED_TO_CLOSE -> member.isAskedToClose = true;
       case CLOSED -> member.isClosed = true;
     }
     // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
@@ -155,6 +177,14 @@ public final class HistoryChecker {
     }
   }
 
+  /** Once a member has left, any other may take its names. */
+  private void requireNoWork(Source source) {
+    works.forEach((worker, work) -> findings.require(
+        !worker.source.equals(source) || mayOutlastPlacement(source, worker.name, work.epoch, work.since),
+        Property.WORKS_ONLY_WHILE_PLACED,
+        () -> source + " has left, but still works for " + worker.name + " in epoch " + work.epoch));
+  }
+
   private boolean isOfFactory(Worker worker) {
     return member(worker.source).hasFactory && !worker.name.isElection();
   }
@@ -164,6 +194,8 @@ public final class HistoryChecker {
     if (seen.runs() > 0) {
       findings.require(isPlaced(seen.source(), seen.runs(), seen.stored()), Property.RUNS_ONLY_WHILE_PLACED,
           seen::toString);
+      findings.require(member.hasLease || !seen.source().isExact(), Property.RUNS_ONLY_WHILE_PLACED,
+          () -> seen + "; but it has no lease");
     }
     learn(seen.name(), seen.stored());
   }
@@ -193,9 +225,17 @@ public final class HistoryChecker {
    * Returns whether the application is allowed to keep running after its placement has ended. That requires a lease
    * expiry, a drain timeout or a timed-out start callback.
    */
-  boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
-    return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch))
+  private boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
+    Member member = member(source);
+    boolean hasExpired = source.isExact() ? member.expiredAt > since : !member.hasLeaseSince(since);
+    return hasExpired || member.leaveOverdueAt > since || drained.contains(new Drained(source, name, epoch))
         || isGivenUp(source, name, epoch);
+  }
+
+  /** Returns whether the member may have dropped the name without an orderly stop and release. */
+  boolean mayHaveLost(Source source, Name name, long epoch, int since) {
+    Member member = member(source);
+    return !member.hasLeaseSince(since) || member.isAskedToClose || mayOutlastPlacement(source, name, epoch, since);
   }
 
   boolean isGivenUp(Source source, Name name, long epoch) {
@@ -209,7 +249,7 @@ public final class HistoryChecker {
     boolean isTrue = work != null && switch (event.reason()) {
       case FAILED -> hasFailed;
       case HANDOVER -> !hasFailed && member.hasLease && isPlaced(worker.source, work.epoch, event.stored());
-      case LOST -> !hasFailed && mayOutlastPlacement(worker.source, worker.name, work.epoch, work.since);
+      case LOST -> !hasFailed && mayHaveLost(worker.source, worker.name, work.epoch, work.since);
     };
     findings.require(isTrue, Property.CLOSE_REASON_IS_TRUE, () -> worker.source + " closes its "
         + (hasFailed ? "failed " : "") + "worker of " + worker.name + " as " + event.reason()
@@ -317,6 +357,10 @@ public final class HistoryChecker {
 
   boolean works(Source source, Name name, int worker) {
     return works.containsKey(new Worker(source, name, worker));
+  }
+
+  List<Name> namesAtWork() {
+    return works.keySet().stream().map(Worker::name).distinct().toList();
   }
 
   boolean hasStarted(Source source, Name name, long epoch) {

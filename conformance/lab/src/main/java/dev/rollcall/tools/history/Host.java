@@ -13,11 +13,9 @@ import java.util.function.LongSupplier;
  * An {@link Application}'s interface to its member, which may be simulated or run on real threads.
  *
  * @param clock the member's monotonic clock
- * @param leaseLeft the time left on the member's lease, in nanoseconds
  */
 public record Host(
-    Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
-    Duration drainTimeout) {
+    Actors actors, Function<String, Election> elections, LongSupplier clock, LeaseSource lease, Duration drainTimeout) {
 
   /**
    * Keeps a strong reference to each election. Members reference unused elections weakly, so garbage collection could
@@ -32,6 +30,12 @@ public record Host(
       retained.put(name, election);
       return election;
     };
+  }
+
+  /** Creates a host whose member reports the time left on its lease, in nanoseconds. */
+  Host(Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
+      Duration drainTimeout) {
+    this(actors, elections, clock, new LeaseSource.Reported(clock, leaseLeft), drainTimeout);
   }
 
   Election election(Name name) {

@@ -163,7 +163,7 @@ public final class LockHistory {
       return held != null;
     }
 
-    private boolean isHeld() {
+    public boolean isHeld() {
       return isGranted() && held.isHeld();
     }
 

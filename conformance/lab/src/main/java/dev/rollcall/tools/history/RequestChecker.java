@@ -29,6 +29,7 @@ final class RequestChecker {
   private static final class Request {
     final Called call;
     final int calledAt;
+    final boolean wasMemberActive;
     /** The call's result, or null until its future completes. */
     Answered answer;
     int answeredAt = NEVER;
@@ -38,9 +39,10 @@ final class RequestChecker {
      */
     boolean meetsHungStart;
 
-    Request(Called call, int calledAt) {
+    Request(Called call, int calledAt, boolean wasMemberActive) {
       this.call = call;
       this.calledAt = calledAt;
+      this.wasMemberActive = wasMemberActive;
     }
 
     boolean is(Method method) {
@@ -67,7 +69,7 @@ final class RequestChecker {
 
   void accept(Event event, int position, Findings findings) {
     if (event instanceof Called call) {
-      Request request = new Request(call, position);
+      Request request = new Request(call, position, history.member(call.source()).isActive());
       byNumber.put(call.number(), request);
       if (!request.is(Method.LOCATE) && !request.is(Method.LEADER)) {
         byName.computeIfAbsent(call.name(), any -> new ArrayList<>()).add(request);
@@ -78,6 +80,11 @@ final class RequestChecker {
       request.answeredAt = position;
       findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
           Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
+      if (request.is(Method.CAMPAIGN) && request.is(Outcome.REFUSED) && answer.source().isExact()) {
+        // A refusal ends the duty to lead, so it needs a cause.
+        findings.require(!wasActiveThroughout(request), Property.FUTURES_TELL_THE_TRUTH,
+            () -> request + ", although the member stays");
+      }
     } else if (event instanceof Event.WorkerFailed failure) {
       failedAt.put(failure.name(), position);
     } else if (event instanceof Event.Callback late && history.isGivenUp(late.source(), late.name(), late.epoch())) {
@@ -86,6 +93,12 @@ final class RequestChecker {
     } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
+  }
+
+  private boolean wasActiveThroughout(Request request) {
+    Member member = history.member(request.call.source());
+    return request.wasMemberActive && member.isActive() && member.hasLeaseSince(request.calledAt)
+        && member.askedToLeaveAt < request.calledAt;
   }
 
   /**
@@ -110,7 +123,8 @@ final class RequestChecker {
       case DEACTIVATE -> !isStillHere;
       case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)
           && other.isOf(call.source()) && other.calledAt < request.calledAt && other.call.runs() >= answer.epoch());
-      case RESIGN -> !isStillHere || !member.hasLeaseSince(request.calledAt) || member.isLeaveOverdue;
+      case RESIGN -> !isStillHere || !member.hasLeaseSince(request.calledAt) || member.isLeaveOverdue
+          || member.isAskedToClose;
       case SERVE -> false;
     };
   }
@@ -129,7 +143,7 @@ final class RequestChecker {
         long epoch = request.answer.epoch();
         findings.require(
             history.hasStarted(source, name, epoch)
-                || history.mayOutlastPlacement(source, name, epoch, request.calledAt),
+                || history.mayHaveLost(source, name, epoch, request.calledAt),
             Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }
     }

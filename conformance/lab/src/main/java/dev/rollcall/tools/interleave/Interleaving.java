@@ -17,6 +17,7 @@ import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Host;
@@ -215,16 +216,17 @@ final class Interleaving {
       this.application = new Application(history, node, true, isSerial, this::inCallback);
       this.loop = scheduler.loop(node, LOOP, this::runDriver);
       Scheduler.Loop timer = scheduler.loop(node, TIMER, this::runTimers);
-      NodeContext context = new NodeContext(node, "", KEYS, new InterleavedStore(store, scheduler, node),
-          scheduler::nanos, () -> Instant.EPOCH.plusNanos(scheduler.nanos()), peer -> true, CONFIG,
+      CommittedLease lease = new CommittedLease(KEYS, node, CONFIG.leaseDuration(), scheduler::nanos,
+          () -> Instant.EPOCH.plusNanos(scheduler.nanos()));
+      NodeContext context = new NodeContext(node, "", KEYS, lease.observe(new InterleavedStore(store, scheduler, node)),
+          scheduler::nanos, lease.wallClock(), peer -> true, CONFIG,
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
       this.driver = factory.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
           executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
           executor("worker"), this::executor, executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
           timer::wake, Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()));
-      application.attach(new Host(driver.actors(), driver::election, scheduler::nanos,
-          () -> driver.process().lease().leftNanos(context.reading()), SETTINGS.drainTimeout()));
+      application.attach(new Host(driver.actors(), driver::election, scheduler::nanos, lease, SETTINGS.drainTimeout()));
     }
 
     private Executor executor(Purpose purpose) {
@@ -295,6 +297,7 @@ final class Interleaving {
 
     void close() {
       isClosed = true;
+      application.askedToClose();
       driver.close();
       application.closed();
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * Checks two rules: a node needs a reachable quorum to make membership decisions, and it needs enough votes to mark a
@@ -16,7 +16,6 @@ import java.util.Set;
  * from just before and after each decision commits. Not thread-safe.
  */
 final class DecisionChecks {
-  private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");
   /** The time after which a member must have detected a partition. */
   private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
 
@@ -29,7 +28,7 @@ final class DecisionChecks {
     this.fleet = fleet;
     this.probes = probes;
     this.votes = votes;
-    fleet.afterEachStep(this::check);
+    fleet.afterEachCommit(this::check);
   }
 
   /** Returns the first violation of each property. */
@@ -37,9 +36,8 @@ final class DecisionChecks {
     return violations.values();
   }
 
-  private void check(FleetMember member, String action) {
-    FaultyStore.Change change = member.store().committed();
-    if (!DECISIONS.contains(action) || change == null || member.storeFaults().any()) {
+  private void check(FleetMember member, FaultyStore.Change change) {
+    if (member.storeFaults().any()) {
       return;
     }
     Registry before = new Registry(change.before(), fleet.keys());
@@ -47,6 +45,23 @@ final class DecisionChecks {
     if (before.viewNumber() == after.viewNumber() && before.primary().term() == after.primary().term()) {
       return;
     }
+    decision(member.node(), before, after).ifPresent(action -> check(member, action, before, after));
+  }
+
+  /** Names the decision that a commit of the node has made, judging by its effect alone. */
+  private static Optional<String> decision(NodeId self, Registry before, Registry after) {
+    if (before.view().members().stream()
+        .anyMatch(node -> !node.equals(self) && after.state(node) == NodeState.FAILED)) {
+      return Optional.of("MarkNodeFailed");
+    } else if (before.state(self) == NodeState.JOINING && after.state(self) == NodeState.ACTIVE) {
+      return Optional.of("NodeJoinComplete");
+    }
+    // The join that starts a cluster also begins a term, but needs no quorum.
+    return before.state(self).isMember() && after.primary().term() > before.primary().term()
+        ? Optional.of("ElectPrimary") : Optional.empty();
+  }
+
+  private void check(FleetMember member, String action, Registry before, Registry after) {
     Electorate electorate = before.electorate(votes);
     if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other))) {
       violated("MinorityDecidesNothing", member.node() + " performed " + action + " although it reaches too few of "
@@ -60,7 +75,7 @@ final class DecisionChecks {
     }
   }
 
-  /** A peer counts as reachable until a probe to it has failed, so all peers of a new process count as reachable. */
+  /** A peer counts as reachable while its partition is recent, or while the first probe to it is in flight. */
   private boolean reaches(FleetMember member, NodeId other) {
     return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other);
   }

@@ -51,7 +51,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private DelayedStore delayed;
   private MemorySnapshot atWakeUp;
   private Change beforeSleep;
-  private Change committed;
   private boolean committingLate;
   private boolean ended;
 
@@ -131,14 +130,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     return watches;
   }
 
-  /**
-   * Returns the store's contents before and after the latest commit. Returns null unless that commit definitely wrote
-   * data.
-   */
-  Change committed() {
-    return committed;
-  }
-
   /** Injects the pause and delay of one store call, then throws if the store is unreachable. */
   private void call(long deadline) {
     if (!ended && faults.callsUntilPause > 0 && --faults.callsUntilPause == 0) {
@@ -187,7 +178,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
 
   private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
     call(deadline);
-    committed = null;
     if (writes && shouldInject(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
@@ -208,8 +198,11 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
       return outcome;
     }
-    committed = shouldInject(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? null : change;
-    return committed == null ? CommitOutcome.Unknown.INSTANCE : outcome;
+    if (shouldInject(UNKNOWN_COMMITTED) || !isAnswered(deadline)) {
+      return CommitOutcome.Unknown.INSTANCE;
+    }
+    fleet.onCommit(member, change);
+    return outcome;
   }
 
   private boolean isAnswered(long deadline) {

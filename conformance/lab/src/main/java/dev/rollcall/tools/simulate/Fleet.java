@@ -54,6 +54,7 @@ public final class Fleet {
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<ScheduledAction, Long> injectedFaults = new EnumMap<>(ScheduledAction.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
+  private BiConsumer<FleetMember, FaultyStore.Change> afterEachCommit = (member, change) -> {};
   private Runnable afterEachWork = () -> {};
   private MemberMetrics metrics = MemberMetrics.NONE;
   private Optional<Duration> journalRetention = Optional.empty();
@@ -297,6 +298,15 @@ public final class Fleet {
     afterEachStep.accept(member, action);
   }
 
+  /** Registers a callback for each commit that wrote data and was confirmed. Requires {@link #trackWatches}. */
+  void afterEachCommit(BiConsumer<FleetMember, FaultyStore.Change> action) {
+    afterEachCommit = afterEachCommit.andThen(action);
+  }
+
+  void onCommit(FleetMember member, FaultyStore.Change change) {
+    afterEachCommit.accept(member, change);
+  }
+
   /** Registers an action to be called for each task and each transaction of any member. */
   void afterEachWork(Runnable action) {
     afterEachWork = action;
@@ -391,10 +401,10 @@ public final class Fleet {
     return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
   }
 
-  /** Returns whether a process has learned from its probes that the node is unreachable. */
+  /** Returns whether a process could know that the node is unreachable. Not probing it is no excuse. */
   boolean isUnanswered(FleetMember from, NodeId to) {
     SimulatedProbes own = probes.get(from);
-    return own != null && own.answered(to).filter(answered -> !answered).isPresent();
+    return own != null && (own.isProbed(to) ? !own.answered(to).orElse(true) : !answers(from.node(), to));
   }
 
   /** Returns whether one node's probes of another have timed out. */

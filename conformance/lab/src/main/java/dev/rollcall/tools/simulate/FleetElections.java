@@ -81,7 +81,7 @@ public final class FleetElections {
 
   private void onGained(ActorId election, ClusterMember process, FleetMember member) {
     Map<ClusterMember, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
-    running.forEach((other, at) -> require(other != at.api() || !at.process().lease().isLive(at.reading()),
+    running.forEach((other, at) -> require(other != at.api() || !at.simulated().lease().isValid(),
         "ServicesDoNotOverlap", () -> member.node() + " begins to lead " + election + " while " + at.node()
             + " still works for it under a live lease"));
     running.put(process, member);

@@ -8,11 +8,13 @@ import dev.rollcall.DamagedValueException;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.membership.ProductionInvariants;
 import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
 import java.util.ArrayList;
@@ -78,6 +80,7 @@ public final class FleetInvariants {
   private final long[] evaluations = new long[Property.values().length];
   private final Map<Property, Long> broken = new EnumMap<>(Property.class);
   private final List<Violation> violations = new ArrayList<>();
+  private Optional<Violation> damage = Optional.empty();
   private long checked;
   private long viewNumber;
   private long term;
@@ -119,6 +122,15 @@ public final class FleetInvariants {
     return checked;
   }
 
+  /** Returns the first unreadable value that prevented a check. It is a violation unless the caller has damaged it. */
+  Optional<Violation> damage() {
+    return damage;
+  }
+
+  private void skip(DamagedValueException cause) {
+    damage = damage.or(() -> Optional.of(new Violation(fleet.time().now(), "Doctor", cause.getMessage())));
+  }
+
   private void check() {
     checked++;
     boolean changed = contents != fleet.store().snapshot();
@@ -139,14 +151,30 @@ public final class FleetInvariants {
       try {
         historyOnlyGrows();
       } catch (DamagedValueException e) {
-        // An unreadable stored value does not mean that a property is violated.
+        skip(e);
       }
     }
     for (int i = 0; i < processes.size(); i++) {
       checkProcess(processes.get(i));
       if (fleet.members().get(i).isRunning()) {
         checkAnswers(fleet.members().get(i), processes.get(i));
+        if (!processes.get(i).hasValidLease()) {
+          checkUnclaimedLease(fleet.members().get(i));
+        }
       }
+    }
+  }
+
+  /** A lease protects its node even while the member does not report it, as during a leave or after a close. */
+  private void checkUnclaimedLease(FleetMember member) {
+    CommittedLease lease = member.simulated().lease();
+    try {
+      if (lease.isValid()
+          && isFirstViolation(Property.FAILED_MEANS_LEASE_OVER, lease.stateIn(registry) != NodeState.FAILED)) {
+        report(Property.FAILED_MEANS_LEASE_OVER, member.node() + " is marked as failed before its lease has expired");
+      }
+    } catch (DamagedValueException e) {
+      skip(e);
     }
   }
 
@@ -209,6 +237,7 @@ public final class FleetInvariants {
     try {
       placement = placements.placement(actor);
     } catch (DamagedValueException e) {
+      skip(e);
       return;
     }
     ActorHost host = new ActorHost(member.node(), member.process().incarnation());
@@ -265,7 +294,7 @@ public final class FleetInvariants {
     try {
       require(property, invariant.apply(process, registry));
     } catch (DamagedValueException e) {
-      // An unreadable stored value does not mean that the property is violated.
+      skip(e);
     }
   }
 

@@ -179,6 +179,10 @@ public final class FleetMember {
 
   /** Sets the machine's wall clock forward, or back if the offset is negative. The process is not notified. */
   void stepClock(Duration offset) {
+    if (process != null) {
+      // Record an expiry that the step is about to undo.
+      process.sampleClocks();
+    }
     clock.step(offset);
   }
 

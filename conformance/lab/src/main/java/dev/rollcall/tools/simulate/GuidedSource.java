@@ -51,7 +51,8 @@ public final class GuidedSource {
       mutate(entries, parent.lasts());
     }
     return ScheduleGenerator.withLatency(
-        new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries));
+        new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries)
+            .withoutHiddenSuspensions());
   }
 
   /** Tournament selection: draws three schedules, and returns the one that reached the most new states. */

@@ -40,10 +40,6 @@ final class MachineClock implements InstantSource {
     return new ClockReading(nanos(), millis());
   }
 
-  boolean wasSuspended() {
-    return wallNanos != monotonicNanos;
-  }
-
   private long elapsed() {
     long passed = time.nowNanos() - sinceNanos;
     return rate == 1 ? passed : (long) (passed * rate);

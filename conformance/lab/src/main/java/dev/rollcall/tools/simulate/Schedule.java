@@ -6,6 +6,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -122,7 +123,21 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
         .max(Comparator.naturalOrder()).filter(latency -> latency.compareTo(config.stepTimeout()) > 0)
         .ifPresent(latency -> beyond.add("a call to the store takes up to " + VirtualTime.seconds(latency)
             + " s, but a step may take " + VirtualTime.seconds(config.stepTimeout()) + " s"));
+    if (entries.stream().anyMatch(this::mayHideSuspension)) {
+      beyond.add("a wall clock is set back on a machine that is also suspended, so both clocks may miss an expiry");
+    }
     return beyond;
+  }
+
+  /** Returns a copy in which no wall clock is set back on a machine that is also suspended. */
+  Schedule withoutHiddenSuspensions() {
+    return with(entries.stream().filter(entry -> !mayHideSuspension(entry)).toList());
+  }
+
+  private boolean mayHideSuspension(Entry step) {
+    return step.action() == ScheduledAction.STEP_CLOCK && step.time().isNegative() && entries.stream()
+        .filter(entry -> entry.action() == ScheduledAction.NODE_SUSPEND).map(Entry::nodes)
+        .anyMatch(of -> of.isEmpty() || step.nodes().isEmpty() || !Collections.disjoint(of, step.nodes()));
   }
 
   /** Returns the highest node number (3 for n3) among the initial nodes and the nodes named in schedule entries. */

@@ -37,7 +37,8 @@ public final class ScheduleGenerator {
       .collect(Collectors.toUnmodifiableMap(action -> action, ScheduledAction::rate));
 
   /** These actions appear in random schedules only if the caller gives them a rate. */
-  public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN, ScheduledAction.PRIMARY_RESIGN);
+  public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN, ScheduledAction.PRIMARY_RESIGN,
+      ScheduledAction.STEP_CLOCK, ScheduledAction.NODE_CLOSE);
 
   /**
    * The relative frequencies of API calls and callback faults. These are generated last, so that enabling them does not
@@ -87,7 +88,8 @@ public final class ScheduleGenerator {
     for (int left = 1 + max / 4; left > 0 && !applicationRates.isEmpty(); left--) {
       draw.fault(draw.near(faults), applicationRates);
     }
-    return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries));
+    return withLatency(
+        new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries).withoutHiddenSuspensions());
   }
 
   /** Adds random link latencies that still allow lease renewal; see {@code docs/reference/formats.md}. */
@@ -169,6 +171,15 @@ public final class ScheduleGenerator {
         case NODE_START_ELSEWHERE -> startElsewhere(at);
         case CREATE_PARTITION, CREATE_ONE_WAY_PARTITION -> partition(at, action, of);
         case DRIFT_CLOCK -> add(at, action, of, (random.nextDouble() * 2 - 1) * DRIFT);
+        case STEP_CLOCK -> {
+          Duration offset = later(Duration.ZERO);
+          add(at, action, of, random.nextBoolean() ? offset : offset.negated());
+          add(later(at), action, of, offset.negated());
+        }
+        case NODE_CLOSE -> {
+          add(at, action, of, null);
+          add(later(at), NODE_START, of, null);
+        }
         case NODE_LEAVE -> {
           add(at, action, of, null);
           add(later(at), random.nextBoolean() ? NODE_JOIN : NODE_CRASH, last(), null);

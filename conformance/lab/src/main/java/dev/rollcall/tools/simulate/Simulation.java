@@ -1,6 +1,5 @@
 package dev.rollcall.tools.simulate;
 
-import dev.rollcall.Complaint;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.trace.Trace;
@@ -8,6 +7,8 @@ import dev.rollcall.doctor.Doctor;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
@@ -15,6 +16,7 @@ import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +48,11 @@ public final class Simulation {
   private static final long BUDGET_PER_SECOND = 500;
   /** Observers poll every ten seconds, and back off for as long after an outage. */
   private static final Duration OBSERVER_LAG = Duration.ofSeconds(30);
+  /** A node may delay its join once it has failed more often than this. */
+  private static final int FAILURES_WITHOUT_DELAY = 3;
+  /** The faults that can make an actor fail, or exceed its start timeout. */
+  private static final Set<ScheduledAction> START_FAULTS = Set.of(ScheduledAction.FAIL_CALLBACKS,
+      ScheduledAction.FAIL_WORKERS, ScheduledAction.HANG_STARTS, ScheduledAction.SLOW_CALLBACKS);
 
   private final Schedule schedule;
   private final MembershipConfig config;
@@ -206,6 +213,7 @@ public final class Simulation {
   private SimulationResult result(SimulationResult.Recovery recovery, Collection<Violation> atRest) {
     List<Violation> violations = new ArrayList<>(atRest);
     violations.addAll(invariants.violations());
+    invariants.damage().ifPresent(violations::add);
     violations.addAll(decisions.violations());
     violations.addAll(clients.violations());
     violations.addAll(fleet.elections().violations());
@@ -313,12 +321,16 @@ public final class Simulation {
     return applications.violations();
   }
 
-  /** Returns whether any member is backing off before it retries joining or starting an actor. */
-  private boolean isAnyDelayed() {
-    return fleet.members().stream().filter(FleetMember::isRunning)
-        .flatMap(member -> member.api().health().complaints().stream())
-        .anyMatch(complaint -> complaint.code() == Complaint.Code.JOIN_WAITING
-            || complaint.code() == Complaint.Code.ACTOR_START_FAILED);
+  /** Returns whether the faults entitle a member to back off before it starts an actor or joins again. */
+  private boolean mayBackOff() {
+    if (lastBlocker.equals(Fleet.ACTOR_STOPPED)) {
+      return !Collections.disjoint(fleet.injectedFaults().keySet(), START_FAULTS);
+    }
+    Registry stored = new Registry(store.snapshot(), fleet.keys());
+    return fleet.members().stream().filter(member -> member.isRunning() && !member.isAskedToLeave())
+        .map(FleetMember::node).filter(node -> !stored.state(node).isMember())
+        .flatMap(node -> Kinds.FAILURES.get(stored, node).stream())
+        .anyMatch(failures -> failures.count() > FAILURES_WITHOUT_DELAY);
   }
 
   private Duration bound() {
@@ -335,7 +347,7 @@ public final class Simulation {
     Optional<String> blocker = fleet.recoveryBlocker();
     if (blocker.isPresent()) {
       lastBlocker = blocker.get();
-      delayed = delayed || isAnyDelayed();
+      delayed = delayed || mayBackOff();
       long until = time.nowNanos() + (lastBlocker.equals(Fleet.ACTOR_STOPPED) ? MOVE_TRIPS : 0)
           * schedule.slowestTrip().toNanos();
       graceNanos = recoveredSince != null ? until : Math.min(graceNanos, until);
@@ -355,10 +367,15 @@ public final class Simulation {
     }
     if (event.equals("leaseLost") && isHealthy(member)) {
       defects.putIfAbsent(event, new Violation(time.now(), "HealthyKeepsLease", member.node() + " lost its lease"));
-    } else if (event.equals("superseded")) {
-      // A real application exits once another process has taken over its node id.
+    } else if (event.equals("superseded") && mayBeSuperseded(member)) {
+      // A real application exits once another process has taken over its node id. Any other member must recover.
       time.at(time.nowNanos(), member::crash);
     }
+  }
+
+  private boolean mayBeSuperseded(FleetMember member) {
+    return steps.firstLoss().isPresent()
+        || fleet.members().stream().anyMatch(other -> other != member && other.node().equals(member.node()));
   }
 
   /**

@@ -233,7 +233,7 @@ class SoakTest {
       } else if (choice < 30) {
         application.latest().ifPresent(request -> request.future().cancel(false));
       } else if (choice < 60) {
-        application.runJob(pick(ELECTIONS), time -> Thread.sleep(time.toMillis()));
+        application.runJob(pick(ELECTIONS));
       } else {
         call(pick(random.nextInt(3) == 0 ? ELECTIONS : ACTORS));
       }

@@ -23,6 +23,7 @@ class FaultyStoreTest {
   private static final Bytes OTHER = Bytes.utf8("other");
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+  private final List<FaultyStore.Change> confirmed = new ArrayList<>();
   private final Fleet fleet = new Fleet(Fleet.newStore(), MembershipConfig.DEFAULT,
       MemberSettings.of(MembershipConfig.DEFAULT), Fleet.Listener.SILENT, 1);
   private final FleetMember member = fleet.add();
@@ -30,7 +31,8 @@ class FaultyStoreTest {
   private final List<String> results = new ArrayList<>();
 
   @BeforeEach
-  void setLatency() {
+  void connect() {
+    fleet.afterEachCommit((by, change) -> confirmed.add(change));
     member.latency(new Latency(Duration.ofMillis(100), Duration.ZERO));
   }
 
@@ -83,7 +85,7 @@ class FaultyStoreTest {
     at(210, member::cut);
     assertThat(run()).containsExactly("Unknown at 300");
     assertThat(stored()).isEqualTo(KEY);
-    assertThat(store.committed()).isNull();
+    assertThat(confirmed).isEmpty();
   }
 
   @Test
@@ -110,8 +112,8 @@ class FaultyStoreTest {
     at(240, () -> fleet.store().run(transaction -> transaction.set(third, KEY)));
     at(260, () -> fleet.store().run(transaction -> transaction.set(third, OTHER)));
     run();
-    assertThat(store.committed().before().getAll(List.of(KEY, third))).containsExactly(null, KEY);
-    assertThat(store.committed().after().getAll(List.of(KEY, third))).containsExactly(KEY, KEY);
+    assertThat(confirmed.get(0).before().getAll(List.of(KEY, third))).containsExactly(null, KEY);
+    assertThat(confirmed.get(0).after().getAll(List.of(KEY, third))).containsExactly(KEY, KEY);
   }
 
   @Test

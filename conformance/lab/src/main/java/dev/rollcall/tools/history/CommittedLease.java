@@ -1,0 +1,222 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
+import dev.rollcall.tools.history.Event.Fact;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The lease of a simulated process, derived from its commits and its machine's clocks. The member is never asked, and
+ * none of its lease code is used. The member must run on {@link #observe this store} and {@link #wallClock this clock}.
+ *
+ * <p>A lease runs from the last clock reading before the process wrote its heartbeat. It counts once the store has
+ * confirmed that write: by the commit's reply or, after an unknown outcome, by the read that resolves it. Only one
+ * thread may run at a time.
+ */
+public final class CommittedLease implements LeaseSource {
+  private final NodeId node;
+  private final Bytes heartbeatKey;
+  private final Bytes receiptKey;
+  private final long durationNanos;
+  private final LongSupplier clock;
+  private final InstantSource wallClock;
+  private final Map<Thread, ClockReading> lastReadings = new HashMap<>();
+  private final Queue<Fact> changes = new ArrayDeque<>();
+  /** When the latest lease began; null if there was none, or if it has ended early. */
+  private ClockReading since;
+  /** The latest heartbeat transaction if its outcome is unknown, or null. */
+  private Observed unresolved;
+  private long incarnation;
+  private boolean isValid;
+  private boolean isKilled;
+
+  public CommittedLease(Keys keys, NodeId node, Duration duration, LongSupplier clock, InstantSource wallClock) {
+    this.node = node;
+    this.heartbeatKey = keys.heartbeat(node);
+    this.receiptKey = keys.receipt(node);
+    this.durationNanos = duration.toNanos();
+    this.clock = clock;
+    this.wallClock = wallClock;
+  }
+
+  /** Returns the store for the member, given the process's connection. */
+  public Store observe(Store connection) {
+    return new ForwardingStore(connection) {
+      @Override
+      protected Transaction wrap(Transaction transaction) {
+        return new Observed(transaction);
+      }
+    };
+  }
+
+  /** Returns the wall clock for the member. */
+  public InstantSource wallClock() {
+    return new InstantSource() {
+      @Override
+      public Instant instant() {
+        return wallClock.instant();
+      }
+
+      @Override
+      public long millis() {
+        ClockReading now = now();
+        lastReadings.put(Thread.currentThread(), now);
+        return now.wallMillis();
+      }
+    };
+  }
+
+  private ClockReading now() {
+    return new ClockReading(clock.getAsLong(), wallClock.millis());
+  }
+
+  /** Returns whether the process has a lease that has expired on neither clock. */
+  public boolean isValid() {
+    return since != null && clock.getAsLong() - since.nanos() < durationNanos
+        && TimeUnit.MILLISECONDS.toNanos(wallClock.millis() - since.wallMillis()) < durationNanos;
+  }
+
+  /** Returns the stored state of the incarnation that this process has committed; Left if that has no record. */
+  public NodeState stateIn(Registry registry) {
+    NodeRecord record = registry.record(node);
+    return record != null && record.incarnation() == incarnation ? record.state() : NodeState.LEFT;
+  }
+
+  /** Records that the process was killed. */
+  public void kill() {
+    followClocks();
+    isKilled = true;
+    end(Fact.LEASE_BROKEN);
+  }
+
+  @Override
+  public void sample(Consumer<Fact> consumer) {
+    followClocks();
+    while (!changes.isEmpty()) {
+      consumer.accept(changes.remove());
+    }
+  }
+
+  private void followClocks() {
+    if (isValid != isValid()) {
+      isValid = !isValid;
+      changes.add(isValid ? Fact.LEASE_REVIVED : Fact.LEASE_EXPIRED);
+    }
+  }
+
+  private void end(Fact how) {
+    if (isValid) {
+      changes.add(how);
+    }
+    isValid = false;
+    since = null;
+  }
+
+  private void confirm(Observed committed) {
+    followClocks();
+    unresolved = null;
+    if (committed.heartbeat == null) {
+      end(Fact.LEASE_RETURNED);
+    } else if (!isKilled) {
+      incarnation = Heartbeat.decode(heartbeatKey, committed.heartbeat).incarnation();
+      since = committed.began;
+      if (!isValid && isValid()) {
+        isValid = true;
+        changes.add(Fact.LEASE_VALID);
+      }
+    }
+  }
+
+  private final class Observed extends ForwardingTransaction {
+    private boolean changesHeartbeat;
+    private boolean hasReadReceipt;
+    // Each of these is null unless the transaction has set its key.
+    private ClockReading began;
+    private Bytes heartbeat;
+    private Bytes receipt;
+
+    Observed(Transaction transaction) {
+      super(transaction);
+    }
+
+    @Override
+    protected Bytes get(ReadView view, Bytes key) {
+      Bytes value = super.get(view, key);
+      if (unresolved != null) {
+        // Other threads may read the heartbeat too, but only the resolution of an outcome reads the receipt.
+        hasReadReceipt |= key.equals(receiptKey);
+        if (hasReadReceipt && !hasWrites() && unresolved.isProvedBy(key, value)) {
+          confirm(unresolved);
+        }
+      }
+      return value;
+    }
+
+    private boolean isProvedBy(Bytes key, Bytes value) {
+      return receipt != null ? key.equals(receiptKey) && receipt.equals(value)
+          : key.equals(heartbeatKey) && heartbeat != null && heartbeat.equals(value);
+    }
+
+    @Override
+    public void set(Bytes key, Bytes value) {
+      super.set(key, value);
+      if (key.equals(heartbeatKey)) {
+        changesHeartbeat = true;
+        heartbeat = value;
+        began = lastReadings.getOrDefault(Thread.currentThread(), now());
+      } else if (key.equals(receiptKey)) {
+        receipt = value;
+      }
+    }
+
+    @Override
+    public void clear(Bytes key) {
+      super.clear(key);
+      if (key.equals(heartbeatKey)) {
+        changesHeartbeat = true;
+        heartbeat = null;
+      }
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      CommitOutcome outcome = super.tryCommit();
+      if (changesHeartbeat && outcome instanceof CommitOutcome.Committed) {
+        confirm(this);
+      } else if (changesHeartbeat && outcome instanceof CommitOutcome.Unknown) {
+        unresolved = this;
+      }
+      return outcome;
+    }
+
+    @Override
+    public void close() {
+      if (began != null) {
+        // An immediate retry counts from the same reading, not from the timestamp of this attempt's journal event.
+        lastReadings.put(Thread.currentThread(), began);
+      }
+      super.close();
+    }
+  }
+}
