@@ -204,7 +204,8 @@ final class Answers {
    * transition counts of the changed models, and lists the changed witness traces.
    */
   List<String> behaviour(List<Problem> outdated, JobFindings found) {
-    List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
+    List<String> names = outdated.stream().map(Problem::subject).distinct()
+        .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
     List<String> lines = new ArrayList<>();
     outdated.stream().filter(each -> each.subject().equals(Claims.FILE))
         .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), "    ")));
@@ -246,6 +247,8 @@ final class Answers {
     if (!witnesses.isEmpty()) {
       lines.addAll(wrapped("Witness traces: " + joinFirst(witnesses)));
     }
+    outdated.stream().filter(each -> each.subject().equals(MissedWitnesses.SUBJECT))
+        .forEach(witness -> lines.addAll(wrapped(witness.text())));
     return lines;
   }
 

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -41,6 +42,19 @@ public interface SimulationStage {
    */
   Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException;
 
-  /** @param failure a one-line summary, followed by details; empty if the stage passed */
-  record Result(Verdict.SimulationRow row, Optional<String> failure) {}
+  /**
+   * @param failure a one-line summary, followed by details; empty if the stage passed
+   * @param missed for each witness that was not reached, the first step that was not taken. Accepting a run pins these
+   *     witnesses, and later runs must miss the same ones
+   */
+  record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed) {
+    public Result {
+      missed = Map.copyOf(missed);
+    }
+
+    /** Creates the result of a stage that has missed no witness. */
+    public Result(Verdict.SimulationRow row, Optional<String> failure) {
+      this(row, failure, Map.of());
+    }
+  }
 }

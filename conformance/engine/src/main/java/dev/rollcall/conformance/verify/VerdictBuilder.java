@@ -26,6 +26,7 @@ final class VerdictBuilder {
   private final Problems problems;
   private final Checkout checkout;
   private final List<Verdict.SimulationRow> simulations = new ArrayList<>();
+  private final List<MissedWitnesses> missedWitnesses = new ArrayList<>();
   private final List<Verdict.TheoremRow> theorems = new ArrayList<>();
   private final List<String> cachedStages = new ArrayList<>();
   private final List<Verdict.NotRun> skippedStages = new ArrayList<>();
@@ -45,6 +46,10 @@ final class VerdictBuilder {
     }
   }
 
+  void add(MissedWitnesses missed) {
+    missedWitnesses.add(missed);
+  }
+
   void skip(Verdict.NotRun stage) {
     skippedStages.add(stage);
   }
@@ -58,6 +63,7 @@ final class VerdictBuilder {
     Meanings meanings = new Meanings(options);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
       problems.add(generated.compareClaims(meanings, this::skip));
+      missedWitnesses.forEach(missed -> problems.add(missed.differences()));
     }
     if (!problems.hasAnyUpTo(Kind.MISCONFIGURED)) {
       matchTheorems(scope, meanings, jobs.findings());
@@ -72,7 +78,8 @@ final class VerdictBuilder {
     Answer answer = Answer.NONE;
     if (accepts && !problems.hasAnyUpTo(Kind.UNTESTED)) {
       List<String> lines = new ArrayList<>(answers.behaviour(all, found));
-      lines.addAll(generated.accept(found, !all.isEmpty() || jobs.isEdited(), accepting.orElseThrow()));
+      lines.addAll(
+          generated.accept(found, missedWitnesses, !all.isEmpty() || jobs.isEdited(), accepting.orElseThrow()));
       answer = new Answer("accepted", String.join("\n", lines), "");
       all = List.of();
     } else if (!all.isEmpty()) {

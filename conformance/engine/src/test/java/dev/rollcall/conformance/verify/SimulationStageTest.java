@@ -7,6 +7,7 @@ import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ class SimulationStageTest extends DoorVerification {
   private static final String FAILURE = "OneHolder is violated by whole members.";
 
   private int runs;
+  private Map<String, String> missed = Map.of();
 
   /** The tests share cached results, so each names its own stage. */
   private Verdict simulate(String stageName, Optional<String> failure) throws IOException, InterruptedException {
@@ -28,6 +30,10 @@ class SimulationStageTest extends DoorVerification {
 
   private Verdict simulate(String stageName, Supplier<Optional<String>> simulation)
       throws IOException, InterruptedException {
+    return verification(stageName, simulation).run();
+  }
+
+  private Verification verification(String stageName, Supplier<Optional<String>> simulation) {
     SimulationStage stage = new SimulationStage() {
       @Override
       public String name() {
@@ -38,11 +44,11 @@ class SimulationStageTest extends DoorVerification {
       public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) {
         runs++;
         Optional<String> failure = simulation.get();
-        return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), 1, 1, 0, "a note"), failure);
+        return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), 1, 1, 0, "a note"), failure, missed);
       }
     };
     return new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)), (name, jobs) -> Progress.NONE,
-        problem -> {}).simulating(stage).run();
+        problem -> {}).simulating(stage);
   }
 
   @Test
@@ -68,6 +74,21 @@ class SimulationStageTest extends DoorVerification {
 
     assertOnlyProblem(verdict, "Door.tla, line 7: an assumption is false");
     assertThat(verdict.answer().kind()).isEqualTo("specification");
+  }
+
+  @Test
+  void a_witness_that_is_no_longer_reached_fails_until_it_is_accepted() throws IOException, InterruptedException {
+    String lost = door.manifest().witnesses().get(0).name();
+    String gained = door.manifest().witnesses().get(1).name();
+    Path pins = Files.writeString(temp.resolve("traces/missed-by-pinned.txt"), gained + "\nDeleted\n");
+    missed = Map.of(lost, "step 2");
+
+    assertThat(simulate("pinned", Optional.empty()).answer().text())
+        .contains(lost + " is not reached; it stops at step 2", gained + " is now reached", "To accept it");
+    assertThat(simulate("pinned", Optional.empty()).verified()).as("from the cache").isFalse();
+    assertThat(verification("pinned", Optional::empty).accept().answer().text()).contains(pins.toString());
+    assertThat(pins).hasContent(lost);
+    assertThat(simulate("pinned", Optional.empty()).verified()).isTrue();
   }
 
   @Test

@@ -197,7 +197,9 @@ public final class HistoryChecker {
       findings.require(member.hasLease || !seen.source().isExact(), Property.RUNS_ONLY_WHILE_PLACED,
           () -> seen + "; but it has no lease");
     }
-    learn(seen.name(), seen.stored());
+    // In virtual time no read is stale, so a record that is missing has been vacated and forgotten.
+    boolean isForgotten = seen.source().isExact() && seen.stored().epoch() == 0 && !stored(seen.name()).isVacant();
+    learn(seen.name(), isForgotten ? stored(seen.name()).vacated() : seen.stored());
   }
 
   private static boolean isPlaced(Source source, long epoch, PlacementRecord placement) {

@@ -61,6 +61,7 @@ public final class Fleet {
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
   private boolean probing = true;
+  private boolean hostsActorsEverywhere;
   private boolean tracksWatches;
 
   /** Returns an empty embedded store. Its clock is frozen, so transactions never expire. */
@@ -161,6 +162,15 @@ public final class Fleet {
    */
   void runApplications(long seed) {
     applications = Optional.of(new FleetApplications(this, seed));
+  }
+
+  /** Makes all processes started from now on host actors, whichever application they draw. */
+  void hostActorsEverywhere() {
+    hostsActorsEverywhere = true;
+  }
+
+  boolean hostsActorsEverywhere() {
+    return hostsActorsEverywhere;
   }
 
   Optional<FleetApplications> applications() {
@@ -326,6 +336,7 @@ public final class Fleet {
   /** Kills all processes without further checks, so that no thread stays asleep in virtual time. */
   void shutDown() {
     afterEachRun.clear();
+    afterEachStep = (member, action) -> {};
     members.forEach(FleetMember::crash);
     time.pass(Duration.ofMinutes(1));
   }

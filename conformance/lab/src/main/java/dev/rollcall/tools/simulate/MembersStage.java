@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -74,9 +73,10 @@ public final class MembersStage implements SimulationStage {
   /**
    * @param origin names the witness or seed that the schedule comes from
    * @param journal the recorded events; empty if the run had no journal
-   * @param isReached whether the members took all steps of the witness
+   * @param missed the first step that the members did not take, by witness; empty if there is none
    */
-  private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal, boolean isReached) {
+  private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal,
+      Map<String, String> missed) {
     Schedule schedule() {
       return result.schedule();
     }
@@ -146,21 +146,24 @@ public final class MembersStage implements SimulationStage {
           Comparator.<Run>comparingInt(run -> rank(first(run))).thenComparing(run -> run.schedule().entries().size()));
       failure = failed.isPresent() ? Optional.of(explain(failed.get(), options)) : validate(runs, options);
     }
-    long reached = runs.stream().filter(Run::isReached).count();
+    Map<String, String> missed = new TreeMap<>();
+    runs.forEach(run -> missed.putAll(run.missed()));
+    int reached = traces.size() - missed.size();
     String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
         + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal");
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
         runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
-        failure);
+        failure, missed);
   }
 
   private Run run(Trace witness) {
     String name = witness.header().model();
     WitnessSchedule derived = new WitnessSchedule(witness, Math.abs((long) name.hashCode()), build);
     Simulation simulation = new Simulation(derived.schedule(), build, false);
-    BooleanSupplier isReached = derived.isReachedIn(simulation);
+    Supplier<Optional<String>> firstMiss = derived.firstMissIn(simulation);
     simulation.keepJournal();
-    return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()), isReached.getAsBoolean());
+    return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()),
+        firstMiss.get().map(step -> Map.of(name, step)).orElse(Map.of()));
   }
 
   private Run run(String origin, Schedule schedule, boolean keepsJournal) {
@@ -169,7 +172,7 @@ public final class MembersStage implements SimulationStage {
       simulation.keepJournal();
     }
     return new Run(origin, simulation.run(), keepsJournal ? Optional.of(simulation.journal()) : Optional.empty(),
-        false);
+        Map.of());
   }
 
   private static Violation first(Run run) {

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * @param links the latencies of n1, n2 and so on, repeated for further nodes; they remain after the faults end
  */
 public record Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts,
-    List<Entry> entries, List<Latency> links) {
+    List<Entry> entries, List<Latency> links, Members members) {
   static final List<Latency> NO_LATENCY = List.of(Latency.NONE);
 
   public Schedule {
@@ -37,6 +38,20 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
 
   public Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts, List<Entry> entries) {
     this(seed, nodes, config, probes, lasts, entries, NO_LATENCY);
+  }
+
+  public Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts, List<Entry> entries,
+      List<Latency> links) {
+    this(seed, nodes, config, probes, lasts, entries, links, Members.DEFAULT);
+  }
+
+  /**
+   * How the applications configure their members.
+   *
+   * @param allHostActors if false, one in ten simulated applications hosts no actors
+   */
+  public record Members(Duration forgetAfter, boolean allHostActors) {
+    static final Members DEFAULT = new Members(MemberSettings.of(MembershipConfig.DEFAULT).forgetAfter(), false);
   }
 
   /**
@@ -84,24 +99,24 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
 
   /** Returns a copy of this schedule with different cluster settings. */
   public Schedule with(MembershipConfig other, boolean probing) {
-    return new Schedule(seed, nodes, other, probing, lasts, entries, links);
+    return new Schedule(seed, nodes, other, probing, lasts, entries, links, members);
   }
 
   /** Returns a copy of this schedule with different entries. */
   public Schedule with(List<Entry> others) {
-    return new Schedule(seed, nodes, config, probes, lasts, others, links);
+    return new Schedule(seed, nodes, config, probes, lasts, others, links, members);
   }
 
   Schedule withNodes(int count) {
-    return new Schedule(seed, count, config, probes, lasts, entries, links);
+    return new Schedule(seed, count, config, probes, lasts, entries, links, members);
   }
 
   Schedule withLasts(Duration time) {
-    return new Schedule(seed, nodes, config, probes, time, entries, links);
+    return new Schedule(seed, nodes, config, probes, time, entries, links, members);
   }
 
   public Schedule withLinks(List<Latency> others) {
-    return new Schedule(seed, nodes, config, probes, lasts, entries, others);
+    return new Schedule(seed, nodes, config, probes, lasts, entries, others, members);
   }
 
   /** Returns the time that the slowest link takes to get a read version. */

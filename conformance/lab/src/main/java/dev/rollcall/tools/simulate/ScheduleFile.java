@@ -48,6 +48,10 @@ public final class ScheduleFile {
       schedule.links().forEach(link -> head.withArray("links").addObject()
           .put("roundTrip", link.roundTrip().toString()).put("readVersion", link.readVersion().toString()));
     }
+    if (!schedule.members().equals(Schedule.Members.DEFAULT)) {
+      head.put("forgetAfter", schedule.members().forgetAfter().toString())
+          .put("allHostActors", schedule.members().allHostActors());
+    }
     head.put("lasts", schedule.lasts().toString());
     StringBuilder text = new StringBuilder(head.toString());
     text.setLength(text.length() - 1);
@@ -99,7 +103,8 @@ public final class ScheduleFile {
           + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()));
     }
     Fields head = new Fields(file, json);
-    head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "links", "lasts", "entries"));
+    head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "links", "forgetAfter",
+        "allHostActors", "lasts", "entries"));
     int nodes = head.get("nodes", "a whole number from 1 to 100", n -> (int) Argument.number(n, 1, 100));
     List<Entry> entries = new ArrayList<>();
     for (JsonNode entry : head.get("entries", "a list", list -> Argument.checked(list, list.isArray()))) {
@@ -107,12 +112,23 @@ public final class ScheduleFile {
     }
     long seed = head.get("seed", "a whole number",
         number -> Argument.checked(number, number.isIntegralNumber() && number.canConvertToLong()).longValue());
-    boolean probes =
-        head.get("probes", "true or false", flag -> Argument.checked(flag, flag.isBoolean()).booleanValue());
+    boolean probes = flag(head, "probes");
     return new Schedule(seed, nodes, config(file, head, nodes), probes,
         head.get("lasts", "a duration from PT0S to " + MAX_TIME, ScheduleFile::time), entries,
         !json.has("links") ? Schedule.NO_LATENCY
-            : head.get("links", "a list of objects with a roundTrip and a readVersion up to P1D", ScheduleFile::links));
+            : head.get("links", "a list of objects with a roundTrip and a readVersion up to P1D", ScheduleFile::links),
+        members(head));
+  }
+
+  private static boolean flag(Fields head, String name) {
+    return head.get(name, "true or false", flag -> Argument.checked(flag, flag.isBoolean()).booleanValue());
+  }
+
+  private static Schedule.Members members(Fields head) {
+    Duration forgetAfter = !head.json.has("forgetAfter") ? Schedule.Members.DEFAULT.forgetAfter()
+        : head.get("forgetAfter", "a duration from PT1S to " + MAX_TIME,
+            json -> Argument.duration(json, Duration.ofSeconds(1), MAX_TIME));
+    return new Schedule.Members(forgetAfter, head.json.has("allHostActors") && flag(head, "allHostActors"));
   }
 
   private static List<Latency> links(JsonNode list) {

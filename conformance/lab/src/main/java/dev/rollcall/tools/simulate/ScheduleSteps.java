@@ -177,7 +177,8 @@ public final class ScheduleSteps {
     if (lease != null) {
       MembershipConfig config =
           MembershipConfig.builder().leaseDuration(lease).votes(member.config().votes()).build();
-      member.configure(config, MemberSettings.of(config).withRejoinDelay(member.settings().rejoinDelay()));
+      member.configure(config, MemberSettings.of(config).withRejoinDelay(member.settings().rejoinDelay())
+          .withForgetAfter(member.settings().forgetAfter()));
     }
     member.start();
   }

@@ -92,13 +92,16 @@ public final class Simulation {
     this.recordsTimeline = recordsTimeline;
     this.config = schedule.config();
     this.timeline = new Timeline(time, config.failureTimeout());
-    this.settings = MemberSettings.of(config);
+    this.settings = MemberSettings.of(config).withForgetAfter(schedule.members().forgetAfter());
     time.allowSleep();
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
     this.fleet = new Fleet(time, store, store, config, settings, this::onEvent, schedule.seed());
     fleet.useBuilds((node, at) -> build);
     if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
       fleet.runApplications(schedule.seed());
+    }
+    if (schedule.members().allHostActors()) {
+      fleet.hostActorsEverywhere();
     }
     if (!schedule.probes()) {
       fleet.disableProbes();

@@ -143,6 +143,11 @@ public final class VirtualTime {
     nowNanos = endNanos;
   }
 
+  /** Ends the current {@link #pass} early, after the tasks of this instant. */
+  void stop() {
+    endNanos = nowNanos;
+  }
+
   /** Ends the current {@link #pass} with a failure. Never returns, because the caller may be in an endless loop. */
   void abort(RuntimeException reason) {
     failure = reason;

@@ -11,30 +11,39 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.membership.TraceConstants;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Turns a witness trace into a schedule. Members choose their own steps, so a trace cannot dictate them. A trial run
  * takes the trace's faults and requests in order. Between them, virtual time runs until the members have taken the
- * trace's next protocol step, or a bound has passed. The schedule ends with random API calls. Not thread-safe.
+ * trace's next protocol step, or a bound has passed. The schedule ends with random API calls.
+ *
+ * <p>The witness is reached if each step occurs after the previous one, at the same process and with the same target.
+ * Members may take further steps in between. Not thread-safe.
  */
 final class WitnessSchedule {
-  /** Steps that need no transaction of their own, or whose timing no trace decides. */
-  private static final Set<String> UNOBSERVED = Set.of("FindSilent", "SyncViews", "SendHeartbeat");
+  /** Any member may take these steps, because members do not choose voters and successors as TLC does. */
+  private static final Set<String> OF_ANY_MEMBER =
+      Set.of("DetectFailure", "MarkNodeFailed", "ElectPrimary", "NodeForget", "MigrateActors");
+  /** After these steps, an actor starts without a request, at the host that the placement strategy has chosen. */
+  private static final Set<String> PLACING = Set.of("PlaceActor", "MigrateActors", "HandOverActors");
+  private static final Set<String> FORGETTING = Set.of("NodeForget", "ForgetActors");
+  private static final Duration SHORT_RETENTION = Duration.ofSeconds(1);
   private static final List<Latency> LINKS = List.of(new Latency(Duration.ofMillis(1), Duration.ZERO));
   private static final Duration BOUND = Duration.ofSeconds(20);
-  private static final Duration TICK = Duration.ofMillis(20);
-  private static final Duration MAX_TICK = Duration.ofMillis(250);
+  private static final Duration TICK = Duration.ofMillis(250);
   private static final Duration CALLS_LAST = Duration.ofSeconds(3);
   private static final int CALLS = 3;
 
@@ -43,10 +52,11 @@ final class WitnessSchedule {
   private final Fleet fleet;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, NodeId> nodes = new HashMap<>();
-  private final Set<String> processes = new HashSet<>();
-  private final Map<String, Integer> expected = new HashMap<>();
-  private final Map<String, Integer> takenInTrial;
+  private final Map<String, FleetMember> processes = new HashMap<>();
+  private final StepLog taken;
   private final Schedule schedule;
+  private final List<TraceState> states;
+  private Optional<String> firstMiss = Optional.empty();
 
   /** Returns whether the trace is about whole members, rather than one of their pure machines. */
   static boolean fits(Trace trace) {
@@ -57,24 +67,30 @@ final class WitnessSchedule {
     this.isOfElections = trace.header().module().contains("Elections");
     TraceConstants constants = TraceConstants.of(trace.header(), Map.of());
     int votes = constants.positive("Votes");
-    // These two entries are never taken. They give the trial run its applications and all its nodes.
+    // The trial run does not take these two entries. They give it its applications and all its nodes.
     Entry calls = new Entry(Duration.ZERO, CALL_API, List.of(), CALLS);
     int size = Math.max(votes, constants.names("Nodes").size());
     Entry allNodes = new Entry(Duration.ZERO, ScheduledAction.NODE_RESUME, List.of(NodeId.of("n" + size)), null);
+    this.states = trace.states();
+    Duration forgetAfter = contains(states, FORGETTING) ? SHORT_RETENTION : Schedule.Members.DEFAULT.forgetAfter();
     Schedule empty = new Schedule(seed, votes, MembershipConfig.DEFAULT.withVotes(votes), true, Duration.ZERO,
-        List.of(calls, allNodes), LINKS);
+        List.of(calls, allNodes), LINKS, new Schedule.Members(forgetAfter, true));
     this.trial = new Simulation(empty, build, false);
     this.fleet = trial.fleet();
-    this.takenInTrial = count(fleet);
+    this.taken = new StepLog(fleet);
+    // Stop at each step, so that the trace's next fault comes before the members' next step.
+    fleet.afterEachStep((member, action) -> fleet.time().stop());
+    // Random choices depend on the number of nodes, so the schedule needs as many to repeat the trial run.
+    entries.add(allNodes);
     trial.keepJournal();
     trial.begin();
     try {
-      trace.states().subList(1, trace.states().size()).forEach(this::follow);
-      fleet.time().pass(TICK);
-      entries.add(new Entry(fleet.time().now(), CALL_API, List.of(), CALLS));
+      followAll();
+      entries.add(new Entry(fleet.time().now().plus(TICK), CALL_API, List.of(), CALLS));
       fleet.shutDown();
     } catch (IllegalStateException e) {
       // The schedule so far fails in the same way, and that run reports it.
+      firstMiss = firstMiss.or(() -> Optional.of("a failure of the run"));
       entries.add(new Entry(fleet.time().now(), CALL_API, List.of(), CALLS));
     }
     this.schedule = empty.with(entries).withLasts(entries.get(entries.size() - 1).at().plus(CALLS_LAST));
@@ -84,53 +100,100 @@ final class WitnessSchedule {
     return schedule;
   }
 
-  /**
-   * Watches a run of the schedule. The result tells whether the members have taken each of the trace's protocol steps.
-   * Any member may take a step, because members do not choose voters and successors as TLC does.
-   */
-  BooleanSupplier isReachedIn(Simulation simulation) {
-    Map<String, Integer> taken = count(simulation.fleet());
-    return () -> expected.entrySet().stream().allMatch(step -> taken.getOrDefault(step.getKey(), 0) >= step.getValue());
+  /** Watches a run of the schedule. The result names the first step that the members have not taken, if any. */
+  Supplier<Optional<String>> firstMissIn(Simulation simulation) {
+    StepLog repeated = new StepLog(simulation.fleet());
+    return () -> firstMiss
+        .or(() -> repeated.repeats(taken) ? Optional.empty() : Optional.of("a step that only the trial run took"));
   }
 
-  private static Map<String, Integer> count(Fleet fleet) {
-    Map<String, Integer> taken = new HashMap<>();
-    fleet.afterEachStep((member, action) -> taken.merge(action, 1, Integer::sum));
-    return taken;
+  private static boolean contains(List<TraceState> steps, Set<String> actions) {
+    return steps.stream().map(TraceState::action).anyMatch(actions::contains);
   }
 
-  private void follow(TraceState state) {
-    List<Value> params = List.copyOf(state.params().values());
+  private void followAll() {
+    for (int index = 1; index < states.size(); index++) {
+      if (!follow(index) && firstMiss.isEmpty()) {
+        firstMiss = Optional.of("step " + index + ", " + states.get(index).step());
+      }
+    }
+  }
+
+  /** Brings about one step of the trace, and returns whether it has occurred. */
+  private boolean follow(int index) {
+    String action = states.get(index).action();
+    List<Value> params = List.copyOf(states.get(index).params().values());
     if (params.isEmpty()) {
-      return;
+      return false;
     } else if (params.get(0) instanceof Value.Set link) {
       List<NodeId> ends = link.elements().stream().map(Value::toString).sorted().map(this::node).toList();
-      take(state.action().equals("HealPartition") ? ScheduledAction.HEAL_PARTITION : ScheduledAction.CREATE_PARTITION,
+      taken.skipAll();
+      take(action.equals("HealPartition") ? ScheduledAction.HEAL_PARTITION : ScheduledAction.CREATE_PARTITION,
           ends.get(0), ends.subList(1, ends.size()));
-      return;
+      return true;
     }
     String process = params.get(0).toString();
-    NodeId node = node(process);
-    switch (state.action()) {
-      case "NodeCrash" -> take(ScheduledAction.NODE_CRASH, node, null);
-      case "CutStore" -> take(ScheduledAction.CUT_STORE, node, null);
-      case "HealStore" -> take(ScheduledAction.HEAL_STORE, node, null);
-      case "LeaseEnds" -> {
-        FleetMember member = fleet.member(node);
-        if (!member.isCut()) {
-          take(ScheduledAction.NODE_PAUSE, node, null);
-        }
-        await(() -> !member.process().lease().isLive(member.reading()));
-      }
+    return switch (action) {
+      case "NodeCrash" -> inject(ScheduledAction.NODE_CRASH, process);
+      case "CutStore" -> inject(ScheduledAction.CUT_STORE, process);
+      case "HealStore" -> inject(ScheduledAction.HEAL_STORE, process);
+      case "LeaseEnds" -> expireLease(machine(process));
       default -> {
-        letRun(process, node);
-        request(state.action(), node, params);
-        if (!UNOBSERVED.contains(state.action())) {
-          int times = expected.merge(state.action(), 1, Integer::sum);
-          await(() -> takenInTrial.getOrDefault(state.action(), 0) >= times);
-        }
+        letRun(process, node(process));
+        yield awaitStep(index, machine(process), params);
       }
+    };
+  }
+
+  /** Returns false for a process that has been replaced, because a schedule addresses only a node's latest one. */
+  private boolean inject(ScheduledAction fault, String process) {
+    taken.skipAll();
+    take(fault, node(process), null);
+    return machine(process) == fleet.member(node(process));
+  }
+
+  private boolean expireLease(FleetMember member) {
+    if (!member.isCut()) {
+      take(ScheduledAction.NODE_PAUSE, member.node(), null);
     }
+    return await(() -> {
+      boolean isValid = member.isRunning() && member.simulated().lease().isValid();
+      if (isValid) {
+        taken.skipAll();
+      }
+      return !isValid;
+    });
+  }
+
+  private boolean awaitStep(int index, FleetMember member, List<Value> params) {
+    String action = states.get(index).action();
+    if (action.equals("FindSilent")) {
+      // This step is local. The vote or takeover that it enables shows it.
+      return true;
+    } else if (action.equals("SyncViews")) {
+      // Members follow the view by themselves, so only the effect of this step can be required.
+      return await(() -> member.process().view().equals(new Registry(trial.contents(), fleet.keys()).view()));
+    }
+    boolean isArrival = action.equals("ActivateActor") && contains(states.subList(1, index), PLACING);
+    if (index + 1 < states.size() && states.get(index + 1).action().equals("ReleaseActor")) {
+      // A member releases an actor that it cannot start.
+      take(ScheduledAction.FAIL_CALLBACKS, member.node(), 1.0);
+    }
+    if (!isArrival) {
+      request(action, member.node(), params);
+    }
+    Optional<NodeId> target =
+        StepLog.TARGETED.contains(action) ? Optional.of(node(params.get(1).toString())) : Optional.empty();
+    boolean isTaken = await(() -> taken.skipPast(step -> step.action().equals(action) && step.target().equals(target)
+        && (isArrival || OF_ANY_MEMBER.contains(action) || fleet.members().get(step.machine()) == member)));
+    if (action.equals("ReleaseActor")) {
+      take(ScheduledAction.HEAL_CALLBACKS, member.node(), null);
+    }
+    return isTaken;
+  }
+
+  private FleetMember machine(String process) {
+    return processes.getOrDefault(process, fleet.member(node(process)));
   }
 
   /** Numbers the nodes in the order of their first step. A second process of n1 is named n1b in a trace. */
@@ -141,7 +204,7 @@ final class WitnessSchedule {
 
   /** Starts or resumes the process that takes the trace's next step. */
   private void letRun(String process, NodeId node) {
-    boolean isNew = processes.add(process);
+    boolean isNew = !processes.containsKey(process);
     if (!fleet.member(node).isRunning()) {
       take(ScheduledAction.NODE_START, node, null);
     } else if (isNew && !nodes.containsKey(process)) {
@@ -150,6 +213,7 @@ final class WitnessSchedule {
         && fleet.members().stream().anyMatch(member -> member.node().equals(node) && member.isPaused())) {
       take(ScheduledAction.NODE_RESUME, node, null);
     }
+    processes.putIfAbsent(process, fleet.member(node));
   }
 
   /** Makes the application's request that leads to the action, if the action needs one. */
@@ -161,7 +225,7 @@ final class WitnessSchedule {
           take(ScheduledAction.NODE_JOIN, node, null);
         }
       }
-      case "NodeLeave" -> take(ScheduledAction.NODE_LEAVE, node, null);
+      case "NodeLeave", "HandOverActors" -> take(ScheduledAction.NODE_LEAVE, node, null);
       case "PrimaryResign" -> take(ScheduledAction.PRIMARY_RESIGN, node, null);
       case "ActivateActor", "TakeDueActor" -> take(isOfElections ? CAMPAIGN : ACTIVATE_ACTOR, node, name);
       case "DeactivateActor" -> take(isOfElections ? ScheduledAction.RESIGN : DEACTIVATE_ACTOR, node, name);
@@ -176,15 +240,17 @@ final class WitnessSchedule {
     Entry entry = new Entry(fleet.time().now().plusNanos(1), action, List.of(node), argument);
     entries.add(entry);
     fleet.time().at(entry.at().toNanos(), () -> trial.take(entry));
-    fleet.time().pass(TICK);
+    fleet.time().pass(Duration.ofNanos(1));
   }
 
-  private void await(BooleanSupplier holds) {
+  private boolean await(BooleanSupplier holds) {
     long deadline = fleet.time().nowNanos() + BOUND.toNanos();
-    // Double the wait, because most steps follow at once, and the others take a lease.
-    for (Duration wait = TICK; !holds.getAsBoolean() && fleet.time().nowNanos() < deadline;) {
-      fleet.time().pass(wait);
-      wait = wait.compareTo(MAX_TICK) < 0 ? wait.multipliedBy(2) : wait;
+    while (!holds.getAsBoolean()) {
+      if (fleet.time().nowNanos() >= deadline) {
+        return false;
+      }
+      fleet.time().pass(TICK);
     }
+    return true;
   }
 }

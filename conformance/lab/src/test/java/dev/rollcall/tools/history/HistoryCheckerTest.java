@@ -123,6 +123,46 @@ class HistoryCheckerTest {
     violatesAtRest();
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"LEASE_LOST", "ASKED_TO_LEAVE", "ASKED_TO_CLOSE"})
+  void neither_a_report_of_the_member_nor_a_request_excuses_an_early_release(Fact fact) {
+    start(N1);
+    happens(fact);
+    vacate();
+    violatesAtOnce(Property.WORKS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_member_may_not_leave_while_its_work_runs() {
+    start(N1);
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEASE_RETURNED);
+    violatesAtOnce(Property.WORKS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_member_may_leave_its_work_behind_after_the_drain_timeout() {
+    start(N1);
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE, Fact.LEASE_RETURNED);
+    start(N2);
+    violatesAtOnce();
+  }
+
+  @Test
+  void a_member_may_not_report_ownership_without_a_lease() {
+    start(N1);
+    happens(Fact.LEASE_EXPIRED);
+    see(N1, 1);
+    violatesAtOnce(Property.RUNS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_member_that_stays_may_not_refuse_a_campaign() {
+    name = Name.election("e");
+    call(Method.CAMPAIGN, 0);
+    answer(Outcome.REFUSED, 0);
+    violatesAtOnce(Property.FUTURES_TELL_THE_TRUTH);
+  }
+
   @Test
   void an_actor_factory_may_restart_a_worker_in_the_same_epoch_after_a_lease_expiry() {
     happens(Fact.HAS_FACTORY);
@@ -205,7 +245,8 @@ class HistoryCheckerTest {
   @EnumSource(names = {"LEASE_EXPIRED", "LEASE_LOST"})
   void starting_an_actor_without_a_valid_lease_is_a_violation(Fact end) {
     happens(end);
-    start(N1);
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
     violatesAtOnce(STARTS_ONLY_UNDER_LEASE);
   }
 

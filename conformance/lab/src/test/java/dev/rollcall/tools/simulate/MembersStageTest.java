@@ -19,12 +19,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that the stage "members" can fail, for bugs that no single step contains. */
 class MembersStageTest {
@@ -65,11 +69,29 @@ class MembersStageTest {
   }
 
   @Test
-  void a_witness_that_members_cannot_follow_is_counted_but_does_not_fail() throws IOException {
-    SimulationStage.Result result = run(MemberActions.STANDARD, "FailedRecordIsForgotten");
+  void a_witness_is_missed_if_members_take_its_steps_in_another_order() throws IOException {
+    // A member steps down as soon as its lease expires, but the trace elects the successor first.
+    SimulationStage.Result result = run(MemberActions.STANDARD, "FormerPrimaryStepsDownWhileCut");
 
     assertThat(result.failure()).isEmpty();
     assertThat(result.row().note()).startsWith("0 of 1 witness reached");
+    assertThat(result.missed().get("FormerPrimaryStepsDownWhileCut")).contains("PrimaryStepDown");
+    assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("FormerPrimaryStepsDownWhileCut");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FailedRecordIsForgotten", "ForgottenActorComesBack", "ReleasedActorMoves"})
+  void members_forget_and_release_in_a_schedule_that_can_be_saved(String witness) throws IOException {
+    WitnessSchedule derived =
+        new WitnessSchedule(ItfReader.readAll(TRACES.resolve(witness + ".itf.json")), 1, MemberActions.STANDARD);
+    Schedule saved = ScheduleFile.read("saved.json", ScheduleFile.write(derived.schedule()));
+    Simulation simulation = new Simulation(saved, MemberActions.STANDARD, false);
+    simulation.keepJournal();
+    Supplier<Optional<String>> firstMiss = derived.firstMissIn(simulation);
+
+    assertThat(saved).isEqualTo(derived.schedule());
+    assertThat(simulation.run().violations()).isEmpty();
+    assertThat(firstMiss.get()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,57 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.journal.JournalReader;
+import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.store.Versionstamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The protocol steps of a fleet that keeps a journal, with a cursor that only moves forward. Not thread-safe. */
+final class StepLog {
+  /** The actions that have another node as their target. */
+  static final Set<String> TARGETED = Set.of("DetectFailure", "MarkNodeFailed", "NodeForget");
+
+  private final Fleet fleet;
+  private final List<Step> steps = new ArrayList<>();
+  private int cursor;
+
+  /** @param machine the index of the acting member in the fleet */
+  record Step(String action, int machine, Optional<NodeId> target) {}
+
+  StepLog(Fleet fleet) {
+    this.fleet = fleet;
+    fleet.afterEachStep((member, action) -> steps.add(new Step(action, fleet.members().indexOf(member),
+        TARGETED.contains(action) ? latestTarget(member, action) : Optional.empty())));
+  }
+
+  private Optional<NodeId> latestTarget(FleetMember member, String action) {
+    List<JournalEvent> events = new ArrayList<>();
+    new JournalReader(fleet.store(), fleet.keys())
+        .read(Versionstamp.NONE, Long.MAX_VALUE, entry -> events.add(entry.event()));
+    return events.stream().filter(event -> event.node().equals(member.node()) && event.action().equals(action))
+        .reduce((earlier, later) -> later).flatMap(JournalEvent::target);
+  }
+
+  /** Moves the cursor past the next such step, or to the end. Returns whether there was one. */
+  boolean skipPast(Predicate<Step> wanted) {
+    while (cursor < steps.size()) {
+      if (wanted.test(steps.get(cursor++))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void skipAll() {
+    cursor = steps.size();
+  }
+
+  /** Returns whether this log begins with all steps before the other's cursor. */
+  boolean repeats(StepLog other) {
+    return steps.size() >= other.cursor && steps.subList(0, other.cursor).equals(other.steps.subList(0, other.cursor));
+  }
+}
