@@ -47,6 +47,7 @@ class MessagesTest {
             SPEC),
         new Case("Attempted to select nonexistent field", MISSPELT + " + [a |-> x].b", SPEC),
         new Case("Evaluating invariant Safe failed", COUNT + "Safe == 1 \\div (2 - x) < 5", SPEC + "INVARIANT Safe"),
+        new Case("The second argument of \\div is 0", COUNT + "Near == 1 \\div (2 - x) < 5", SPEC + "CONSTRAINT Near"),
         new Case("too far", "Next == \\E i \\in {x} : Assert(i < 2, \"too far\") /\\ x' = i + 1", SPEC));
   }
 
@@ -75,7 +76,8 @@ class MessagesTest {
   @ParameterizedTest
   @MethodSource("errors")
   void the_error_is_the_one_that_ended_the_search(Case given) throws IOException {
-    assertThat(Specs.error(Tlc.check(model(given.definitions, given.config))).message()).contains(given.says);
+    assertThat(Specs.error(Tlc.check(model(given.definitions, given.config))).message()).contains(given.says)
+        .doesNotContain("Exception");
   }
 
   @Tag("slow")
@@ -96,6 +98,13 @@ class MessagesTest {
     CheckResult result = Tlc.check(model(COUNT + "ASSUME 1 = 2\nASSUME 2 = 3", SPEC));
     assertThat(Specs.violated(result).property()).contains("line 6");
     assertThat(result.warnings()).singleElement().asString().contains("line 7", "is false");
+  }
+
+  @Tag("slow")
+  @Test
+  void an_endless_recursion_gets_the_explanation_of_tlc() throws IOException {
+    SpecError error = Specs.error(Tlc.check(model("RECURSIVE F(_)\nF(n) == F(0)\nNext == x' = F(x)", SPEC)));
+    assertThat(error.message()).contains("recursive function definition").doesNotContain("\tat ");
   }
 
   @Test

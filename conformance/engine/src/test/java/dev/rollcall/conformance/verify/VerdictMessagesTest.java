@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
@@ -25,5 +26,12 @@ class VerdictMessagesTest extends DoorVerification {
 
     door.replacing("Door.tla", "Init ==", "\nInit ==");
     assertThat(verify(CORRECT).messages()).singleElement().asString().contains("line 26");
+  }
+
+  @Test
+  void a_spec_that_fails_in_its_first_step_still_shows_its_output() throws IOException {
+    door.replacing("Door.tla", "FiniteSets", "FiniteSets, TLC");
+    door.replacing("Door.tla", "@ + 1", "Print(\"adding\", @) + TRUE");
+    assertThatThrownBy(() -> verify(CORRECT)).hasMessageContaining("output: \"adding\"");
   }
 }

@@ -5,8 +5,8 @@ import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.SpecInfo.ActionInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Leaf;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.ArrayList;
@@ -175,7 +175,7 @@ public final class ActionTable {
       List<Successor> found = new ArrayList<>();
       addSuccessors(action, state, found);
       return found;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       return List.of();
     }
   }

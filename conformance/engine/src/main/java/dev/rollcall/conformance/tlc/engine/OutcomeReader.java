@@ -22,7 +22,9 @@ import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import tlc2.output.EC;
+import tlc2.output.MP;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
@@ -34,6 +36,7 @@ public final class OutcomeReader {
       EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
       EC.TLC_PROPERTY_VIOLATED_INITIAL, EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR,
       EC.TLC_DEADLOCK_REACHED, EC.TLC_TEMPORAL_PROPERTY_VIOLATED, EC.TLC_ASSUMPTION_FALSE);
+  private static final Pattern EXCEPTION_CLASS = Pattern.compile("^(tlc2|util)\\.\\S+Exception: ");
   /** Describes how TLC decomposes one configured property, by counting the resulting formulas of each kind. */
   public record PropertyFormulas(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
@@ -210,9 +213,13 @@ public final class OutcomeReader {
 
   /** Strips the boilerplate that TLC puts before the message of an evaluation error. */
   private static String plain(String text) {
+    if (text.contains("The exception was a " + StackOverflowError.class.getName())) {
+      // TLC's explanation is more useful than the Java stack trace that some versions print instead.
+      return MP.getMessage(MP.NONE, EC.SYSTEM_STACK_OVERFLOW, new String[] {""}).strip();
+    }
     int start = text.indexOf("\n: ");
     boolean wrapped = start >= 0 && text.contains("The exception was a");
-    return (wrapped ? text.substring(start + 3) : text).strip();
+    return (wrapped ? EXCEPTION_CLASS.matcher(text.substring(start + 3)).replaceFirst("") : text).strip();
   }
 
   private Counterexample finite(List<TLCState> states) {
@@ -289,7 +296,7 @@ public final class OutcomeReader {
     private Optional<List<String>> enabled(TLCState state) {
       try {
         return Optional.of(actions.enabled(state));
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | StackOverflowError e) {
         return Optional.empty();
       }
     }
