@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  * results independent of earlier runs, and allows concurrent runs. {@link TlcCopy} decides when a copy can be reused.
  */
 final class IsolatedLoader extends ClassLoader implements Closeable {
-  /** The system property that selects a TLC jar other than the one on the class path. */
-  static final String JAR_PROPERTY = "tla2tools.jar";
-
   private static final String ENGINE_PACKAGE = IsolatedLoader.class.getPackageName() + ".engine.";
   private static final String ENGINE = ENGINE_PACKAGE + "TlcEngine";
   private static final String LEXER = ENGINE_PACKAGE + "ModuleLexer";
   private static final String DISTRIBUTED_PACKAGE = IsolatedLoader.class.getPackageName() + ".distributed.";
   private static final String DISTRIBUTED_ENGINE = DISTRIBUTED_PACKAGE + "RmiEngine";
+  /** The classes through which all code that links against TLC is reached. */
+  static final List<String> ENTRY_POINTS = List.of(ENGINE, DISTRIBUTED_ENGINE, LEXER);
+
   private static final Map<String, Optional<byte[]>> CLASS_FILES = new ConcurrentHashMap<>();
   private static final ClassLoader TLC_SOURCE = tlcSource();
   // TLC looks up the location of its jar through its protection domain.
@@ -57,7 +57,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   /** Throws if the TLC jar lacks code that {@code engine} uses or {@link ClassPatcher} patches. */
   static void requireUsableJar() {
     if (!Jar.MISSING.isEmpty()) {
-      throw new BadJarException(isBundled() ? jar() : Path.of(System.getProperty(JAR_PROPERTY)), Jar.MISSING);
+      throw new BadJarException(TlcJar.selected().orElseGet(IsolatedLoader::jar), Jar.MISSING);
     }
   }
 
@@ -137,9 +137,12 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   /** Returns the bytecode of a class, patched if it belongs to TLC, or empty if the class does not exist. */
-  static Optional<byte[]> classFile(String name) {
-    return CLASS_FILES.computeIfAbsent(
-        name, n -> read(n, usesTlc(n) ? IsolatedLoader.class.getClassLoader() : TLC_SOURCE));
+  private static Optional<byte[]> classFile(String name) {
+    return CLASS_FILES.computeIfAbsent(name, any -> classFile(name, TLC_SOURCE));
+  }
+
+  static Optional<byte[]> classFile(String name, ClassLoader tlc) {
+    return read(name, usesTlc(name) ? IsolatedLoader.class.getClassLoader() : tlc);
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
@@ -163,15 +166,18 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   static Path jar() {
+    if (!isBundled()) {
+      requireUsableJar();
+    }
     return Path.of(URI.create(TLC_DOMAIN.getCodeSource().getLocation().toString()));
   }
 
   private static ClassLoader tlcSource() {
-    String jar = System.getProperty(JAR_PROPERTY);
-    if (jar == null) {
+    Optional<Path> jar = TlcJar.selected();
+    if (jar.isEmpty()) {
       return IsolatedLoader.class.getClassLoader();
     }
-    return new URLClassLoader(new URL[] {url(Path.of(jar))}, ClassLoader.getPlatformClassLoader());
+    return new URLClassLoader(new URL[] {url(jar.get())}, ClassLoader.getPlatformClassLoader());
   }
 
   private static URL url(Path path) {
@@ -193,7 +199,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
    */
   private static final class Jar {
     static final List<String> MISSING = Stream.of(
-        isBundled() ? List.<String>of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE, LEXER),
+        isBundled() ? List.<String>of() : LinkCheck.of(ENTRY_POINTS, IsolatedLoader::classFile).missing(),
         ClassPatcher.unmatched(name -> original(name, TLC_SOURCE))).flatMap(List::stream).toList();
   }
 }

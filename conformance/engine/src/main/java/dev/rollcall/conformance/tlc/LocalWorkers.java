@@ -50,8 +50,7 @@ public final class LocalWorkers implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx" + run.localHeap(), "-XX:+UseSerialGC"));
-    Optional.ofNullable(System.getProperty(IsolatedLoader.JAR_PROPERTY))
-        .ifPresent(jar -> command.add("-D" + IsolatedLoader.JAR_PROPERTY + "=" + jar));
+    TlcJar.selected().ifPresent(jar -> command.add("-D" + TlcJar.PROPERTY + "=" + jar));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), LocalWorkerMain.class.getName(),
         run.host(), String.valueOf(port), String.valueOf(run.patience().toMillis())));
     return command;

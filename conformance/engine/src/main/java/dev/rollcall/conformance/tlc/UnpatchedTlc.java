@@ -81,7 +81,7 @@ public final class UnpatchedTlc {
       }
     }
     String config = ConfigFile.text(run.configFile());
-    Files.writeString(scratch.resolve("Model.cfg"), config);
+    Files.writeString(scratch.resolve("Model.cfg"), ConfigFile.withoutAlias(config));
     // Opts out of TLC's usage statistics.
     Files.writeString(Files.createDirectory(scratch.resolve(".tlaplus")).resolve("esc.txt"), "NO_STATISTICS\n");
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -5,7 +5,7 @@
  *
  * <p>TLC keeps state in static fields and does not reset it. Each run therefore uses an isolated class loader for TLC
  * and for the sub-packages {@code engine} and {@code distributed}, the only code that links against TLC. This package
- * is loaded once and forms the boundary. TLC comes from the class path or from {@code -Dtla2tools.jar=PATH};
+ * is loaded once and forms the boundary. TLC comes from the class path or from the jar that {@code TlcJar} selects;
  * {@code LinkCheck} rejects an incompatible jar.
  */
 package dev.rollcall.conformance.tlc;

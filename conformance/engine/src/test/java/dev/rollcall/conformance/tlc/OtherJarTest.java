@@ -91,7 +91,7 @@ class OtherJarTest {
       }
     });
     assertThat(check(jar)).startsWith("-Dtla2tools.jar=" + jar + " lacks required TLC code: ")
-        .contains("tlc2.tool.ITool.getImpliedInitNames()").contains("Supported versions are TLC 2.18");
+        .contains("tlc2.tool.ITool.getImpliedInitNames()").contains("tested with release 1.7.4");
   }
 
   @Test

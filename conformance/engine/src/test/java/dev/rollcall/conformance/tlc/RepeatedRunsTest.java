@@ -57,14 +57,18 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void consecutive_runs_reuse_a_loaded_copy_of_tlc() {
+  void consecutive_runs_reuse_a_loaded_copy_only_of_the_bundled_tlc() {
     // Tolerate a few extra copies of TLC, because a thread that exits late prevents reuse of its copy.
     Set<ClassLoader> copies = new HashSet<>();
     for (int i = 0; i < 4; i++) {
       Stream.of("Symmetric", "InvariantViolated", "OnlyTemporalViolated")
           .forEach(config -> copies.add(copyUsedBy(Specs.lock(config))));
     }
-    assertThat(copies).hasSizeLessThan(4);
+    if (IsolatedLoader.isBundled()) {
+      assertThat(copies).hasSizeLessThan(4);
+    } else {
+      assertThat(copies).as("the static state of another TLC is unknown, and cannot be reset").hasSize(12);
+    }
   }
 
   /** The fingerprint set's finalizer returns buffers to a static pool, which could give a later run a null buffer. */

@@ -48,13 +48,15 @@ class CacheKeysTest {
     return keys().withCode(door.small());
   }
 
-  private void changesBoth(String file) throws IOException {
+  private void changesEveryKey(String file) throws IOException {
     String tlc = ofTlc();
     String production = withCode();
+    String stage = keys().withCodeAndSpec();
     Path changed = temp.resolve(file);
     Files.writeString(changed, Files.readString(changed).replaceFirst("(?m)^====|\\z", " Extra\n$0"));
     assertThat(ofTlc()).as(file).isNotEqualTo(tlc);
     assertThat(withCode()).as(file).isNotEqualTo(production);
+    assertThat(keys().withCodeAndSpec()).as(file).isNotEqualTo(stage);
   }
 
   @Test
@@ -62,7 +64,7 @@ class CacheKeysTest {
     assertThat(ofTlc()).isEqualTo(ofTlc()).isNotEqualTo(withCode());
     for (String file : List.of("door/Door.tla", "door/Hall.tla", "door/Bell.tla", "door/Small.cfg", "tlc.jar",
         "engine/Engine.class")) {
-      changesBoth(file);
+      changesEveryKey(file);
     }
   }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.cli.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -251,6 +253,23 @@ class RollcallTest {
     err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).isEqualTo(2);
     assertThat(err).contains("error: -Dtla2tools.jar=none.jar cannot be read");
+    assertThat(run("check", "--tlc", "none.jar")).isEqualTo(2);
+    assertThat(err).contains("--tlc: no such file: none.jar");
+  }
+
+  @Test
+  @Tag("slow")
+  void the_tlc_option_overrides_the_property_and_is_replaced_in_the_suggested_command() throws Exception {
+    Path spec = Files.writeString(temp.resolve("Newer.tla"), "---- MODULE Newer ----\nEXTENDS TLCExt\n====\n");
+    Files.writeString(temp.resolve("Newer.cfg"), "");
+    Process process = TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1", "-Dtla2tools.jar=none.jar", "-cp", System.getProperty("java.class.path"),
+        Rollcall.class.getName(), "check", "--tlc", Tlc.jar().toString(), "--spec", spec.toString(), "--out",
+        temp.toString()).redirectErrorStream(true).start();
+    out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(out).contains(
+        "rollcall check" + Shell.option("--spec", spec) + Shell.option("--out", temp) + " --tlc tla2tools-1.8.0.jar");
   }
 
   @Test

@@ -17,8 +17,11 @@ import dev.rollcall.tools.spec.ExportCommand;
 import dev.rollcall.tools.spec.PreflightCommand;
 import dev.rollcall.tools.spec.ProveCommand;
 import dev.rollcall.tools.spec.WorkerCommand;
+import dev.rollcall.tools.workspace.TlcOption;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** The commands that check specifications, and that check implementations and logs against them. */
 public final class VerificationCommands implements CommandSet {
@@ -27,6 +30,16 @@ public final class VerificationCommands implements CommandSet {
     return List.of(VerifyCommand.class, CheckCommand.class, ExploreCommand.class, ProveCommand.class,
         DiffCommand.class, PreflightCommand.class, WorkerCommand.class, ExportCommand.class, ReplayCommand.class,
         MutantsCommand.class, ValidateCommand.class, ReportCommand.class);
+  }
+
+  @Override
+  public void addSharedOptions(CommandLine command) {
+    TlcOption.addTo(command);
+  }
+
+  @Override
+  public void applySharedOptions(ParseResult command) {
+    TlcOption.apply(command);
   }
 
   @Override

@@ -242,7 +242,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   private Verdict accept(Verification verification) throws IOException, InterruptedException {
     ProjectFiles files = new ProjectFiles(workspace.specDir(), workspace.tracesDir());
-    if (!workspace.specOption().isEmpty() || !files.exist()) {
+    if (workspace.isSpecGiven() || !files.exist()) {
       return verification.accept();
     }
     Verdict verdict = verification.accept(() -> files.write(scope.names()));

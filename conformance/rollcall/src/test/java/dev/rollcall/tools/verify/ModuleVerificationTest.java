@@ -224,7 +224,8 @@ class ModuleVerificationTest {
   void a_missing_community_module_is_named_with_its_download() throws IOException {
     edit("Naturals", "Naturals, SequencesExt");
     assertThat(run(2, "check")).contains("SequencesExt is one of the TLA+ Community Modules",
-        "CommunityModules-deps.jar", "--library");
+        "curl -fL -o CommunityModules-deps.jar https://").containsPattern(
+            "rollcall check .*--spec .* --tlc tla2tools-1.8.0.jar --library CommunityModules-deps.jar");
   }
 
   @Test

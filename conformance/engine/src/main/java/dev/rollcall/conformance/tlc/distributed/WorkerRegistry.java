@@ -62,7 +62,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
   public Job job(String version) {
     if (!version.equals(TlcVersion.name())) {
       throw new IllegalArgumentException("the worker has TLC " + version + ", the server " + TlcVersion.name()
-          + "; use the same build of rollcall, and the same -Dtla2tools.jar if any, on both");
+          + "; use the same build of rollcall, and the same --tlc if any, on both");
     }
     return job;
   }

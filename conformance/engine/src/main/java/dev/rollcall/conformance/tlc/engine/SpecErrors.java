@@ -29,9 +29,6 @@ public final class SpecErrors {
   private static final Pattern NOISE =
       Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing"
           + "|tla2sany\\.semantic\\.AbortException|\\*\\*\\* Abort messages).*");
-  private static final Pattern COMMUNITY_MODULE = Pattern.compile("(BagsExt|Bitwise|CBOR|Combinatorics|CSV"
-      + "|DifferentialEquations|DyadicRationals|FiniteSetsExt|Folds|Functions|Graphs|GraphViz|HTML|IOUtils|Json|Quorum"
-      + "|Relation|SequencesExt|ShiViz|Statistics|SVG|UndirectedGraphs|VectorClocks)(Theorems)?");
 
   private SpecErrors() {}
 
@@ -47,8 +44,8 @@ public final class SpecErrors {
     }
     if (error instanceof LinkageError) {
       return new SpecError("the Java classes of a library do not fit this TLC, " + TlcVersion.name() + ", which lacks "
-          + error.getMessage() + ". Take another release of the library, or of TLC with -Dtla2tools.jar=PATH.",
-          Optional.empty(), 0, 0, List.of());
+          + error.getMessage() + ". Take another release of the library, or of TLC."
+          + MissingFeatures.newerTlc("The Community Modules need"), Optional.empty(), 0, 0, List.of());
     }
     if (error instanceof SpecErrorException described) {
       return described.error();
@@ -72,7 +69,7 @@ public final class SpecErrors {
           message.contains("configuration file")
               ? run.configFile().getFileName().toString()
               : run.rootModule() + ".tla";
-      return located(message, Optional.of(file), List.of());
+      return withRemedy(located(message, Optional.of(file), List.of()), MissingFeatures.ofEvaluationError(message));
     }
     String text = (message + "\n" + withoutNoise(output)).strip();
     Optional<String> file =
@@ -80,17 +77,19 @@ public final class SpecErrors {
     Optional<SpecError> syntax =
         last(UNPARSED, text).flatMap(module -> SyntaxErrors.inModule(module + ".tla", text));
     if (syntax.isPresent()) {
-      return syntax.get();
+      return withRemedy(syntax.get(), MissingFeatures.ofSyntaxError(syntax.get().message()));
     }
-    return located(text + last(NO_MODULE, text).map(SpecErrors::remedy).orElse(""), file, List.of());
+    return withRemedy(located(text, file, List.of()), last(NO_MODULE, text).map(SpecErrors::remedy).orElse(""));
   }
 
   private static String remedy(String module) {
-    String origin = "\n" + module + " is one of the TLA+ Community Modules, which are not bundled. Download "
-        + "https://github.com/tlaplus/CommunityModules/releases/latest/download/CommunityModules-deps.jar. It needs "
-        + "tla2tools.jar 1.8.0: set JAVA_TOOL_OPTIONS=-Dtla2tools.jar=PATH.";
-    return (COMMUNITY_MODULE.matcher(module).matches() ? origin : "") + "\nPut " + module + ".tla beside the spec, or "
+    String download = MissingFeatures.ofModule(module);
+    return !download.isEmpty() ? download : "\nPut " + module + ".tla beside the spec, or "
         + "name the directory or jar that has it with --library or TlcRun.withLibrary.";
+  }
+
+  private static SpecError withRemedy(SpecError error, String remedy) {
+    return new SpecError(error.message() + remedy, error.file(), error.line(), error.column(), error.trace());
   }
 
   /** Describes an evaluation error, located at the innermost expression of TLC's call stack. */
@@ -100,7 +99,8 @@ public final class SpecErrors {
     while (range.find()) {
       innermost = at(range, message, trace);
     }
-    return innermost != null ? innermost : located(message, Optional.empty(), trace);
+    return withRemedy(innermost != null ? innermost : located(message, Optional.empty(), trace),
+        MissingFeatures.ofEvaluationError(message));
   }
 
   public static String message(Throwable error) {

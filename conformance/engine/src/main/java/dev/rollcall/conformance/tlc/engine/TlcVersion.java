@@ -8,6 +8,7 @@ import tlc2.TLCGlobals;
 import tlc2.module.Sequences;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
+import tlc2.tool.impl.ModelConfig;
 import tlc2.value.impl.Value;
 
 /** Uses reflection to access the TLC members that have moved or changed type between versions. */
@@ -26,6 +27,15 @@ public final class TlcVersion {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this TLC does not expose its version", e);
     }
+  }
+
+  static boolean knowsKeyword(String keyword) {
+    return Arrays.asList(ModelConfig.ALL_KEYWORDS).contains(keyword);
+  }
+
+  /** Returns whether this TLC precedes release 1.8.0. Its builds have no common version number, but all have ALIAS. */
+  static boolean isBefore180() {
+    return !knowsKeyword("ALIAS");
   }
 
   /** Sets a state's predecessor, from which TLC derives its search depth. */
