@@ -10,12 +10,14 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** One node of a {@link Fleet}, with its machine and its current process, if any. Not thread-safe. */
 public final class FleetMember {
@@ -49,12 +51,17 @@ public final class FleetMember {
 
   /** Starts a process for this node and asks it to join. */
   public CompletableFuture<MembershipView> start() {
+    return launch(builder -> {}).join();
+  }
+
+  /** Starts a process with further options for its member, which does not join yet. */
+  SimulatedProcess launch(Consumer<MemberBuilder> options) {
     if (process != null) {
       throw new IllegalStateException(node + " is already running");
     }
-    process = new SimulatedProcess(fleet, this, config, settings, random);
+    process = new SimulatedProcess(fleet, this, config, settings, random, options);
     fleet.elections().started(this);
-    return process.join();
+    return process;
   }
 
   /** Changes the settings for processes started from now on. */

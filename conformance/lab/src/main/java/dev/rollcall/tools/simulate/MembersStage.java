@@ -16,6 +16,8 @@ import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.tools.journal.JournalValidator;
 import dev.rollcall.tools.operate.JournalLines;
 import dev.rollcall.tools.operate.JournalSnapshot;
+import dev.rollcall.tools.simulate.FleetApplications.ApiCall;
+import dev.rollcall.tools.simulate.GuaranteeScenario.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ import java.util.stream.IntStream;
 /**
  * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, and
  * through fixed random schedules. Runs with the journal are validated against the specification. Runs without it cover
- * group commit, which the journal disables.
+ * group commit, which the journal disables. It also runs each {@link GuaranteeScenario}.
  */
 public final class MembersStage implements SimulationStage {
   private static final int NODES = 4;
@@ -46,6 +48,11 @@ public final class MembersStage implements SimulationStage {
   /** One in this many random schedules runs with the journal. */
   private static final int JOURNAL_INTERVAL = 8;
   private static final int SEEDS_PER_WORKER_SCHEDULE = 16;
+  /** Each variant of a scenario runs with one seed for this many random schedules. */
+  private static final int SEEDS_PER_SCENARIO_SEED = 48;
+  private static final int MAX_SCENARIO_SEEDS = 4;
+  /** Calls from callbacks can be thousands, so a report has only the last ones before the violation. */
+  private static final int MAX_PRINTED_CALLS = 60;
   private static final int WIDTH = 120;
   private static final String REJECTED = "JournalIsBehaviour";
   /** The properties to report first if several are violated. */
@@ -138,22 +145,51 @@ public final class MembersStage implements SimulationStage {
     });
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
+    List<GuaranteeScenario> scenarios = scenarios(seeds);
+    List<Outcome> played;
     Optional<String> failure;
-    try (Progress shown = progress.apply(jobs.size())) {
+    try (Progress shown = progress.apply(scenarios.size() + jobs.size())) {
+      played = play(scenarios, seeds, options, shown);
       runs = SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
           run -> shown.done(run.origin()));
-      Optional<Run> failed = runs.stream().filter(run -> !run.result().passed()).min(
-          Comparator.<Run>comparingInt(run -> rank(first(run))).thenComparing(run -> run.schedule().entries().size()));
-      failure = failed.isPresent() ? Optional.of(explain(failed.get(), options)) : validate(runs, options);
+      failure = findFailure(played, runs, options);
     }
     Map<String, String> missed = new TreeMap<>();
     runs.forEach(run -> missed.putAll(run.missed()));
     int reached = traces.size() - missed.size();
     String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
-        + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal");
+        + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal")
+        + (scenarios.isEmpty() ? "" : "; " + count(scenarios.size(), "scenario"));
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
         runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
         failure, missed);
+  }
+
+  private List<GuaranteeScenario> scenarios(int seeds) {
+    return seeds < SEEDS_PER_SCENARIO_SEED ? List.of()
+        : GuaranteeScenario.all().stream().filter(each -> testsUpperLayers || each.isOfMembership()).toList();
+  }
+
+  private List<Outcome> play(List<GuaranteeScenario> scenarios, int seeds, VerifyOptions options, Progress shown) {
+    int seedsEach = Math.min(seeds / SEEDS_PER_SCENARIO_SEED, MAX_SCENARIO_SEEDS);
+    List<Supplier<List<Outcome>>> jobs = new ArrayList<>();
+    scenarios.forEach(scenario -> jobs.add(() -> scenario.runVariants(build, seedsEach)));
+    return SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
+        outcomes -> shown.done(outcomes.get(0).scenario().name())).stream().flatMap(List::stream).toList();
+  }
+
+  /** Prefers a scenario, which is easier to read, unless a schedule violates one of the headline properties. */
+  private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options) throws IOException {
+    Optional<Outcome> scenario = played.stream().filter(outcome -> outcome.violation().isPresent())
+        .min(Comparator.comparingInt(outcome -> outcome.timeline().size()));
+    Optional<Run> schedule = runs.stream().filter(run -> !run.result().passed())
+        .filter(run -> scenario.isEmpty() || HEADLINE.contains(first(run).promise()))
+        .min(Comparator.<Run>comparingInt(run -> rank(first(run)))
+            .thenComparing(run -> run.schedule().entries().size()));
+    if (schedule.isPresent()) {
+      return Optional.of(explain(schedule.get(), options));
+    }
+    return scenario.isPresent() ? Optional.of(scenario.get().report(options.command())) : validate(runs, options);
   }
 
   private Run run(Trace witness) {
@@ -222,16 +258,43 @@ public final class MembersStage implements SimulationStage {
         keepsJournal);
   }
 
+  /** Lists the schedule's entries, and the calls that its applications made up to the violation. */
+  private List<String> describe(Run run, String property) {
+    Duration end = run.result().violations().stream().filter(each -> each.promise().equals(property))
+        .map(Violation::at).findFirst().orElse(run.result().simulated());
+    List<ApiCall> calls = callsOf(run).stream().filter(call -> call.at().compareTo(end) <= 0).toList();
+    int omitted = Math.max(0, calls.size() - MAX_PRINTED_CALLS);
+    List<Map.Entry<Duration, String>> lines = new ArrayList<>();
+    run.schedule().entries().forEach(entry -> lines.add(Map.entry(entry.at(), entry.toString())));
+    lines.add(Map.entry(run.schedule().lasts(), "all faults end"));
+    if (omitted > 0) {
+      lines.add(Map.entry(calls.get(0).at(), "  " + count(omitted, "call") + ", which the command below lists"));
+    }
+    calls.stream().skip(omitted).forEach(call -> lines.add(Map.entry(call.at(), "  " + call.text())));
+    return lines.stream().sorted(Map.Entry.comparingByKey())
+        .map(line -> "%8s s  %s".formatted(VirtualTime.seconds(line.getKey()), line.getValue())).toList();
+  }
+
+  private List<ApiCall> callsOf(Run run) {
+    List<ApiCall> calls = new ArrayList<>();
+    Simulation again = new Simulation(run.schedule(), build, false);
+    if (run.journal().isPresent()) {
+      again.keepJournal();
+    }
+    again.fleet().applications().ifPresent(all -> all.onCall(calls::add));
+    again.run();
+    return calls;
+  }
+
   /** Saves a failed run, and describes it with the commands that repeat it. */
-  private static String report(Run run, String property, String why, VerifyOptions options) throws IOException {
+  private String report(Run run, String property, String why, VerifyOptions options) throws IOException {
     Schedule schedule = run.schedule();
     Path file = Files.createDirectories(options.failuresDir()).resolve("members.json");
     Path journal = file.resolveSibling("members.jsonl");
     Files.writeString(file, ScheduleFile.write(schedule));
     List<String> lines = new ArrayList<>(List.of(property + " is violated by whole members.",
         "The schedule of " + run.origin() + ", minimized; initial members: " + schedule.nodes()));
-    schedule.entries().forEach(entry -> lines.add("%8s s  %s".formatted(VirtualTime.seconds(entry.at()), entry)));
-    lines.add("%8s s  all faults end".formatted(VirtualTime.seconds(schedule.lasts())));
+    lines.addAll(describe(run, property));
     lines.addAll(why.lines().flatMap(line -> TextLayout.wrap(line, WIDTH).stream()).toList());
     lines.add("Repeat with: " + options.command() + " simulate --schedule " + file
         + (run.journal().isPresent() ? " --journal " + journal : ""));

@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +31,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "simulate",
@@ -56,6 +61,10 @@ public final class SimulateCommand implements Callable<Integer> {
   private static final int FULL = 20_000;
   private static final int MAX_EXPLAINED = 3;
   private static final int MAX_RATE = 1000;
+  private static final List<String> SCENARIO_OPTIONS = List.of("--scenario", "--seed", "--seeds", "--without");
+
+  @Spec
+  private CommandSpec command;
 
   @Option(names = "--seeds", paramLabel = "N",
       description = "Run the schedules of the seeds from 1 to N (default: " + SEEDS + ").")
@@ -72,6 +81,11 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--schedule", paramLabel = "FILE",
       description = "Run the schedule in this file, and show its timeline.")
   private Path file;
+
+  @Option(names = "--scenario", paramLabel = "NAME",
+      description = "Run this scenario, the scenarios of this guarantee, or all. With --seed, show that run's "
+          + "timeline. With --seeds, run each variant N times.")
+  private String scenario;
 
   @Option(names = "--minutes", paramLabel = "N",
       description = "Run a coverage-guided search for N minutes: it mutates the schedules that reached new states.")
@@ -124,6 +138,9 @@ public final class SimulateCommand implements Callable<Integer> {
     ScheduleGenerator generator = new ScheduleGenerator(nodes, lasts, rates());
     if (Stream.of(seeds, full ? FULL : null, seed, file, minutes).filter(Objects::nonNull).count() > 1) {
       throw new BadInputException("give only one of --seeds, --full, --seed, --schedule and --minutes");
+    }
+    if (scenario != null) {
+      return scenarios(actions);
     }
     if (journal != null && seed == null && file == null) {
       throw new BadInputException("--journal records a single run: give --seed or --schedule, too");
@@ -181,6 +198,35 @@ public final class SimulateCommand implements Callable<Integer> {
         result.passed() ? "ok  " : "FAIL", count(schedule.entries().size(), "entry"), result.idle(),
         count(result.checked(), "state"));
     return Rollcall.exitCode(result.passed());
+  }
+
+  private int scenarios(MemberActions actions) {
+    Optional<String> unused = command.commandLine().getParseResult().matchedOptions().stream()
+        .map(OptionSpec::longestName).filter(option -> !SCENARIO_OPTIONS.contains(option)).findFirst();
+    if (unused.isPresent()) {
+      throw new BadInputException(unused.get() + " does not apply to --scenario; remove it");
+    }
+    List<GuaranteeScenario> selected = GuaranteeScenario.named(scenario);
+    if (selected.isEmpty()) {
+      throw new BadInputException("--scenario: nothing is named " + scenario
+          + "; give a property of docs/concepts/guarantees.md, or all, which lists the scenarios");
+    }
+    boolean passed = true;
+    for (GuaranteeScenario each : selected) {
+      List<GuaranteeScenario.Outcome> runs =
+          seed == null ? each.runVariants(actions, seeds == null ? 1 : seeds) : List.of(each.run(actions, seed));
+      GuaranteeScenario.Outcome last = runs.get(runs.size() - 1);
+      if (last.violation().isPresent()) {
+        passed = false;
+        System.out.println("FAIL " + last.report(Rollcall.COMMAND) + guard.asArguments());
+      } else {
+        if (seed != null) {
+          last.timeline().forEach(System.out::println);
+        }
+        System.out.println("ok   " + each.name() + ": " + count(runs.size(), "run"));
+      }
+    }
+    return Rollcall.exitCode(passed);
   }
 
   private int seeds(ScheduleGenerator generator, MemberActions actions) throws IOException {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  * points.
  */
 public final class Simulation {
-  private static final String COMES_TO_REST = "ComesToRest";
+  static final String COMES_TO_REST = "ComesToRest";
   /** The number of invariant checks between two runs of the store's consistency check (the doctor). */
   private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
@@ -102,6 +102,9 @@ public final class Simulation {
     }
     if (schedule.members().allHostActors()) {
       fleet.hostActorsEverywhere();
+    }
+    if (recordsTimeline) {
+      fleet.applications().ifPresent(all -> all.onCall(call -> timeline.add("* " + call.text())));
     }
     if (!schedule.probes()) {
       fleet.disableProbes();

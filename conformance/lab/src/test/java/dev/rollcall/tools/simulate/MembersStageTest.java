@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +121,27 @@ class MembersStageTest {
 
     assertThat(result.row().schedules()).isEqualTo(2);
     assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated");
+  }
+
+  @Test
+  void a_printed_schedule_names_the_calls_of_its_applications() throws IOException {
+    MemberBuild confusesNames = Builds.answering("election", real -> name -> real.api().election("other"));
+
+    assertThat(run(confusesNames, "SecondNodeJoins").failure().orElseThrow())
+        .containsPattern("n\\d calls \\w+\\(service\\d\\)");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_failed_scenario_fails_the_stage() throws IOException {
+    MemberBuild neverResigns = Builds.answering("resign", real -> none -> CompletableFuture.completedFuture(null));
+
+    SimulationStage.Result result =
+        new MembersStage(neverResigns).shareOf(Set.of("membership")).run(options(), List.of(), jobs -> Progress.NONE);
+
+    assertThat(result.row().passed()).isFalse();
+    assertThat(result.failure().orElseThrow()).startsWith("PrimaryEventsAlternate is violated")
+        .contains("n1 calls resign()", "Repeat with: rollcall simulate --scenario");
   }
 
   @Test
