@@ -1,6 +1,6 @@
 package dev.rollcall.tools.simulate;
 
-import dev.rollcall.runtime.loop.Scheduler;
+import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
  * The threads of one simulated process, which block in virtual time. Timeouts follow the machine's monotonic clock, and
  * no thread proceeds while the process is paused. Only one thread of a simulation runs at a time.
  */
-final class SimulatedThreads implements Scheduler {
+final class SimulatedThreads implements ThreadScheduler {
   /** A timeout of at least this length never expires. Adding it to a clock could overflow. */
   private static final long FOREVER_NANOS = Duration.ofDays(3650).toNanos();
 

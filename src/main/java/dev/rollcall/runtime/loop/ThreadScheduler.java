@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Starts, blocks and interrupts the threads of leader jobs and of lock callers. */
-public interface Scheduler {
+public interface ThreadScheduler {
   /** Leaves scheduling to the JVM. */
-  Scheduler SYSTEM = new Scheduler() {
+  ThreadScheduler SYSTEM = new ThreadScheduler() {
     @Override
     public Thread start(ThreadFactory factory, Runnable work) {
       Thread thread = factory.newThread(work);
