@@ -55,6 +55,21 @@ class BundledVersionTest {
     assertThat(Specs.error(check("TLC", "x = 0", config)).message()).contains("line 2", "exactly one name");
   }
 
+  /** The official releases stop at the first false assumption. */
+  @Test
+  void an_error_beside_the_decisive_one_is_a_warning() throws IOException {
+    CheckResult result = check("TLC", "x = 0\nASSUME 1 = 2\nASSUME 2 = 3", "");
+    assertThat(Specs.violated(result).property()).contains("line 5");
+    assertThat(result.warnings()).singleElement().asString().contains("line 6", "is false");
+  }
+
+  /** The bundled TLC ignores this violation, and release 1.8.0 reports it. */
+  @Test
+  void a_search_that_the_spec_stops_in_a_violating_state_is_no_pass() throws IOException {
+    CheckResult result = check("TLC", "x = 0\nBudget == TLCSet(\"exit\", x = 1)", "INVARIANT Zero CONSTRAINT Budget");
+    assertThat(result.outcome()).isEqualTo(SpecError.STOPPED_EARLY);
+  }
+
   @Test
   void a_keyword_of_a_newer_tlc_is_rejected_with_its_line_number() throws Exception {
     Path config = directory.resolve("Newer.cfg");

@@ -93,13 +93,6 @@ class MessagesTest {
         .allSatisfy(line -> assertThat(ours).contains(line.substring("Warning: ".length()).strip()));
   }
 
-  @Test
-  void an_error_beside_the_decisive_one_is_a_warning() throws IOException {
-    CheckResult result = Tlc.check(model(COUNT + "ASSUME 1 = 2\nASSUME 2 = 3", SPEC));
-    assertThat(Specs.violated(result).property()).contains("line 6");
-    assertThat(result.warnings()).singleElement().asString().contains("line 7", "is false");
-  }
-
   @Tag("slow")
   @Test
   void an_endless_recursion_gets_the_explanation_of_tlc() throws IOException {
@@ -136,7 +129,7 @@ class MessagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2})
+  @ValueSource(ints = {0, 1})
   void a_search_that_the_spec_stops_is_no_pass(int last) throws IOException {
     TlcRun run = model(COUNT + "Low == x < 2\nBudget == TLCSet(\"exit\", x = " + last + ")",
         SPEC + "INVARIANT Low CONSTRAINT Budget");

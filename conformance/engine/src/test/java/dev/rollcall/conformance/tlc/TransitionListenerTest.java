@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TransitionListenerTest {
   private final List<String> events = new ArrayList<>();
@@ -43,6 +47,24 @@ class TransitionListenerTest {
       return state.values().get("n");
     }
   };
+
+  @Test
+  void a_set_difference_in_a_quantifier_is_a_guard(@TempDir Path directory) throws IOException {
+    Path module = Files.writeString(directory.resolve("Other.tla"), """
+        ---- MODULE Other ----
+        VARIABLE n
+        Init == n = 0
+        Set(i) == n' = i
+        Next == \\E i \\in {0, 1} \\ {n} : Set(i)
+        ====
+        """);
+    Path config = Files.writeString(directory.resolve("Other.cfg"), "INIT Init NEXT Next");
+    Tlc.check(TlcRun.of(module, config).withWorkers(1).withTransitions(listener));
+    StateHandle zero = initial.get(0);
+    String guard = "{0, 1} \\ {n} (Other.tla, line 5)";
+    assertThat(zero.offered().stream().map(step -> zero.guards(step, any -> true)).toList())
+        .isEqualTo(List.of(Map.of(guard, true), Map.of(guard, false)));
+  }
 
   @Test
   void the_listener_receives_all_transitions_including_those_excluded_by_a_constraint() {
