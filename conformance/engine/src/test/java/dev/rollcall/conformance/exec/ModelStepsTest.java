@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +40,40 @@ class ModelStepsTest {
 
   private static List<String> asked(ModelSteps steps) {
     return steps.asked().stream().map(ActionInstance::step).toList();
+  }
+
+  /** Returns the steps for a trace that counts from 0 to {@code length}, in a model that does while the guard holds. */
+  private ModelSteps stepsOfCounting(String guard, int length) throws IOException {
+    TlcRun run = TlcRun.of(Files.writeString(directory.resolve("Count.tla"), """
+        ---- MODULE Count ----
+        EXTENDS Naturals
+        VARIABLE n
+        Init == n = 0
+        Up(i) == %s /\\ n' = i + 1
+        Next == \\E i \\in {n} : Up(i)
+        ====
+        """.formatted(guard)), Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next"));
+    List<TraceState> states = IntStream.rangeClosed(0, length)
+        .mapToObj(n -> new TraceState(n, n == 0 ? TraceState.INIT : "Up", Map.of(), Map.of("n", Value.of(n)))).toList();
+    Trace trace = new Trace(TraceHeader.of("Count", "Count", "test", List.of("n")), states);
+    return ModelSteps.ofTraces(run, List.of(TraceSource.of("counting", () -> trace.stream("counting"))));
+  }
+
+  @Test
+  void a_replay_in_a_large_model_tries_the_steps_of_its_traces_and_of_the_first_states() throws IOException {
+    ModelSteps steps = stepsOfCounting("n < 2000", 1);
+
+    assertThat(asked(steps)).hasSize(StepSearch.MAX_STATES_OF_REPLAY);
+    assertThat(steps.notChecked())
+        .contains("steps that occur neither in the traces nor in the first 1000 states of the model");
+    assertThat(asked(stepsOfCounting("TRUE", 1005))).hasSize(1006).contains("Up(i = 1005)");
+  }
+
+  @Test
+  void a_replay_in_a_small_model_tries_all_of_its_steps() throws IOException {
+    ModelSteps steps = stepsOfCounting("n < 3", 1);
+
+    assertThat(steps.notChecked()).containsExactly("Up with i not in {0, 1, 2, 3}");
   }
 
   @Test
