@@ -38,7 +38,16 @@
         <include>docs/**</include>
         <include>tla/**</include>
         <include>conformance/traces/**</include>
+        <include>conformance/examples/*.tla</include>
+        <include>conformance/examples/*.cfg</include>
+        <include>conformance/examples/*.rs</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}</directory>
+      <outputDirectory>/</outputDirectory>
+      <includes><include>conformance/examples/*.py</include></includes>
+      <fileMode>0755</fileMode>
     </fileSet>
   </fileSets>
   <dependencySets>

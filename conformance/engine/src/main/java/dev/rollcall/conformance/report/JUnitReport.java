@@ -90,7 +90,7 @@ final class JUnitReport {
   private void write(XMLStreamWriter xml) throws XMLStreamException {
     xml.writeStartDocument("UTF-8", "1.0");
     xml.writeStartElement("testsuites");
-    xml.writeAttribute("name", "rollcall " + verdict.extent());
+    xml.writeAttribute("name", xmlText("rollcall " + verdict.extent()));
     xml.writeAttribute("time", seconds(verdict.seconds()));
     for (Suite suite : suites) {
       xml.writeCharacters("\n");

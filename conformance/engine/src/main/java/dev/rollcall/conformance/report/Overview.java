@@ -70,7 +70,10 @@ final class Overview {
     List<Verdict.ModelRow> asserted = checked.stream()
         .filter(model -> verdict.explorations().stream().anyMatch(row -> row.name().equals(model.name()))).toList();
     long proofs = verdict.proofs().stream().filter(row -> row.proved().contains(name)).count();
-    row(name, ifAny(asserted.size(), "asserted in " + states(asserted) + " of the implementation"),
+    // A port asserts nothing itself, but its states equal those that TLC has checked.
+    String ofCode = verdict.concernsPort() ? "holds in " + states(asserted) + " of the port"
+        : "asserted in " + states(asserted) + " of the implementation";
+    row(name, ifAny(asserted.size(), ofCode),
         ifAny(checked.size(), "TLC: " + states(checked)), ifAny(proofs, "proved for any size"));
   }
 

@@ -292,7 +292,7 @@ public final class Summary {
     boolean selectsNoCode = !verdict.scope().names().isEmpty() && verdict.explorations().isEmpty()
         && verdict.suites().isEmpty();
     String claim = lacksProgram || selectsNoCode ? "TLC found no violation"
-        : "every checked step of production is a step of the spec";
+        : "every checked step of " + (verdict.concernsPort() ? "the port" : "production") + " is a step of the spec";
     String line = String.format(Locale.ROOT, "%sVERIFIED (%s) in %.1f s:%s", verdict.verified() ? "" : "NOT ",
         verdict.extent(), verdict.seconds(), verdict.verified() ? " within these bounds, " + claim + "." : "");
     return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()

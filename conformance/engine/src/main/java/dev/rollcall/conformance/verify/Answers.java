@@ -43,12 +43,14 @@ final class Answers {
   private final Manifest manifest;
   private final List<Change> changes;
   private final Advice advice;
+  private final boolean isPort;
 
-  Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice) {
+  Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice, boolean isPort) {
     this.options = options;
     this.manifest = manifest;
     this.changes = changes;
     this.advice = advice;
+    this.isPort = isPort;
   }
 
   /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
@@ -192,6 +194,9 @@ final class Answers {
     List<String> shown = new ArrayList<>(lines.subList(0, lines.size() > room ? room - 1 : lines.size()));
     if (shown.size() < lines.size()) {
       shown.add("    ...");
+    }
+    if (isPort) {
+      return shown;
     }
     String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");
     entry.filter(Manifest.OfSystem.class::isInstance).map(Manifest.OfSystem.class::cast)

@@ -24,6 +24,7 @@ final class VerdictBuilder {
   private final VerifyOptions options;
   private final Verification.Advice advice;
   private final Problems problems;
+  private final Optional<Port> port;
   private final Checkout checkout;
   private final List<Verdict.SimulationRow> simulations = new ArrayList<>();
   private final List<MissedWitnesses> missedWitnesses = new ArrayList<>();
@@ -32,10 +33,12 @@ final class VerdictBuilder {
   private final List<Verdict.NotRun> skippedStages = new ArrayList<>();
 
   /** Records the start time and the Git commit, and so must be called before the first stage. */
-  VerdictBuilder(VerifyOptions options, Verification.Advice advice, Problems problems) throws InterruptedException {
+  VerdictBuilder(VerifyOptions options, Verification.Advice advice, Problems problems, Optional<Port> port)
+      throws InterruptedException {
     this.options = options;
     this.advice = advice;
     this.problems = problems;
+    this.port = port;
     this.checkout = Checkout.of(options.specDir());
   }
 
@@ -73,7 +76,7 @@ final class VerdictBuilder {
       jobs.requireUnchangedInputs();
     }
     JobFindings found = jobs.findings();
-    Answers answers = new Answers(options, manifest, jobs.changes(), advice);
+    Answers answers = new Answers(options, manifest, jobs.changes(), advice, port.isPresent());
     List<Problem> all = problems.all();
     Answer answer = Answer.NONE;
     if (accepts && !problems.hasAnyUpTo(Kind.UNTESTED)) {
@@ -91,7 +94,7 @@ final class VerdictBuilder {
     completeSystems.forEach(system -> replays.of(system).forEach(store -> coverage.add(store.coverage())));
     List<Verdict.NotRun> notRun = isComplete
         ? Stream.concat(skipped(found, accepts ? Stream.empty() : generated.notCompared(), replays).stream(),
-            VerificationJobs.SetPolicy.of(options.set()).unsampled(manifest.modelsOf(options.set()))).toList()
+            notPlanned(manifest)).toList()
         : List.of(new Verdict.NotRun("the rest", problems.isAborted() ? "it needs an implementation of every action"
             : "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfProduction ofCode = new Verdict.OfProduction(
@@ -102,8 +105,13 @@ final class VerdictBuilder {
     return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems, scope), ofCode,
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
         .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
-        .withSimulations(simulations).withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut()))
-        .withMessages(MessageRow.of(found.messages()));
+        .withSimulations(simulations).withMessages(MessageRow.of(found.messages()))
+        .withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut(), port.map(Port::name).orElse("")));
+  }
+
+  private Stream<Verdict.NotRun> notPlanned(Manifest manifest) {
+    return port.isPresent() ? port.get().notRun().stream()
+        : VerificationJobs.SetPolicy.of(options.set()).unsampled(manifest.modelsOf(options.set()));
   }
 
   private void matchTheorems(Scope scope, Meanings meanings, JobFindings found) throws IOException {

@@ -47,12 +47,13 @@ function header() {
     return element("header", {}, element("h1", {}, heading), text ? element("pre", {}, text) : "");
   }
   const result = verdict.verified ? "Verified" : "Not verified";
-  const {names = [], leftOut = []} = verdict.scope ?? {};
-  const only = names.length ? `only ${names.join(", ")}` : "";
+  const {names = [], leftOut = [], port = ""} = verdict.scope ?? {};
+  const only = [port && "a port", names.length && `only ${names.join(", ")}`].filter(Boolean).join(", ");
   document.title = `${result} (${verdict.set}${only && `, ${only}`})`;
   const ended = new Date(data.ended).toLocaleString("en-GB", {dateStyle: "medium", timeStyle: "short"});
   return element("header", {class: verdict.verified ? "passed" : "failed"},
     element("h1", {}, mark(verdict.verified), ` ${result}`, only && ` (${only})`),
+    port && element("p", {}, "The implementation is ", element("code", {}, port), ". The Java code was not checked."),
     element("p", {}, conclusion()),
     verdict.verified ? "" : guaranteesLine(),
     leftOut.length ? element("p", {}, `Left out: ${leftOut.join(", ")}.`) : "",
@@ -103,7 +104,8 @@ function guarantee({property, statement}, found) {
 }
 
 function guarantees() {
-  const columns = ["Guarantee", "Proved (Z3)", "Model-checked (TLC)", "Asserted on the implementation", "Mutants killed"];
+  const ofCode = verdict.scope?.port ? "Holds in the port" : "Asserted on the implementation";
+  const columns = ["Guarantee", "Proved (Z3)", "Model-checked (TLC)", ofCode, "Mutants killed"];
   const rows = (data.guarantees ?? []).map(each => [each, evidenceOf(each.property)])
     .filter(([, found]) => found.models.length || found.proofs.length || found.isViolatedByImplementation)
     .map(([each, found]) => guarantee(each, found));

@@ -36,6 +36,10 @@ final class ExecOptions {
     return command != null;
   }
 
+  String program() {
+    return command;
+  }
+
   /**
    * Rejects a misused option. If {@code withExec} is true, the option must not be combined with {@code --exec}; if
    * false, the option requires it.
@@ -57,7 +61,7 @@ final class ExecOptions {
     return Shell.option("--exec", command) + (has(TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
   }
 
-  private boolean has(String option) {
+  boolean has(String option) {
     return mixee.commandLine().getParseResult().hasMatchedOption(option);
   }
 }

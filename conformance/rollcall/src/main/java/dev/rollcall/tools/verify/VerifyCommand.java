@@ -1,10 +1,10 @@
 package dev.rollcall.tools.verify;
 
-import dev.rollcall.conformance.exec.ChildProcessException;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
@@ -15,6 +15,7 @@ import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.StageResult;
+import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.accept.ProjectFiles;
@@ -61,13 +62,16 @@ import picocli.CommandLine.Spec;
         "",
         "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
         "",
+        "With membership and --exec, it checks a port instead of the Java code. See docs/guides/other-languages.md.",
+        "",
         "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
             + "the program given with --exec. See docs/guides/own-ci.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
-        Rollcall.EXIT_CODES,
+        Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,
         "", "Examples:",
         "  scripts/verify --quick membership",
+        "  scripts/verify --quick membership --exec conformance/examples/membership.py",
         "  scripts/verify --watch Quick",
         "  scripts/verify --quick",
         "  scripts/verify --quick --accept",
@@ -162,8 +166,9 @@ final class VerifyCommand implements Callable<Integer> {
     module.exec.refuse("--rare", false);
     module.exec.refuse("--strict-choices", false);
     if (own.isEmpty() && module.exec.isGiven()) {
-      throw new BadInputException("--exec needs the specification of the program: add --spec FILE.tla");
-    } else if (own.isPresent() && (scope.wantsList() || !scope.names().isEmpty())) {
+      MembershipPort.requireApplicable(module.exec, scope.names(), workspace.specDir());
+    }
+    if (own.isPresent() && (scope.wantsList() || !scope.names().isEmpty())) {
       throw new BadInputException("a single module has no systems or models to select; leave out names and --list");
     } else if (scope.wantsList()) {
       return ScopeOptions.printList(Manifest.read(workspace.specDir()));
@@ -192,18 +197,20 @@ final class VerifyCommand implements Callable<Integer> {
   private int verify(Optional<TlcRun> own) throws IOException, InterruptedException {
     ModelSet models = set.models();
     Path file = workspace.outDir().resolve("verdict.json");
+    Verdict.ScopeRow subject = own.isEmpty() && module.exec.isGiven()
+        ? new Verdict.ScopeRow(scope.names(), List.of(), module.exec.program()) : Verdict.ScopeRow.ALL;
     // An interrupted run must not leave the previous run's verdict or report behind.
-    Verdict.unfinished(models.toString(), random.seed).write(file);
+    Verdict.unfinished(models.toString(), random.seed).withScope(subject).write(file);
     Files.deleteIfExists(ReportCommand.page(workspace));
     Verdict verdict;
     Optional<FdbStores> stores = store.connect();
     try {
       verdict = own.isPresent() ? withMessages(module.run(own.get(), workspace, random.seed), own)
           : verify(models, stores);
-    } catch (BadSpecException | BadInputException | ChildProcessException e) {
+    } catch (BadSpecException | BadInputException | UnreplayableTraceException e) {
       Verdict unreadable = withMessages(Verdict.unreadable(models.toString(), random.seed, e.getMessage()), own);
       new Summary(unreadable, System.out).printMessages();
-      publish(unreadable, file, own);
+      publish(unreadable.withScope(subject), file, own);
       throw e;
     } finally {
       stores.ifPresent(FdbStores::close);
@@ -221,6 +228,15 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private Verdict verify(ModelSet models, Optional<FdbStores> stores) throws IOException, InterruptedException {
+    if (!module.exec.isGiven()) {
+      return verify(models, Production.systems(stores));
+    }
+    try (MembershipPort port = new MembershipPort(module.exec, workspace, module.own)) {
+      return verify(models, port.systems());
+    }
+  }
+
+  private Verdict verify(ModelSet models, Systems systems) throws IOException, InterruptedException {
     VerifyOptions options = new VerifyOptions(
         workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
         Rollcall.COMMAND, failFast == null ? environment().operator().isInteractive() : failFast,
@@ -229,7 +245,7 @@ final class VerifyCommand implements Callable<Integer> {
     System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
         scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
     ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
-    Verification verification = new Verification(options, Production.systems(stores),
+    Verification verification = new Verification(options, systems,
         (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
         .limitedTo(scope.names())
         .reporting(stage -> print(stage, start))

@@ -1,0 +1,152 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * A child process that takes the place of a system's own implementation in a {@link Verification}. The run then has
+ * only the models, witnesses and walks that apply to the program. Its results are never cached, because the files on
+ * which it depends are unknown. Thread-safe.
+ */
+public final class Port implements ExplorableSystem.Factory {
+  private final String name;
+  private final ChildProcess program;
+  private final Contract contract;
+  private final UnaryOperator<String> command;
+
+  /**
+   * What a port may leave out. Everything else is mandatory.
+   *
+   * @param environment the only actions that it need not refuse where they are disabled
+   */
+  public record Contract(Set<String> environment, List<OptionalPart> optionalParts) {}
+
+  /**
+   * A part of the specification that is checked only if the port declares it.
+   *
+   * @param isNeededBy selects the models, witnesses and walks that need the part
+   */
+  public record OptionalPart(String name, Predicate<Manifest.Configured> isNeededBy) {}
+
+  /**
+   * Creates a port. The caller closes the program after the verification.
+   *
+   * @param name identifies the program in the verdict
+   * @param command maps {@code explore} or {@code replay} to the command line that runs it on this program
+   * @throws UnreplayableTraceException if the program's declarations violate the contract
+   */
+  public Port(String name, ChildProcess program, Contract contract, UnaryOperator<String> command) {
+    this.name = name;
+    this.program = program;
+    this.contract = contract;
+    this.command = command;
+    requireAllowed("unobserved", program.unobserved(), List.of());
+    requireAllowed("optional", program.optionalParts(),
+        contract.optionalParts().stream().map(OptionalPart::name).toList());
+  }
+
+  private static void requireAllowed(String field, Set<String> declared, Collection<String> allowed) {
+    List<String> others = declared.stream().filter(each -> !allowed.contains(each)).sorted().toList();
+    if (!others.isEmpty()) {
+      throw new UnreplayableTraceException("the port lists " + String.join(", ", others) + " under \"" + field
+          + "\", where a verification allows "
+          + (allowed.isEmpty() ? "nothing" : "only " + String.join(", ", new TreeSet<>(allowed))));
+    }
+  }
+
+  @Override
+  public ExplorableSystem start(TraceHeader header, TraceState first) {
+    ExplorableSystem system = program.start(header, first);
+    // Each reset has its own declaration, which would exempt these actions from all guards.
+    requireAllowed("environment", program.environment(), contract.environment());
+    return system;
+  }
+
+  @Override
+  public Set<String> variables() {
+    return program.variables();
+  }
+
+  @Override
+  public Map<Check, String> impossibleChecks() {
+    return program.impossibleChecks();
+  }
+
+  @Override
+  public boolean takesChoices() {
+    return program.takesChoices();
+  }
+
+  @Override
+  public boolean skips(String action) {
+    return program.skips(action);
+  }
+
+  String name() {
+    return name;
+  }
+
+  String command(String subcommand) {
+    return command.apply(subcommand);
+  }
+
+  /**
+   * Removes the entries that say nothing about the port: those that concern only the specification, and those that need
+   * an optional part that it lacks.
+   *
+   * @throws UnreplayableTraceException if that removes a model that was selected by name
+   */
+  Scope narrow(Scope scope) {
+    Manifest all = scope.selected();
+    List<Manifest.Model> models = applicable(all.models()).stream().filter(Manifest.Model::conformance).toList();
+    for (Manifest.Model model : all.models()) {
+      if (scope.names().contains(model.name()) && !models.contains(model)) {
+        throw new UnreplayableTraceException("model " + model.name() + (model.conformance()
+            ? " needs a port that lists " + String.join(", ", lackingFor(model)) + " under \"optional\""
+            : " checks only the specification, so it cannot verify a port"));
+      }
+    }
+    return new Scope(scope.names(), scope.whole(), new Manifest(models, applicable(all.walks()),
+        applicable(all.witnesses()), List.of(), List.of(), all.theoremsNeedEvidence()));
+  }
+
+  private <T extends Manifest.Configured> List<T> applicable(List<T> entries) {
+    return entries.stream().filter(entry -> lackingFor(entry).isEmpty()).toList();
+  }
+
+  private List<String> lackingFor(Manifest.Configured entry) {
+    return lacking().filter(part -> part.isNeededBy().test(entry)).map(OptionalPart::name).toList();
+  }
+
+  private Stream<OptionalPart> lacking() {
+    return contract.optionalParts().stream().filter(part -> !program.optionalParts().contains(part.name()));
+  }
+
+  /** Lists what the port's verdict leaves out, compared with that of the system's own implementation. */
+  List<Verdict.NotRun> notRun() {
+    List<Verdict.NotRun> rows = new ArrayList<>();
+    lacking().forEach(part -> rows.add(new Verdict.NotRun(part.name(), "optional, and not declared by the port")));
+    if (impossibleChecks().containsKey(Check.HIDDEN_STATE)) {
+      rows.add(new Verdict.NotRun("the check of hidden state", "the port has no snapshots"));
+    }
+    rows.add(new Verdict.NotRun("proofs, liveness, mutants, store failures and simulation",
+        "they do not apply to a port"));
+    return rows;
+  }
+}

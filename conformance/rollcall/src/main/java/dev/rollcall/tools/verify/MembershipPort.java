@@ -1,0 +1,86 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.verify.Implementation;
+import dev.rollcall.conformance.verify.Port;
+import dev.rollcall.conformance.verify.Port.OptionalPart;
+import dev.rollcall.conformance.verify.Systems;
+import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The program of {@code verify membership --exec}, and what it may leave out. Closing this ends the program. */
+final class MembershipPort implements AutoCloseable {
+  private static final String SYSTEM = "membership";
+  private static final Set<String> ENVIRONMENT = Set.of("NodeCrash", "CloneProcess", "CutStore", "HealStore",
+      "CreatePartition", "HealPartition", "LeaseEnds", "FindSilent");
+
+  private final ExecOptions exec;
+  private final Workspace workspace;
+  private final OwnSpec own;
+  private final ChildProcess program;
+
+  /** Starts the program, with the constants of the first witness. */
+  MembershipPort(ExecOptions exec, Workspace workspace, OwnSpec own) {
+    this.exec = exec;
+    this.workspace = workspace;
+    this.own = own;
+    List<TraceSource> witnesses = Manifest.read(workspace.specDir()).witnesses().stream()
+        .filter(witness -> witness.system().equals(SYSTEM)).map(new WitnessFiles(workspace.tracesDir())::file)
+        .filter(Files::isRegularFile).map(TraceSource::file).toList();
+    if (witnesses.isEmpty()) {
+      throw new BadInputException(workspace.tracesDir() + " has no witness traces of " + SYSTEM + "; check --traces");
+    }
+    program = exec.open(ChildProcess.Options.forTraces(witnesses, new ProgramCheck(exec, workspace, own).models()));
+  }
+
+  /** Rejects the names and options that do not apply to a port. */
+  static void requireApplicable(ExecOptions exec, List<String> names, Path specDir) {
+    if (names.isEmpty() || !names.stream().allMatch(name -> isOfMembership(name, Manifest.read(specDir)))) {
+      throw new BadInputException("--exec needs the specification of the program: name " + SYSTEM
+          + " or its models for a port of it, or add --spec FILE.tla");
+    }
+    for (String option : List.of("--accept", "--deep", "--store", "--every-transition", "--rare", "--strict-choices")) {
+      if (exec.has(option)) {
+        throw new BadInputException(option + " does not apply to a port; leave out " + option + " or --exec");
+      }
+    }
+  }
+
+  private static boolean isOfMembership(String name, Manifest manifest) {
+    return manifest.model(name).map(Manifest.Model::system).orElse(name).equals(SYSTEM);
+  }
+
+  Systems systems() {
+    Port port = new Port(exec.program(), program, contract(workspace.specDir()),
+        subcommand -> own.command(subcommand, workspace) + exec.asArguments());
+    return new Systems(Map.of(SYSTEM, new Implementation(port, List.of())));
+  }
+
+  /** Each optional part is a module that extends ClusterMembership, and has constants of its own. */
+  static Port.Contract contract(Path specDir) {
+    return new Port.Contract(ENVIRONMENT, List.of(
+        new OptionalPart("twins", uses("MCTwins.tla", specDir)),
+        new OptionalPart("clones", uses("ClonedMachines.tla", specDir)),
+        new OptionalPart("mixed-clusters", uses("MCSettings.tla", specDir))));
+  }
+
+  private static Predicate<Manifest.Configured> uses(String module, Path specDir) {
+    return entry -> ModuleFiles.of(specDir, entry.module()).stream().anyMatch(file -> file.endsWith(module));
+  }
+
+  @Override
+  public void close() {
+    program.close();
+  }
+}
