@@ -50,7 +50,7 @@ final class Connection {
   private final String name;
   private final ChildProcess.Options options;
   private final Process process;
-  private final BlockingQueue<Output> output = new ArrayBlockingQueue<>(4);
+  private final BlockingQueue<Output> output = new ArrayBlockingQueue<>(64);
   private final ExecutorService threads = Executors.newCachedThreadPool(Connection::daemon);
   private final Thread errorReader = daemon(this::readErrors);
   private final StringBuilder errors = new StringBuilder();
@@ -87,8 +87,18 @@ final class Connection {
     return thread;
   }
 
-  /** Sends the requests in one write, and returns the answer to the last. */
-  Answer ask(String... requests) {
+  Answer ask(String asked) {
+    send(List.of(asked));
+    Answer answer = answerTo(asked);
+    if (!hasAnswered) {
+      hasAnswered = true;
+      findDescendants();
+    }
+    return answer;
+  }
+
+  /** Sends the requests in one write. The caller must read all their answers before it sends more. */
+  void send(List<String> requests) {
     if (!isUsable()) {
       throw new ChildProcessException(failure);
     }
@@ -103,15 +113,6 @@ final class Connection {
     } else {
       threads.execute(() -> write(bytes));
     }
-    Answer answer = answerTo(requests[0]);
-    for (int i = 1; i < requests.length; i++) {
-      answer = answerTo(requests[i]);
-    }
-    if (!hasAnswered) {
-      hasAnswered = true;
-      findDescendants();
-    }
-    return answer;
   }
 
   private void write(byte[] bytes) {
@@ -124,7 +125,8 @@ final class Connection {
     }
   }
 
-  private Answer answerTo(String asked) {
+  /** Reads the next answer. The request is only for error messages. */
+  Answer answerTo(String asked) {
     request = asked;
     try {
       Output line = await();

@@ -240,6 +240,9 @@ public final class Replayer {
       }
       List<ActionInstance> disabled = Stream.concat(instances.stream(), unlisted(system).stream())
           .filter(step -> !isEnabled(step, system)).toList();
+      if (pass.isFirst()) {
+        system.expectRefusals(disabled);
+      }
       return pass.tryDisabled(disabled, step -> check.refuse(step, before, observed(state), coverage.refusals())
           .map(mismatch -> Diverged.trying(step, state, mismatch)));
     }

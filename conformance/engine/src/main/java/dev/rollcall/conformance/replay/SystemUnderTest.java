@@ -37,6 +37,12 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
+   * Announces the disabled steps that are tried next, in this order, until one fails its check. A remote system can
+   * send them in one round trip. The default ignores the hint.
+   */
+  default void expectRefusals(List<ActionInstance> steps) {}
+
+  /**
    * Returns the action parameters that this system chooses itself. Requests omit them. For example, a cache is asked
    * for {@code Evict} instead of {@code Evict(k)}, and may pick any {@code k}.
    */

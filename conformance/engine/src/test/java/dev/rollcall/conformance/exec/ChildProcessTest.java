@@ -131,6 +131,39 @@ class ChildProcessTest {
     }
   }
 
+  /** Explores a counter whose refusals carry the state and the snapshot, so they are batched. */
+  private Exploration exploreInBatches(String beforeRefusal) throws IOException {
+    return explore("VARIABLE n\nInit == n = 0\nUp(k) == k = n /\\ n' = n + 1\nNext == \\E k \\in 0..3 : Up(k)", """
+        show() { echo "{$1\\"state\\":{\\"n\\":$n},\\"snapshot\\":$n}"; }
+        while read -r r; do k=${r#*bigint\\":\\"}; k=${k%%\\"*}; case $r in
+          *'"reset"'*) n=0; show '"snapshots":true,' ;;
+          *'"restore"'*) n=$k; show ;;
+          *'"perform"'*) if [ $k = $n ]; then n=$((n + 1)); show; else BEFORE; show '"refused":"no",'; fi ;;
+          *) show ;;
+        esac; done
+        """.replace("BEFORE", beforeRefusal));
+  }
+
+  @Test
+  void a_step_that_is_wrongly_taken_in_a_batch_is_reported_although_the_child_then_exits() throws IOException {
+    Exploration found = exploreInBatches("[ $n$k = 21 ] && show && exit");
+
+    assertThat(found.divergence().orElseThrow().trace().header().notes()).containsEntry("tried", "Up(k = 1)");
+  }
+
+  @Test
+  void a_refusal_without_a_state_in_a_batch_is_checked_in_the_state_that_it_left() throws IOException {
+    String bare = "[ $n$k = 20 ] && echo '{\"refused\":\"no\"}' && n=%d && continue";
+
+    Exploration unchanged = exploreInBatches(bare.formatted(2));
+    Exploration changed = exploreInBatches(bare.formatted(1));
+
+    assertThat(unchanged.passed()).isTrue();
+    assertThat(unchanged.coverage().refusals().total()).isEqualTo(16);
+    // The next step of the batch, Up(1), undoes the change.
+    assertThat(changed.divergence().orElseThrow().trace().header().notes()).containsEntry("tried", "Up(k = 0)");
+  }
+
   @Test
   void a_missing_executable_is_reported() throws IOException {
     failure(List.of(directory.resolve("absent").toString()), options()).hasMessageContaining("cannot be started");
