@@ -28,6 +28,7 @@ jobs:
         # Keep each time limit at least twice what the step takes alone, in a fresh clone, on two cores.
         include:
           - {step: membership, jdk: 17, minutes: 15}
+          - {step: port, jdk: 17, minutes: 20}
           - {step: quick, jdk: 17, minutes: 30}
           - {step: standard, jdk: 17, minutes: 60}
           - {step: newest-jdk, jdk: 17, minutes: 15}

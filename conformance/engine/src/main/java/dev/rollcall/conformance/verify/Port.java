@@ -9,6 +9,7 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -89,11 +90,6 @@ public final class Port implements ExplorableSystem.Factory {
   }
 
   @Override
-  public boolean takesChoices() {
-    return program.takesChoices();
-  }
-
-  @Override
   public boolean skips(String action) {
     return program.skips(action);
   }
@@ -138,12 +134,15 @@ public final class Port implements ExplorableSystem.Factory {
     return contract.optionalParts().stream().filter(part -> !program.optionalParts().contains(part.name()));
   }
 
-  /** Lists what the port's verdict leaves out, compared with that of the system's own implementation. */
-  List<Verdict.NotRun> notRun() {
+  /** Lists what the port's verdict leaves out. */
+  List<Verdict.NotRun> notRun(List<Manifest.Model> explored, Path specDir) {
     List<Verdict.NotRun> rows = new ArrayList<>();
     lacking().forEach(part -> rows.add(new Verdict.NotRun(part.name(), "optional, and not declared by the port")));
     if (impossibleChecks().containsKey(Check.HIDDEN_STATE)) {
       rows.add(new Verdict.NotRun("the check of hidden state", "the port has no snapshots"));
+    }
+    if (explored.stream().anyMatch(model -> model.config(specDir).keywords().contains("SYMMETRY"))) {
+      rows.add(new Verdict.NotRun("symmetric states", "under SYMMETRY, a fault for one particular value can pass"));
     }
     rows.add(new Verdict.NotRun("proofs, liveness, mutants, store failures and simulation",
         "they do not apply to a port"));

@@ -110,8 +110,9 @@ final class VerdictBuilder {
   }
 
   private Stream<Verdict.NotRun> notPlanned(Manifest manifest) {
-    return port.isPresent() ? port.get().notRun().stream()
-        : VerificationJobs.SetPolicy.of(options.set()).unsampled(manifest.modelsOf(options.set()));
+    List<Manifest.Model> models = manifest.modelsOf(options.set());
+    return port.isPresent() ? port.get().notRun(models, options.specDir()).stream()
+        : VerificationJobs.SetPolicy.of(options.set()).unsampled(models);
   }
 
   private void matchTheorems(Scope scope, Meanings meanings, JobFindings found) throws IOException {

@@ -103,6 +103,16 @@ class ArchiveIT {
     assertThat(run.exit()).isZero();
   }
 
+  @Test
+  void the_examples_are_included_and_the_port_is_executable() throws IOException {
+    Path examples = home.resolve("conformance/examples");
+    try (Stream<Path> sources = Files.list(Path.of("../examples"))) {
+      assertThat(sources.filter(Files::isRegularFile)).isNotEmpty()
+          .allSatisfy(source -> assertThat(examples.resolve(source.toFile().getName())).hasSameBinaryContentAs(source));
+    }
+    assertThat(examples.resolve("membership.py")).isExecutable();
+  }
+
   @ParameterizedTest
   @CsvSource({"bin, rollcall, rollcall [", "scripts, rollcall, rollcall [", "scripts, verify, rollcall verify "})
   void scripts_start_through_relative_paths_and_symlinks(String directory, String script,

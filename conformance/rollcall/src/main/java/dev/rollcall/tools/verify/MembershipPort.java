@@ -35,13 +35,15 @@ final class MembershipPort implements AutoCloseable {
     this.exec = exec;
     this.workspace = workspace;
     this.own = own;
-    List<TraceSource> witnesses = Manifest.read(workspace.specDir()).witnesses().stream()
+    Manifest manifest = Manifest.read(workspace.specDir());
+    List<TraceSource> witnesses = manifest.witnesses().stream()
         .filter(witness -> witness.system().equals(SYSTEM)).map(new WitnessFiles(workspace.tracesDir())::file)
         .filter(Files::isRegularFile).map(TraceSource::file).toList();
     if (witnesses.isEmpty()) {
       throw new BadInputException(workspace.tracesDir() + " has no witness traces of " + SYSTEM + "; check --traces");
     }
-    program = exec.open(ChildProcess.Options.forTraces(witnesses, new ProgramCheck(exec, workspace, own).models()));
+    program = exec.open(ChildProcess.Options.forTraces(witnesses,
+        header -> manifest.entry(header.model()).map(entry -> entry.runIn(workspace.specDir()))));
   }
 
   /** Rejects the names and options that do not apply to a port. */
@@ -67,7 +69,7 @@ final class MembershipPort implements AutoCloseable {
     return new Systems(Map.of(SYSTEM, new Implementation(port, List.of())));
   }
 
-  /** Each optional part is a module that extends ClusterMembership, and has constants of its own. */
+  /** Each optional part is a module that extends ClusterMembership. */
   static Port.Contract contract(Path specDir) {
     return new Port.Contract(ENVIRONMENT, List.of(
         new OptionalPart("twins", uses("MCTwins.tla", specDir)),

@@ -25,7 +25,7 @@ class OtherLanguagesTest {
   @TempDir
   Path temp;
 
-  private static void assumeInstalled(String tool) throws InterruptedException {
+  static void assumeInstalled(String tool) throws InterruptedException {
     boolean isInstalled;
     try {
       isInstalled = TestProcesses.builder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
@@ -69,15 +69,9 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void the_python_example_conforms_in_every_transition_of_the_quick_model() throws InterruptedException {
-    // Skip the long walks through the state graph, which would repeat every transition and nearly double the run time.
-    assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
-        "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 154,676 refused");
-  }
-
-  @Test
   void the_python_example_refuses_disabled_steps_during_replay() throws InterruptedException {
-    CommandRun run = python("replay", PYTHON, ROOT.resolve("conformance/traces/MemberLeaves.itf.json").toString());
+    CommandRun run =
+        python("replay", PYTHON, ROOT.resolve("conformance/traces/PausedObserverVotes.itf.json").toString());
     assertRun(run, 0, "ok   1 trace");
     assertThat(run.out()).doesNotContain(" 0 refused");
   }
