@@ -260,7 +260,9 @@ public final class Summary {
       Map<String, Long> refused = verdict.refusals().containsKey(action) ? verdict.refusals().get(action) : Map.of();
       // No mark for an environment action that occurs only in witness traces, or for one that a pass did not require.
       boolean isMarked = verdict.specTaken().containsKey(action) && (!verdict.verified() || production > 0);
-      table.row(isMarked ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
+      // TLC does not count a step that leaves the model's bounds, although the implementation is checked on it.
+      boolean isCovered = production > 0 && (spec > 0 || !verdict.neverTaken().contains(action));
+      table.row(isMarked ? marked(isCovered, action) : NOTE + action, spec, production,
           refused.isEmpty() ? "" : refused.values().stream().mapToLong(Long::longValue).sum(),
           refused.isEmpty() ? "" : refused.size());
     }

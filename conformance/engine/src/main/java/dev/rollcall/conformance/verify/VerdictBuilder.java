@@ -102,7 +102,8 @@ final class VerdictBuilder {
         completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),
         coverage.refusals().counts());
     boolean isPinned = Files.exists(options.specDir().resolve(Claims.FILE));
-    return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems, scope), ofCode,
+    Verdict.OfSpec ofSpec = ofSpec(found, all, completeSystems, scope, evidence);
+    return new Verdict(options.set().toString(), options.seed(), ofSpec, ofCode,
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
         .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
         .withSimulations(simulations).withMessages(MessageRow.of(found.messages()))
@@ -147,13 +148,14 @@ final class VerdictBuilder {
         .distinct().toList();
   }
 
-  private Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems, Scope scope) {
+  private Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems, Scope scope,
+      EvidenceCheck evidence) {
     List<String> outdated = all.stream().filter(each -> each.kind() == Kind.OUTDATED).map(Problem::subject).toList();
     return new Verdict.OfSpec(
         found.models().stream().map(JobFindings.Model::row)
             .map(row -> outdated.contains(row.name()) ? row.failed() : row).toList(),
         completeSystems.stream().filter(scope.wholeSystems()::contains)
-            .flatMap(system -> found.of(system).neverTaken().stream()).distinct().sorted().toList(),
+            .flatMap(system -> evidence.neverTaken(system).stream()).distinct().sorted().toList(),
         found.witnesses().stream().map(JobFindings.Witness::row).toList(),
         found.walks().stream().map(JobFindings.Walk::row).toList(),
         found.mutants().stream().map(JobFindings.Mutant::row).toList(),

@@ -148,7 +148,7 @@ class ChildProcessTest {
   void a_step_that_is_wrongly_taken_in_a_batch_is_reported_although_the_child_then_exits() throws IOException {
     Exploration found = exploreInBatches("[ $n$k = 21 ] && show && exit");
 
-    assertThat(found.divergence().orElseThrow().trace().header().notes()).containsEntry("tried", "Up(k = 1)");
+    assertThat(found.divergence().orElseThrow().text("")).contains("try  Up(k = 1)");
   }
 
   @Test
@@ -161,7 +161,7 @@ class ChildProcessTest {
     assertThat(unchanged.passed()).isTrue();
     assertThat(unchanged.coverage().refusals().total()).isEqualTo(16);
     // The next step of the batch, Up(1), undoes the change.
-    assertThat(changed.divergence().orElseThrow().trace().header().notes()).containsEntry("tried", "Up(k = 0)");
+    assertThat(changed.divergence().orElseThrow().text("")).contains("try  Up(k = 0)");
   }
 
   @Test

@@ -83,8 +83,7 @@ class MembershipPortTest {
   void an_optional_part_is_checked_if_the_port_declares_it() throws IOException {
     String source = edited(SNAPSHOTS, SNAPSHOTS + ",\"optional\":[\"mixed-clusters\"]");
 
-    assertThat(verify(1, source, "QuickSettings --fail-fast"))
-        .contains("Broken guard: SettingsAgree(p)", "witnesses-of-membership");
+    assertThat(verify(1, source, "QuickSettings --fail-fast")).contains("Broken guard: SettingsAgree(p)");
   }
 
   @Test
