@@ -66,6 +66,31 @@ final class CallbackScenarios extends Script {
     await(n1.works("x"), LEASE);
   }
 
+  @Checks(CALLBACKS_ALTERNATE)
+  void a_listener_is_not_asked_to_resume_an_actor_that_has_yet_to_start() {
+    ScriptedMember n1 = memberWithQueuedStart(LISTENER);
+    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
+    n1.cut();
+    await(not(n1.hasLease()), FAILOVER);
+
+    n1.unblockAll();
+    n1.heal();
+    await(n1.saw("resumes [other1]", "start x"));
+  }
+
+  @Checks(CALLBACKS_ALTERNATE)
+  void a_start_that_outlasts_a_leave_is_stopped_before_the_leave_is_reported() {
+    ScriptedMember n1 = member(LISTENER);
+    n1.block("start x");
+    n1.take("x");
+
+    n1.mayOverlapAfter(DRAIN_TIMEOUT);
+    n1.leave();
+    pass(DRAIN_TIMEOUT.plus(LEASE));
+    n1.unblock("start x");
+    await(n1.saw("stop x", "left n1"));
+  }
+
   @Checks(NOTHING_STARTS_AFTER_CLOSE)
   void close_cancels_a_queued_start() {
     ScriptedMember n1 = memberWithQueuedStart(oneOf(LISTENER, WORKER, LEADER, JOB, SERVICE));

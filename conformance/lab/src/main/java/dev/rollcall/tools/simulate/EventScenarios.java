@@ -14,6 +14,7 @@ import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_PAUSE;
 
 import dev.rollcall.ClusterMember;
+import dev.rollcall.ClusterObserver;
 import dev.rollcall.protocol.schema.Keys;
 
 /** Scenarios for the events of members and observers. {@link CheckedListener} compares each one with the store. */
@@ -152,7 +153,7 @@ final class EventScenarios extends Script {
   void an_observer_gets_the_current_state_and_then_each_change() {
     member();
     ScriptedMember router = outsider();
-    router.openObserver();
+    ClusterObserver observer = router.openObserver();
     await(router.saw("observer: joined n1", "observer: primaryElected n1"));
 
     either(router::cut, router::pause, () -> router.inject(LOSE_WATCHES), () -> router.inject(FAIL_WATCHES),
@@ -161,6 +162,19 @@ final class EventScenarios extends Script {
     router.heal();
     router.unblockAll();
     await(router.saw("observer: joined n3", "observer: left n3"), RECOVERY);
+    expect(new Condition("the observer lists one member", () -> observer.members().size() == 1));
+  }
+
+  @Checks(OBSERVER_GETS_EACH_CHANGE)
+  void a_closed_observer_delivers_no_further_event() {
+    ScriptedMember router = outsider();
+    ClusterObserver observer = router.openObserver();
+    router.on("observer: viewChanged", observer::close);
+
+    member();
+    await(router.saw("observer: viewChanged"));
+    keep(not(router.saw("observer: joined n2")), SOON);
+    router.crash();
   }
 
   @Checks(OBSERVER_GETS_EACH_CHANGE)

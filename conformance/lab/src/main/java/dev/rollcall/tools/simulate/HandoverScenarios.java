@@ -217,8 +217,11 @@ final class HandoverScenarios extends Script {
 
   @Checks(CLOSE_RELEASES_ELECTIONS)
   void a_release_after_close_is_retried_after_a_conflict() {
-    ScriptedMember n1 = member(oneOf(LEADER, JOB, LOCK));
+    WorkKind kind = oneOf(LEADER, JOB, LOCK);
+    ScriptedMember n1 = member(kind);
+    ScriptedMember n2 = member(kind);
     n1.take("x");
+    n2.request("x");
     n1.block("stop x");
     await(n1.close().succeeds(), LEASE);
 
@@ -226,6 +229,6 @@ final class HandoverScenarios extends Script {
     n1.unblock("stop x");
     await(hasOccurred(CONFLICT_COMMITS));
     n1.heal();
-    await(not(n1.owns("x")));
+    await(n2.works("x"), MOMENT);
   }
 }

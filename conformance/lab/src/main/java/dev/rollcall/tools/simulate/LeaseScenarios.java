@@ -6,6 +6,7 @@ import static dev.rollcall.tools.simulate.Guarantee.EVERY_EXPIRY_IS_REPORTED;
 import static dev.rollcall.tools.simulate.Guarantee.EXPIRY_IS_PROMPT;
 import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_KEEP_ORDER;
+import static dev.rollcall.tools.simulate.Guarantee.LOSS_IS_TOLD;
 import static dev.rollcall.tools.simulate.Guarantee.RUNS_ONLY_WHILE_PLACED;
 import static dev.rollcall.tools.simulate.Guarantee.STOPS_ONLY_FOR_CAUSE;
 import static dev.rollcall.tools.simulate.Guarantee.STOPS_WITH_LEASE;
@@ -90,6 +91,25 @@ final class LeaseScenarios extends Script {
     n1.cut();
     await(not(n1.hasLease()), FAILOVER);
     await(n1.saw("gained", "stop x"), AT_ONCE);
+  }
+
+  @Checks({EXPIRY_IS_PROMPT, LOSS_IS_TOLD})
+  void starts_that_block_all_election_threads_delay_no_loss() {
+    ScriptedMember n1 = member();
+    n1.take(LOCK, "lock");
+    n1.take(LEADER, "leader");
+    n1.block("open");
+    for (int i = 0; i < Purpose.ELECTIONS.quota(); i++) {
+      n1.api().election("other" + i).openWhileLeading(() -> {
+        n1.callback("open");
+        return () -> {};
+      });
+    }
+    await(n1.saw(Purpose.ELECTIONS.quota(), "open"));
+
+    n1.cut();
+    await(not(n1.hasLease()), FAILOVER);
+    await(n1.saw("stop lock").and(n1.saw("stop leader")), AT_ONCE);
   }
 
   @Checks(STOPS_WITH_LEASE)
@@ -204,6 +224,15 @@ final class LeaseScenarios extends Script {
     });
     await(n2.close().succeeds(), LEASE);
     expect(n2.saw(2, "leaseLost"));
+  }
+
+  @Checks(LEASE_EVENTS_ALTERNATE)
+  void a_graceful_leave_is_no_loss_of_the_lease() {
+    ScriptedMember n1 = member();
+
+    await(n1.leave().succeeds());
+    either(() -> pass(LEASE), () -> await(n1.join().succeeds()), () -> await(n1.close().succeeds()));
+    expect(not(n1.saw("leaseLost")));
   }
 
   /** Ends the member's fault as soon as its lease has expired, and waits for the next heartbeat. */

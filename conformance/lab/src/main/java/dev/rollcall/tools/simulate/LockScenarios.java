@@ -14,6 +14,9 @@ import static dev.rollcall.tools.simulate.Guarantee.WAITERS_KEEP_THEIR_PLACE;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_PAUSE;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED_LATER;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 import static dev.rollcall.tools.simulate.WorkKind.LOCK;
 import static dev.rollcall.tools.simulate.WorkKind.WORKER;
 
@@ -236,6 +239,22 @@ final class LockScenarios extends Script {
     await(n1.lock("x").tryAcquire().fails(StoreUnavailableException.class), FAILOVER);
   }
 
+  @Checks(NO_TRY_GETS_A_STALE_ANSWER)
+  void a_try_without_a_lease_fails_at_once_even_for_the_former_holder() {
+    ScriptedMember n1 = member();
+    String tried = oneOf("x", "other");
+
+    Call<?> attempt = n1.onThread("acquire x, lose it, and try " + tried, () -> {
+      try (ClusterLock.Held held = n1.api().lock("x").acquire()) {
+        n1.cut();
+        n1.threads().join(held.lost().toCompletableFuture());
+        return n1.api().lock(tried).tryAcquire();
+      }
+    });
+    await(not(n1.hasLease()), FAILOVER);
+    await(attempt.fails(StoreUnavailableException.class), AT_ONCE);
+  }
+
   @Checks(EVERY_WAITER_IS_SERVED)
   void a_waiter_is_served_although_the_one_ahead_is_gone() {
     LockCaller holder = holder(member());
@@ -264,6 +283,34 @@ final class LockScenarios extends Script {
     await(not(oneOf(n2.hasLease(), n2.isInView())), RECOVERY);
     n2.heal();
     await(waiter.holds(), RECOVERY);
+  }
+
+  @Checks(EVERY_WAITER_IS_SERVED)
+  void a_member_that_waits_for_many_locks_is_woken_for_each() {
+    ScriptedMember n1 = member(LOCK);
+    ScriptedMember n2 = member(LOCK);
+    String[] locks = "a b c d e f g h i j k l".split(" ");
+    n1.take(locks);
+    n2.request(locks);
+    pass(SOON);
+
+    for (String lock : locks) {
+      n1.release(lock);
+      await(n2.works(lock), MOMENT);
+    }
+  }
+
+  @Checks(EVERY_WAITER_IS_SERVED)
+  void an_enqueue_with_an_unknown_outcome_leaves_no_second_entry() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    LockCaller holder = holder(n1);
+    n2.inject(oneOf(UNKNOWN_COMMITTED, UNKNOWN_COMMITTED_LATER, UNKNOWN_NOT_COMMITTED));
+    LockCaller unsure = waiter(n2);
+    n2.heal();
+    pass(SOON);
+
+    serveInOrder(List.of(holder, unsure, waiter(n1)), MOMENT);
   }
 
   private LockCaller holder(ScriptedMember member) {

@@ -40,6 +40,47 @@ final class RequestScenarios extends Script {
   }
 
   @Checks(LAST_REQUEST_WINS)
+  void a_deactivation_waits_for_all_earlier_placements() {
+    member(LISTENER, builder -> builder.hostsActors(false));
+    ScriptedMember n2 = member();
+
+    n2.place("x");
+    passRoundTrips(oneOf(1, 2, 3));
+    Call<?> second = n2.place("x");
+    await(n2.deactivate("x").succeeds());
+    expect(second.succeeds());
+    settle(not(n2.owns("x")));
+  }
+
+  @Checks(LAST_REQUEST_WINS)
+  void cancelling_one_campaign_does_not_withdraw_another() {
+    ScriptedMember n1 = member(LEADER);
+    ScriptedMember n2 = member(oneOf(LEADER, JOB));
+    n1.take("x");
+    n2.request("x");
+
+    n2.call("campaign(x)", api -> api.election("x").campaign()).cancel();
+    n1.resign("x");
+    await(n2.works("x"));
+  }
+
+  @Checks(NOTHING_LEFT_BEHIND)
+  void a_term_that_is_won_during_a_leave_is_released_before_the_actors_have_stopped() {
+    ScriptedMember n1 = member(WORKER);
+    n1.take("actor");
+    n1.block("stop actor");
+    n1.inject(oneOf(UNKNOWN_COMMITTED, UNKNOWN_COMMITTED_LATER));
+    n1.campaign("x");
+    passRoundTrips(oneOf(1, 2, 3));
+
+    n1.leave();
+    passRoundTrips(2);
+    n1.heal();
+    pass(SOON);
+    expect(not(n1.owns("x")));
+  }
+
+  @Checks(LAST_REQUEST_WINS)
   void a_move_follows_an_earlier_request_and_precedes_a_later_one() {
     ScriptedMember n1 = member();
     ScriptedMember n2 = member();
@@ -140,6 +181,10 @@ final class RequestScenarios extends Script {
   @Checks(NOTHING_LEFT_BEHIND)
   void a_cancelled_campaign_leaves_no_leader_behind() {
     ScriptedMember n1 = member();
+    either(() -> {}, () -> {
+      await(n1.campaign("x").succeeds());
+      await(n1.resign("x").succeeds());
+    });
     Call<?> campaign = n1.campaign("x");
     passRoundTrips(oneOf(0, 1, 2));
 
