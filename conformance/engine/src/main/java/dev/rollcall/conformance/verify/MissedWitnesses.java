@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Pins which witnesses a {@link SimulationStage} does not reach, so that it must keep reaching all others. The file lies
- * beside the traces, with one name per line. Without it, nothing is compared.
+ * Pins which witnesses a {@link SimulationStage} does not reach, so that it must keep reaching all others. The file
+ * lies beside the traces, with one name per line. Without it, nothing is compared.
  */
 final class MissedWitnesses {
   /** The subject of all problems. No entry of a manifest has this name. */

@@ -63,7 +63,9 @@ final class DecisionChecks {
 
   private void check(FleetMember member, String action, Registry before, Registry after) {
     Electorate electorate = before.electorate(votes);
-    if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other))) {
+    // Only a candidate that replaces a primary always probes all nodes. Other members probe those that they monitor.
+    boolean mustProbe = action.equals("ElectPrimary") && before.primary().holder().isPresent();
+    if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other, mustProbe))) {
       violated("MinorityDecidesNothing", member.node() + " performed " + action + " although it reaches too few of "
           + electorate.council(member.node()));
     }
@@ -75,9 +77,9 @@ final class DecisionChecks {
     }
   }
 
-  /** A peer counts as reachable while its partition is recent, or while the first probe to it is in flight. */
-  private boolean reaches(FleetMember member, NodeId other) {
-    return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other);
+  /** A peer counts as reachable while its partition is recent, or until a probe to it has failed. */
+  private boolean reaches(FleetMember member, NodeId other, boolean mustProbe) {
+    return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other, mustProbe);
   }
 
   private void violated(String property, String why) {

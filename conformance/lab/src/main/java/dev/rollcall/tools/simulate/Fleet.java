@@ -412,10 +412,14 @@ public final class Fleet {
     return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
   }
 
-  /** Returns whether a process could know that the node is unreachable. Not probing it is no excuse. */
-  boolean isUnanswered(FleetMember from, NodeId to) {
+  /**
+   * Returns whether a process has learned from its probes that the node is unreachable.
+   *
+   * @param mustProbe whether a probe that the process has omitted counts as if it had been sent
+   */
+  boolean isUnanswered(FleetMember from, NodeId to, boolean mustProbe) {
     SimulatedProbes own = probes.get(from);
-    return own != null && (own.isProbed(to) ? !own.answered(to).orElse(true) : !answers(from.node(), to));
+    return own != null && (own.isProbed(to) ? !own.answered(to).orElse(true) : mustProbe && !answers(from.node(), to));
   }
 
   /** Returns whether one node's probes of another have timed out. */
