@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** One scenario of a {@link Script}. A seed determines its choices, the latency of the store and all jitter. */
 final class GuaranteeScenario {
   private static final List<Supplier<Script>> SCRIPTS = List.of(HandoverScenarios::new, CallbackScenarios::new,
-      LeaseScenarios::new, RequestScenarios::new, LockScenarios::new, EventScenarios::new);
+      LeaseScenarios::new, RequestScenarios::new, LockScenarios::new, EventScenarios::new,
+      LifecycleScenarios::new, InterferenceScenarios::new);
 
   private final Supplier<Script> script;
   private final Method method;
