@@ -101,6 +101,22 @@ class MessagesTest {
   }
 
   @Test
+  void an_error_in_a_shared_operator_names_its_callers() throws IOException {
+    CheckResult result =
+        Tlc.check(model("Share(n) == 1 \\div n\nFine == Share(1)\nWrong == Share(x)\nNext == x' = Fine + Wrong", SPEC));
+    assertThat(result.output()).singleElement().asString().endsWith("innermost first: M.tla:5, M.tla:7, M.tla:8");
+  }
+
+  /** Each version of TLC must do one of the two. */
+  @Test
+  void an_alias_is_shown_or_reported_as_ignored() throws IOException {
+    String definitions = COUNT + "Low == x < 1\nShown == [twice |-> 2 * x]";
+    assertThat(Tlc.check(model(definitions, SPEC + "INVARIANT Low ALIAS Shown")).messages().toString())
+        .containsPattern("ALIAS of state 1: .*twice = 2|ALIAS is ignored");
+    assertThat(Tlc.check(model(definitions, SPEC + "INVARIANT Low")).messages()).isEmpty();
+  }
+
+  @Test
   void a_syntax_error_is_not_repeated_as_a_warning() throws IOException {
     assertThat(Tlc.check(model("Next == (", SPEC)).messages()).isEmpty();
   }

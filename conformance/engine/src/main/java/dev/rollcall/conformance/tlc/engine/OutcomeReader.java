@@ -190,6 +190,10 @@ public final class OutcomeReader {
     List<TLCState> states = recorder.states().isEmpty() ? initial() : shown((a, b) -> true);
     String stack = stackOfInvariant(states, text).or(() -> recorder.messages().stream()
         .filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION).map(m -> m.parameter(0)).findFirst()).orElse("");
+    List<String> callers = SpecErrors.lines(stack);
+    if (callers.size() > 1) {
+      recorder.report(TlcMessage.output("the call stack of the error, innermost first: " + String.join(", ", callers)));
+    }
     return SpecErrors.whileEvaluating(plain(text), stack, traces.label(states));
   }
 

@@ -5,6 +5,8 @@ import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -101,6 +103,13 @@ public final class SpecErrors {
     }
     return withRemedy(innermost != null ? innermost : located(message, Optional.empty(), trace),
         MissingFeatures.ofEvaluationError(message));
+  }
+
+  /** Returns the distinct source lines of TLC's call stack, the innermost first. */
+  static List<String> lines(String stack) {
+    Deque<String> lines = new ArrayDeque<>();
+    RANGE.matcher(stack).results().forEach(range -> lines.push(range.group(3) + ".tla:" + range.group(1)));
+    return lines.stream().distinct().toList();
   }
 
   public static String message(Throwable error) {
