@@ -122,6 +122,8 @@ class ModuleVerificationTest {
     assertThat(List.of(run(0, "check"), run(0, "export"), run(0, "explore", "--exec", program("none")),
         run(0, "diff", earlier.toString()))).allSatisfy(
             text -> assertThat(text).containsOnlyOnce("warning: The EXCEPT").containsOnlyOnce("output: "));
+    assertThat(CommandRun.of("check", "--spec", spec.toString(), "--out", out.toString()).out())
+        .startsWith("ok   Counter").contains("     warning: The EXCEPT").doesNotContain("output: ");
   }
 
   @Test
