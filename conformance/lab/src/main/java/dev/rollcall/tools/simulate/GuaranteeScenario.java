@@ -21,9 +21,8 @@ final class GuaranteeScenario {
    * The outcome of one run.
    *
    * @param variants the number of combinations of the choices that the run has met
-   * @param checked the number of states that were checked
    */
-  record Outcome(GuaranteeScenario scenario, long seed, long variants, long checked, Optional<Violation> violation,
+  record Outcome(GuaranteeScenario scenario, long seed, long variants, Optional<Violation> violation,
       List<String> timeline) {
 
     /** Describes a failed run. The first line names the property, and the last one repeats the run. */

@@ -88,7 +88,7 @@ final class ScenarioRun {
       violation = violation.or(
           () -> Optional.of(new Violation(time.now(), subject().toString(), "a thread died of " + e.getCause())));
     }
-    return new GuaranteeScenario.Outcome(scenario, seed, variants, invariants.checked(), violation, timeline);
+    return new GuaranteeScenario.Outcome(scenario, seed, variants, violation, timeline);
   }
 
   private void play() {
