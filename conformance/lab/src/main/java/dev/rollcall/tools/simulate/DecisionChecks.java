@@ -63,8 +63,8 @@ final class DecisionChecks {
 
   private void check(FleetMember member, String action, Registry before, Registry after) {
     Electorate electorate = before.electorate(votes);
-    // Only a candidate that replaces a primary always probes all nodes. Other members probe those that they monitor.
-    boolean mustProbe = action.equals("ElectPrimary") && before.primary().holder().isPresent();
+    // Only a candidate for primary probes all nodes. Other members probe those that they monitor.
+    boolean mustProbe = action.equals("ElectPrimary");
     if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other, mustProbe))) {
       violated("MinorityDecidesNothing", member.node() + " performed " + action + " although it reaches too few of "
           + electorate.council(member.node()));
