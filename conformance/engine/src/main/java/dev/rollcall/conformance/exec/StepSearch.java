@@ -29,24 +29,28 @@ import java.util.stream.Stream;
 final class StepSearch implements TransitionListener {
   /** The number of states that a replay searches besides those of its traces. The model may be unbounded. */
   static final int MAX_STATES_OF_REPLAY = 1000;
+  /** Ends that search earlier if the states have many successors. */
+  private static final int MAX_TRANSITIONS_OF_REPLAY = 20_000;
 
-  private final long maxStates;
+  private final boolean isLimited;
   private final AtomicLong states = new AtomicLong();
+  private final AtomicLong transitions = new AtomicLong();
   private final Set<ActionLabel> offered = ConcurrentHashMap.newKeySet();
   private final Set<ActionLabel> enabled = ConcurrentHashMap.newKeySet();
+  private volatile boolean isCutShort;
 
-  private StepSearch(long maxStates) {
-    this.maxStates = maxStates;
+  private StepSearch(boolean isLimited) {
+    this.isLimited = isLimited;
   }
 
   /** Searches all reachable states. */
   static StepSearch ofModel(TlcRun run) {
-    return search(run, Long.MAX_VALUE);
+    return search(run, false);
   }
 
   /** Searches the first states of the model, breadth first. If it has more, adds the states of the traces. */
   static StepSearch ofTraces(TlcRun run, List<TraceSource> traces) {
-    StepSearch search = search(run.withWorkers(1), MAX_STATES_OF_REPLAY);
+    StepSearch search = search(run.withWorkers(1), true);
     if (!search.isCutShort()) {
       return search;
     }
@@ -57,8 +61,8 @@ final class StepSearch implements TransitionListener {
     });
   }
 
-  private static StepSearch search(TlcRun run, long maxStates) {
-    StepSearch search = new StepSearch(maxStates);
+  private static StepSearch search(TlcRun run, boolean isLimited) {
+    StepSearch search = new StepSearch(isLimited);
     // Ignore TLC's verdict: an exploration reports any error itself, and a replay does not check the model.
     return Tlc.check(run.withTransitions(search), result -> search);
   }
@@ -68,10 +72,13 @@ final class StepSearch implements TransitionListener {
 
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
-    if (states.incrementAndGet() > maxStates) {
+    if (isLimited && (states.get() >= MAX_STATES_OF_REPLAY || transitions.get() >= MAX_TRANSITIONS_OF_REPLAY)) {
+      isCutShort = true;
       // A cancellation is only polled, so it would end each search at another state.
       throw new IllegalStateException("the search for steps has reached its limit");
     }
+    states.incrementAndGet();
+    transitions.addAndGet(steps.size());
     offered.addAll(state.offered());
     steps.forEach(step -> enabled.add(step.label()));
   }
@@ -110,7 +117,12 @@ final class StepSearch implements TransitionListener {
   }
 
   boolean isCutShort() {
-    return states.get() > maxStates;
+    return isCutShort;
+  }
+
+  /** Returns the number of states that were searched, without those of the traces. */
+  long states() {
+    return states.get();
   }
 
   /** Returns all steps that were found, enabled or not, in a fixed order. */

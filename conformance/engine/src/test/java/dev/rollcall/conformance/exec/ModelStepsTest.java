@@ -44,15 +44,19 @@ class ModelStepsTest {
 
   /** Returns the steps for a trace that counts from 0 to {@code length}, in a model that does while the guard holds. */
   private ModelSteps stepsOfCounting(String guard, int length) throws IOException {
+    return stepsOfReplay(guard + " /\\ n' = i + 1", length);
+  }
+
+  private ModelSteps stepsOfReplay(String action, int length) throws IOException {
     TlcRun run = TlcRun.of(Files.writeString(directory.resolve("Count.tla"), """
         ---- MODULE Count ----
         EXTENDS Naturals
         VARIABLE n
         Init == n = 0
-        Up(i) == %s /\\ n' = i + 1
+        Up(i) == %s
         Next == \\E i \\in {n} : Up(i)
         ====
-        """.formatted(guard)), Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next"));
+        """.formatted(action)), Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next"));
     List<TraceState> states = IntStream.rangeClosed(0, length)
         .mapToObj(n -> new TraceState(n, n == 0 ? TraceState.INIT : "Up", Map.of(), Map.of("n", Value.of(n)))).toList();
     Trace trace = new Trace(TraceHeader.of("Count", "Count", "test", List.of("n")), states);
@@ -67,6 +71,14 @@ class ModelStepsTest {
     assertThat(steps.notChecked())
         .contains("steps that occur neither in the traces nor in the first 1000 states of the model");
     assertThat(asked(stepsOfCounting("TRUE", 1005))).hasSize(1006).contains("Up(i = 1005)");
+  }
+
+  @Test
+  void a_replay_searches_fewer_states_if_they_have_many_successors() throws IOException {
+    ModelSteps steps = stepsOfReplay("n' \\in (i + 1)..(i + 100)", 1);
+
+    assertThat(steps.notChecked())
+        .contains("steps that occur neither in the traces nor in the first 200 states of the model");
   }
 
   @Test
