@@ -50,7 +50,7 @@ class BundledVersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ALIAS", "ALIAS INVARIANT Zero", "ALIAS Shown Zero"})
+  @ValueSource(strings = {"ALIAS", "ALIAS INVARIANT Zero", "ALIAS Shown Zero", "ALIAS } INVARIANT Zero"})
   void an_alias_without_exactly_one_name_is_rejected(String config) throws IOException {
     assertThat(Specs.error(check("TLC", "x = 0", config)).message()).contains("line 2", "exactly one name");
   }
