@@ -19,7 +19,9 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.NewWorkStore;
+import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import dev.rollcall.runtime.ownership.UnderOwner;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
@@ -60,17 +62,19 @@ final class PlaceRequests {
   private final Supplier<ProcessState> process;
   private final Placer placer;
   private final Owner owner;
+  private final OwnershipTable table;
 
   @UnderOwner
   private final Queue<Request> waiting = new ArrayDeque<>();
   @UnderOwner
   private boolean isBusy;
 
-  PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context) {
+  PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context, OwnershipTable table) {
     this.member = member;
     this.context = context;
     this.process = process;
     this.owner = member.owner;
+    this.table = table;
     this.placer = new Placer(member, context, process);
   }
 
@@ -81,6 +85,8 @@ final class PlaceRequests {
     int tries;
     /** Whether a throttled store has granted a read version for the next attempt. */
     boolean isAdmitted;
+    /** Whether an earlier deactivation was still being retried when this attempt began. It would undo the placement. */
+    boolean followsDeactivation;
     final Backoff backoff = member.clock.backoff();
     /** The actor's placement before the latest attempt; null if it is damaged. */
     @Nullable
@@ -166,8 +172,17 @@ final class PlaceRequests {
   /** Takes the next batch of requests, skipping cancelled ones. */
   @UnderOwner
   private List<Request> next() {
-    return Stream.generate(waiting::poll).takeWhile(Objects::nonNull).filter(request -> !request.answer.isDone())
-        .limit(BATCH).toList();
+    List<Request> batch = Stream.generate(waiting::poll).takeWhile(Objects::nonNull)
+        .filter(request -> !request.answer.isDone()).limit(BATCH).toList();
+    for (Request request : batch) {
+      request.followsDeactivation = isDeactivating(table.entry(request.actor));
+    }
+    return batch;
+  }
+
+  private static boolean isDeactivating(Entry entry) {
+    return entry.claim() != Entry.Claim.FREE
+        && (entry.intent() == Entry.Intent.RELEASE || entry.ending() == Entry.Ending.VACATE);
   }
 
   private PlacementBatch unhosted(List<Request> batch, PlacementView view) {
@@ -193,7 +208,9 @@ final class PlaceRequests {
         request.tries = 0;
       }
       request.contested = target != null && plan.limits().covers(target) ? loads : null;
-      if (target == null || request.placement().isPresent()) {
+      if (request.followsDeactivation) {
+        onWorker(request, () -> retry(request, Refusal.CONFLICT));
+      } else if (target == null || request.placement().isPresent()) {
         onWorker(request, () -> answerWithoutStep(request));
       } else {
         request.ifApplied = null;
