@@ -5,7 +5,9 @@ import static dev.rollcall.tools.simulate.Guarantee.FUTURES_COMPLETE;
 import static dev.rollcall.tools.simulate.Guarantee.NOTHING_LEFT_BEHIND;
 import static dev.rollcall.tools.simulate.Guarantee.NOTHING_OPENS_AFTER_LEAVE;
 import static dev.rollcall.tools.simulate.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
+import static dev.rollcall.tools.simulate.Guarantee.ONLY_STARTED_ACTORS_RESUME;
 import static dev.rollcall.tools.simulate.Guarantee.STARTS_ONLY_UNDER_LEASE;
+import static dev.rollcall.tools.simulate.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.simulate.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.WorkKind.LEADER;
 import static dev.rollcall.tools.simulate.WorkKind.LISTENER;
@@ -66,7 +68,7 @@ final class CallbackScenarios extends Script {
     await(n1.works("x"), LEASE);
   }
 
-  @Checks(CALLBACKS_ALTERNATE)
+  @Checks(ONLY_STARTED_ACTORS_RESUME)
   void a_listener_is_not_asked_to_resume_an_actor_that_has_yet_to_start() {
     ScriptedMember n1 = memberWithQueuedStart(LISTENER);
     n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
@@ -78,7 +80,7 @@ final class CallbackScenarios extends Script {
     await(n1.saw("resumes [other1]", "start x"));
   }
 
-  @Checks(CALLBACKS_ALTERNATE)
+  @Checks(STOPS_PRECEDE_LEFT)
   void a_start_that_outlasts_a_leave_is_stopped_before_the_leave_is_reported() {
     ScriptedMember n1 = member(LISTENER);
     n1.block("start x");

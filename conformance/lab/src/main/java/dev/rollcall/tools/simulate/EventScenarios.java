@@ -26,7 +26,7 @@ final class EventScenarios extends Script {
     ScriptedMember n2 = member();
 
     either(() -> {}, n2::cut, n2::pause, () -> n2.inject(LOSE_WATCHES), () -> n2.inject(FAIL_WATCHES),
-        () -> n2.block("viewChanged"));
+        () -> n2.block("viewChanged"), () -> n2.throwIn("viewChanged"));
     ScriptedMember n3 = member();
     await(n3.leave().succeeds());
     await(n3.join().succeeds());
@@ -62,6 +62,23 @@ final class EventScenarios extends Script {
     n2.heal();
     await(n2.saw("left n3", "joined n3").and(n2.saw(1, "joined n4")), FAILOVER);
     await(n2.saw("observer: left n3", "observer: joined n3").and(n2.saw(1, "observer: joined n4")), FAILOVER);
+  }
+
+  @Checks({CHANGE_MATCHES_THE_STORE, OBSERVER_GETS_EACH_CHANGE})
+  void a_failure_that_is_missing_from_the_store_is_not_reported_as_a_leave() {
+    member();
+    ScriptedMember n2 = member();
+    ScriptedMember router = outsider();
+    router.openObserver();
+    await(router.saw("observer: joined n2"));
+
+    router.cut();
+    n2.crash();
+    await(not(n2.isInView()), RECOVERY);
+    either(() -> {}, () -> await(secondProcessOf(n2).saw("joined n2"), RECOVERY));
+    dropChangeLog();
+    router.heal();
+    await(router.saw("observer: failed n2"), RECOVERY);
   }
 
   @Checks(SUSPICION_IS_REPORTED)

@@ -216,6 +216,20 @@ final class HandoverScenarios extends Script {
   }
 
   @Checks(CLOSE_RELEASES_ELECTIONS)
+  void close_from_a_job_or_callback_returns_when_the_other_elections_are_released() {
+    ScriptedMember n1 = member(oneOf(LISTENER, LEADER, JOB));
+    n1.take(LEADER, "other");
+    n1.on("start x", () -> {
+      n1.closeHere();
+      n1.callback("close() returns");
+    });
+
+    n1.request("x");
+    await(n1.saw("close() returns"));
+    expect(not(n1.owns("other")));
+  }
+
+  @Checks(CLOSE_RELEASES_ELECTIONS)
   void a_release_after_close_is_retried_after_a_conflict() {
     WorkKind kind = oneOf(LEADER, JOB, LOCK);
     ScriptedMember n1 = member(kind);

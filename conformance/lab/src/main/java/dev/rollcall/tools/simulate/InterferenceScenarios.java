@@ -38,6 +38,20 @@ final class InterferenceScenarios extends Script {
     await(not(n1.owns("x")), LEASE);
   }
 
+  @Checks(LAST_REQUEST_WINS)
+  void a_release_that_is_still_retried_does_not_undo_a_later_request() {
+    ScriptedMember n1 = member();
+    either(() -> n1.take("x"), () -> n1.activate("x"));
+    n1.cutAtCommitOf(n1.owns("x"));
+    await(n1.deactivate("x").isDone(), RECOVERY);
+
+    n1.heal();
+    Call<?> request = oneOf(true, false) ? n1.place("x") : n1.activate("x");
+    await(request.isDone(), RECOVERY);
+    pass(LEASE);
+    expect(request.succeeds().holds() ? n1.works("x") : not(n1.owns("x")));
+  }
+
   @Checks(NOTHING_LEFT_BEHIND)
   void an_acquisition_whose_reply_is_lost_is_resolved_after_a_long_outage() {
     ScriptedMember n1 = member(oneOf(LISTENER, WORKER, LEADER, LOCK));
@@ -51,12 +65,7 @@ final class InterferenceScenarios extends Script {
 
   @Checks(LAST_REQUEST_WINS)
   void a_request_prevails_over_a_move_that_rebalancing_has_planned() {
-    AtomicReference<ScriptedMember> host = new AtomicReference<>();
-    ScriptedMember n1 = member(LISTENER, builder -> builder.rebalance(true).placement((actors, loads) -> {
-      host.get().callback("choose among " + loads.keySet());
-      return new LeastLoaded().choose(actors, loads);
-    }));
-    host.set(n1);
+    ScriptedMember n1 = memberWithStrategy();
     await(n1.place("x").succeeds().and(n1.place("y").succeeds()));
     n1.block("choose among [n1, n2]");
     ScriptedMember n2 = member();
@@ -66,6 +75,21 @@ final class InterferenceScenarios extends Script {
     await(allCallsAreDone());
     n1.unblockAll();
     keep(not(n2.owns("x")).and(not(n2.owns("y"))), POLL);
+  }
+
+  @Checks(LAST_REQUEST_WINS)
+  void a_deactivation_waits_for_a_placement_although_another_is_cancelled() {
+    ScriptedMember n1 = memberWithStrategy();
+    n1.block("choose among [n1]");
+    Call<?> cancelled = n1.place("x");
+    n1.place("x");
+    Call<?> deactivation = n1.deactivate("x");
+
+    cancelled.cancel();
+    pass(MOMENT);
+    n1.unblockAll();
+    await(deactivation.succeeds());
+    keep(not(n1.owns("x")), SOON);
   }
 
   @Checks(DRAIN_TIMEOUT_RELEASES)
@@ -108,5 +132,16 @@ final class InterferenceScenarios extends Script {
     ahead.forEach(LockCaller::close);
     pass(SOON);
     await(front.get(0).lock("x").tryAcquire().holds());
+  }
+
+  /** Returns a member that rebalances, and whose placement strategy is a callback such as "choose among [n1]". */
+  private ScriptedMember memberWithStrategy() {
+    AtomicReference<ScriptedMember> host = new AtomicReference<>();
+    ScriptedMember member = member(LISTENER, builder -> builder.rebalance(true).placement((actors, loads) -> {
+      host.get().callback("choose among " + loads.keySet());
+      return new LeastLoaded().choose(actors, loads);
+    }));
+    host.set(member);
+    return member;
   }
 }

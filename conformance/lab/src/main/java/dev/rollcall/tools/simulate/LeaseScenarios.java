@@ -98,14 +98,7 @@ final class LeaseScenarios extends Script {
     ScriptedMember n1 = member();
     n1.take(LOCK, "lock");
     n1.take(LEADER, "leader");
-    n1.block("open");
-    for (int i = 0; i < Purpose.ELECTIONS.quota(); i++) {
-      n1.api().election("other" + i).openWhileLeading(() -> {
-        n1.callback("open");
-        return () -> {};
-      });
-    }
-    await(n1.saw(Purpose.ELECTIONS.quota(), "open"));
+    n1.blockElectionThreads();
 
     n1.cut();
     await(not(n1.hasLease()), FAILOVER);
@@ -200,6 +193,8 @@ final class LeaseScenarios extends Script {
   void lease_events_are_not_dropped_from_a_full_queue() {
     ScriptedMember n1 = member();
     n1.fillListenerQueue();
+    // The events of another node's join are dropped, and so are all ordinary events after them.
+    either(() -> {}, () -> await(member().leave().succeeds()));
 
     for (int expiries = 0; expiries < 2; expiries++) {
       n1.cut();

@@ -1,8 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.CALLBACKS_ALTERNATE;
 import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.simulate.Guarantee.ONLY_STARTED_ACTORS_RESUME;
 import static dev.rollcall.tools.simulate.Guarantee.PRIMARY_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.simulate.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.WorkKind.LISTENER;
 
@@ -46,7 +47,7 @@ final class LifecycleScenarios extends Script {
     keep(not(n1.saw("primaryLost n2").and(not(n1.saw("failed n1")))), SOON);
   }
 
-  @Checks(CALLBACKS_ALTERNATE)
+  @Checks(STOPS_PRECEDE_LEFT)
   void every_actor_of_a_listener_stops_before_its_member_reports_that_it_has_left() {
     ScriptedMember n1 = member(LISTENER);
     n1.block(oneOf("start slow", "stop slow"));
@@ -60,7 +61,7 @@ final class LifecycleScenarios extends Script {
   }
 
   /** A listener resumes the actors of {@code running()}, which must not start one twice or after its stop. */
-  @Checks(CALLBACKS_ALTERNATE)
+  @Checks(ONLY_STARTED_ACTORS_RESUME)
   void exactly_the_started_actors_are_listed_when_the_lease_is_regained() {
     ScriptedMember n1 = member(LISTENER);
     Set<ActorId> resumed = new HashSet<>();

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 /** Scenarios for what locks guarantee beyond elections. */
@@ -53,6 +54,8 @@ final class LockScenarios extends Script {
 
     await(n1.onThread("acquire, close, acquire, and close the first handle again", () -> {
       ClusterLock.Held first = n1.api().lock("x").acquire();
+      // A waiter keeps the lock in use. Otherwise the member forgets it, and the two handles share no state.
+      n1.api().lock("x").acquireAsync().thenAccept(ClusterLock.Held::close);
       first.close();
       n1.api().lock("x").acquire();
       first.close();
@@ -121,6 +124,21 @@ final class LockScenarios extends Script {
     pass(SOON);
     expect(not(n2.owns("x")));
     await(n1.lock("x").tryAcquire().holds());
+  }
+
+  @Checks(NO_LOCK_IS_LEFT_BEHIND)
+  void a_future_that_times_out_between_the_grant_and_its_delivery_leaks_nothing() {
+    ScriptedMember n1 = member();
+    n1.blockElectionThreads();
+    CompletableFuture<ClusterLock.Held> request = n1.api().lock("x").acquireAsync();
+    Call<?> call = n1.call("lock(x).acquireAsync()", api -> request);
+    LockCaller next = waiter(n1);
+    expect(n1.owns("x").and(not(call.isDone())));
+
+    // These are the effects of orTimeout and completeOnTimeout, which use real time.
+    either(() -> request.completeExceptionally(new TimeoutException()), () -> request.complete(null));
+    n1.unblockAll();
+    await(next.holds());
   }
 
   @Checks(NO_THREAD_OVERTAKES)

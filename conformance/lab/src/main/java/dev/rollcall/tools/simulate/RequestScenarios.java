@@ -17,6 +17,7 @@ import static dev.rollcall.tools.simulate.WorkKind.WORKER;
 
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.store.OutcomeUnknownException;
+import java.util.concurrent.CancellationException;
 
 /** Scenarios for requests and their futures. */
 final class RequestScenarios extends Script {
@@ -220,6 +221,17 @@ final class RequestScenarios extends Script {
     n1.activate("late");
     n1.join();
     await(allCallsAreDone(), LEASE);
+  }
+
+  @Checks(FUTURES_COMPLETE)
+  void close_cancels_a_request_that_waits_for_a_retry() {
+    ScriptedMember n1 = member();
+    n1.cut();
+    Call<?> request = oneOf(false, true) ? n1.place("x") : n1.activate("x");
+    pass(MOMENT);
+
+    await(n1.close().succeeds(), LEASE);
+    expect(request.fails(CancellationException.class));
   }
 
   @Checks(FUTURES_COMPLETE)

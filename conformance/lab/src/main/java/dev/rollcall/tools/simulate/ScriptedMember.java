@@ -18,6 +18,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.Placement;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.dispatch.Events;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.observer.RunningObserver;
 import java.time.Duration;
@@ -304,6 +305,18 @@ final class ScriptedMember extends ScriptedProcess {
     for (int i = 0; i < Events.MAX_PENDING; i++) {
       api().join();
     }
+  }
+
+  /** Occupies every thread that starts terms and completes {@code acquireAsync()}, in callbacks named "open". */
+  void blockElectionThreads() {
+    block("open");
+    for (int i = 0; i < Purpose.ELECTIONS.quota(); i++) {
+      api().election("other" + i).openWhileLeading(() -> {
+        callback("open");
+        return () -> {};
+      });
+    }
+    run().await(saw(Purpose.ELECTIONS.quota(), "open"), Script.SOON);
   }
 
   /** Grants one of the documented exceptions: after this time, the member may release names whose work still runs. */
