@@ -1,5 +1,3 @@
-package dev.rollcall.conformance;
-
 /**
  * Checks an implementation against its TLA+ specification. Start at {@link dev.rollcall.conformance.Conformance}.
  *
@@ -35,3 +33,4 @@ package dev.rollcall.conformance;
  *       StageResult, Systems, Verification, VerifyOptions
  * </ul>
  */
+package dev.rollcall.conformance;
