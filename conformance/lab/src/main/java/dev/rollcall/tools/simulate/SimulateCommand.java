@@ -209,7 +209,7 @@ public final class SimulateCommand implements Callable<Integer> {
     List<GuaranteeScenario> selected = GuaranteeScenario.named(scenario);
     if (selected.isEmpty()) {
       throw new BadInputException("--scenario: nothing is named " + scenario
-          + "; give a property of docs/concepts/guarantees.md, or all, which lists the scenarios");
+          + "; give a property of docs/concepts/guarantees.md, or all, which runs and names every scenario");
     }
     boolean passed = true;
     for (GuaranteeScenario each : selected) {
