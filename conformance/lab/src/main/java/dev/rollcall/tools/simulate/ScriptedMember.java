@@ -342,7 +342,7 @@ final class ScriptedMember extends ScriptedProcess {
   boolean isReporting(String name) {
     return switch (works.kindOf(name)) {
       case LISTENER, PARALLEL_LISTENER, WORKER ->
-        api().actors().runs(ActorId.of(name)) || api().actors().fence(ActorId.of(name)).isPresent();
+          api().actors().runs(ActorId.of(name)) || api().actors().fence(ActorId.of(name)).isPresent();
       case LEADER, JOB, SERVICE -> api().election(name).isLeader() || api().election(name).fence().isPresent();
       case LOCK -> lockCallers.stream().anyMatch(caller -> caller.isFor(name) && caller.reportsHeld());
     };
