@@ -24,6 +24,8 @@ import java.util.Set;
 
 /** Describes the failures of one test method. Each saves its trace, and says how to run it alone. Immutable. */
 final class TestFailures {
+  /** The system property that selects the test of one trace. */
+  static final String ONLY_TRACE = "rollcall.trace";
   /** The system property that names a saved trace, which is replayed before TLC starts. */
   private static final String REPLAY = "rollcall.replay";
   /** The note of a saved trace that names the check which saved it. */
@@ -106,7 +108,7 @@ final class TestFailures {
     DivergenceReport report = shortened(source, replayer, diverged);
     String name = (check + " " + test).strip();
     return new AssertionError(name + " diverges; "
-        + save(report, fileFor(name, report.text()), command.with(ConformanceTests.ONLY_TRACE, test)));
+        + save(report, fileFor(name, report.text()), command.with(ONLY_TRACE, test)));
   }
 
   private static DivergenceReport shortened(TraceSource source, Replayer replayer, Diverged diverged)
