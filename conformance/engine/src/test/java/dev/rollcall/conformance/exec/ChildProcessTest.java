@@ -153,7 +153,7 @@ class ChildProcessTest {
 
   @Test
   void a_refusal_without_a_state_in_a_batch_is_checked_in_the_state_that_it_left() throws IOException {
-    String bare = "[ $n$k = 20 ] && echo '{\"refused\":\"no\"}' && n=%d && continue";
+    String bare = "[ $n$k = 20 ] && echo '{\"refused\":\"no\"}' && n=%s && continue";
 
     Exploration unchanged = exploreInBatches(bare.formatted(2));
     Exploration changed = exploreInBatches(bare.formatted(1));
