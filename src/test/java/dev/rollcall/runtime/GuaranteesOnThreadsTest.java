@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the threading guarantees of docs/concepts/guarantees.md by blocking threads, without measuring time. */
+/** Tests the threading guarantees of the manual by blocking threads, without measuring time. */
 class GuaranteesOnThreadsTest {
   /** A lease that outlasts each test, so that leadership changes only if a leader resigns. */
   private static final MembershipConfig VERY_LONG_LEASE = TestMembers.leaseOfMinutes(5);
