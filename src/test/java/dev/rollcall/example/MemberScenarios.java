@@ -3,12 +3,10 @@ package dev.rollcall.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ClusterMember;
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.testkit.TestNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -16,8 +14,6 @@ import java.util.concurrent.Future;
 /** The sample of docs/guides/members.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
 final class MemberScenarios {
   private static final NodeId N1 = NodeId.of("n1");
-  private static final MembershipConfig AS_IN_THE_SAMPLE =
-      MembershipConfig.builder().leaseDuration(Duration.ofSeconds(5)).build();
 
   private MemberScenarios() {}
 
@@ -27,7 +23,7 @@ final class MemberScenarios {
     TestNode other = scenario.start();
     Events atPrimary = new Events(() -> {});
     ClusterMember primary = scenario.adopt(other, ClusterMember.builder("orders", NodeId.of("n2"), other.store())
-        .config(AS_IN_THE_SAMPLE).listener(atPrimary).start());
+        .listener(atPrimary).start());
     primary.join();
     scenario.await("n2 is primary", primary::isPrimary);
 

@@ -28,9 +28,8 @@ final class RuntimeExamples {
   private RuntimeExamples() {}
 
   static void joinAndLeave(Store store, MembershipListener listener) {
-    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(5)).build();
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
-        .address("10.0.0.1:7000").config(config).listener(listener).start();
+        .address("10.0.0.1:7000").listener(listener).start();
     member.join().join(); // The view now contains this node.
     member.leave().join(); // The node has now resigned, drained and left.
     member.close();

@@ -44,12 +44,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that this build reads the data of earlier builds, and encodes values as they do. */
 class StoredDataTest {
-  private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written by db8543a.
-  private static final String WITH_JOURNAL = "format-1-with-journal"; // By e7b0a50f.
-  private static final String WITH_ELECTIONS = "format-1-with-elections"; // By 5cb8cbb0.
-  private static final String WITH_LOCKS = "format-1-with-locks"; // By 9e963e32.
-  private static final String WITH_WAITERS = "format-1-with-waiters"; // By 0df07b70.
-  private static final String OF_8E6F48C4 = "format-1-of-8e6f48c4";
+  private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written before preview 1.
+  private static final String WITH_JOURNAL = "format-1-with-journal"; // By preview 1.
+  private static final String WITH_ELECTIONS = "format-1-with-elections"; // By preview 2.
+  private static final String WITH_LOCKS = "format-1-with-locks"; // By preview 3.
+  private static final String WITH_WAITERS = "format-1-with-waiters"; // By preview 4.
+  private static final String OF_PREVIEW_5 = "format-1-of-8e6f48c4";
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -105,7 +105,7 @@ class StoredDataTest {
 
   @ParameterizedTest
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
-      WITH_WAITERS + ", 72", OF_8E6F48C4 + ", 79"})
+      WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -144,7 +144,7 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_8E6F48C4 + ", 2"})
+  @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2"})
   void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
       long orderTerm) throws IOException {
     MemoryStore store = open(name);
@@ -176,7 +176,7 @@ class StoredDataTest {
       WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       WITH_WAITERS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      OF_8E6F48C4 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      OF_PREVIEW_5 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {

@@ -32,7 +32,7 @@ class ReleasedProgramsTest {
       new Case(UserProgram.QueuedRestores.class, "9e963e32", List.of(), "restored: 40"),
       new Case(UserProgram.SlowLockHolders.class, "9e963e32", List.of(), "starts: 3"));
 
-  /** A program that works since 0df07b70, and its wrong result on 8e6f48c4. */
+  /** A program that works since preview 4, and its wrong result on preview 5. */
   private record Regression(String name, Function<SimulatedPrograms, String> program, String right, String wrong) {}
 
   private static final List<Regression> REGRESSIONS = List.of(

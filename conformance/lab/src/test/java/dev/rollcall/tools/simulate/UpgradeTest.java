@@ -105,7 +105,7 @@ class UpgradeTest {
         .as("views that follow a gap").isZero();
   }
 
-  /** A process of release e7b0a50f keeps acting as primary after a successor has been elected. */
+  /** A process of preview 1 keeps acting as primary after a successor has been elected. */
   @Test
   void an_old_release_that_falsely_advertises_the_current_protocol_level_causes_two_primaries() {
     EarlierBuild first = new EarlierBuild(FIRST);
