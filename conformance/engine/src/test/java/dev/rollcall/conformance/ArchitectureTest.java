@@ -38,21 +38,22 @@ class ArchitectureTest {
       .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.smt.Solvers")
       .should().accessTargetWhere(ofZ3("<init>|mk\\w*Solver|mkOptimize"));
 
-  /** The rule exempts Prover.UnprovableException, which cannot move because it is part of the released API. */
   @ArchTest
   static final ArchRule the_trusted_translation_depends_on_no_other_part_of_the_prover = noClasses()
       .that().resideInAnyPackage("..prove.smt..", "..prove.translate..", "..prove.cover..")
       .should().dependOnClassesThat()
-      .haveNameMatching(".*\\.prove\\.(?!(smt|translate|cover)\\.|Prover\\$UnprovableException).*");
+      .haveNameMatching(".*\\.prove\\.(?!(smt|translate|cover)\\.).*");
 
   @ArchTest
   static final ArchRule proving_does_not_depend_on_inference_or_reporting = noClasses()
-      .that().resideInAnyPackage("..conformance.prove", "..prove.search..", "..prove.crosscheck..")
+      .that().resideInAnyPackage("..conformance.prove", "..prove.search..")
       .should().dependOnClassesThat().resideInAnyPackage("..prove.infer..", "..prove.report..");
 
   @ArchTest
-  static final ArchRule the_subpackages_of_the_prover_form_no_cycle =
-      slices().matching("..conformance.prove.(*)..").should().beFreeOfCycles();
+  static final ArchRule the_prover_and_its_subpackages_form_no_cycle =
+      slices().matching("dev.rollcall.conformance.(**)")
+          .that(DescribedPredicate.describe("belong to the prover", slice -> slice.getNamePart(1).startsWith("prove")))
+          .should().beFreeOfCycles();
 
   private static DescribedPredicate<JavaAccess<?>> ofZ3(String methods) {
     return DescribedPredicate.describe("the target is a method of Z3's Context that matches " + methods,

@@ -4,7 +4,6 @@ import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.prove.Proof.Status;
-import dev.rollcall.conformance.prove.crosscheck.CrossChecker;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;

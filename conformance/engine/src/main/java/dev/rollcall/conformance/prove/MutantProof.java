@@ -78,7 +78,7 @@ public final class MutantProof {
 
   private static <T> T encoding(Spec spec, Set<ProofGoal> unproved, Function<Encoding, T> work) {
     Map<String, String> sorts = new HashMap<>();
-    return Encoding.mergingSorts(sorts, () -> {
+    return Prover.mergingSorts(sorts, () -> {
       try (Encoding encoding = new Encoding(spec, sorts, Map.of(), unproved)) {
         return work.apply(encoding);
       }

@@ -2,9 +2,10 @@ package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
-import dev.rollcall.conformance.prove.search.CounterexampleSearch;
 import dev.rollcall.conformance.prove.search.VacuityCheck;
 import dev.rollcall.conformance.prove.smt.Untranslatable;
+import dev.rollcall.conformance.prove.smt.Untranslatable.NameClash;
+import dev.rollcall.conformance.prove.smt.Untranslatable.SortsOverlap;
 import dev.rollcall.conformance.prove.translate.Encoding;
 import dev.rollcall.conformance.prove.translate.Encoding.Obligation;
 import dev.rollcall.conformance.prove.translate.Hypotheses;
@@ -12,6 +13,7 @@ import dev.rollcall.conformance.prove.translate.ProofGoal;
 import dev.rollcall.conformance.prove.translate.StepSolver;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
+import dev.rollcall.conformance.prove.translate.Valuation.Unassigned;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Expression.Instance;
@@ -35,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,6 +96,23 @@ public final class Prover {
     return new Prover(Tlc.read(run), workers, progress).prove(run, otherChecks(run));
   }
 
+  /**
+   * Runs a translation, and repeats it with merged sorts whenever two constant sets turn out to overlap.
+   *
+   * @throws UnprovableException if the specification cannot be translated for Z3
+   */
+  public static <T> T mergingSorts(Map<String, String> sorts, Supplier<T> work) {
+    while (true) {
+      try {
+        return work.get();
+      } catch (SortsOverlap e) {
+        e.mergeIn(sorts);
+      } catch (Untranslatable | Unassigned | NameClash e) {
+        throw new UnprovableException(e.getMessage());
+      }
+    }
+  }
+
   /** Returns the configured checks other than properties, such as CHECK_DEADLOCK. Rejects unknown keywords. */
   private static List<Property> otherChecks(TlcRun run) {
     List<Property> checks = new ArrayList<>();
@@ -113,7 +133,7 @@ public final class Prover {
 
   private Proof prove(TlcRun run, List<Property> otherChecks) {
     long start = System.nanoTime();
-    return Encoding.mergingSorts(sorts, () -> {
+    return mergingSorts(sorts, () -> {
       List<Result> first = firstResults();
       Set<ProofGoal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
@@ -128,7 +148,7 @@ public final class Prover {
 
   static Fallback fallback(Spec spec) {
     Prover prover = new Prover(spec, 1, (done, all) -> {});
-    return Encoding.mergingSorts(prover.sorts, () -> {
+    return mergingSorts(prover.sorts, () -> {
       List<Result> first = prover.firstResults();
       Set<ProofGoal> optional = optional(first);
       boolean fails = prover.withoutOpen(optional, first).stream().anyMatch(Result::isOpen);

@@ -2,8 +2,8 @@ package dev.rollcall.tools.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.prove.crosscheck.TranslatedSteps;
-import dev.rollcall.conformance.prove.crosscheck.TranslatedSteps.Result;
+import dev.rollcall.conformance.prove.TranslatedSteps;
+import dev.rollcall.conformance.prove.TranslatedSteps.Result;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
 import java.util.Map;

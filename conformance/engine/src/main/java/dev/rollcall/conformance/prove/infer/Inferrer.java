@@ -5,12 +5,12 @@ import static dev.rollcall.conformance.report.TextLayout.count;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.CrossCheck;
+import dev.rollcall.conformance.prove.CrossChecker;
 import dev.rollcall.conformance.prove.Inference;
 import dev.rollcall.conformance.prove.Inference.Result;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Prover;
-import dev.rollcall.conformance.prove.crosscheck.CrossChecker;
-import dev.rollcall.conformance.prove.crosscheck.TemporaryModule;
+import dev.rollcall.conformance.prove.TemporaryModule;
 import dev.rollcall.conformance.prove.infer.Lemma.Shape;
 import dev.rollcall.conformance.prove.infer.LemmaVocabulary.Range;
 import dev.rollcall.conformance.prove.report.GapReport;
@@ -91,7 +91,7 @@ public final class Inferrer {
     Map<String, String> sorts = new HashMap<>();
     SearchBudget budget = new SearchBudget(limit, progress);
     try {
-      return Encoding.mergingSorts(sorts, () -> search(proof, sorts, budget));
+      return Prover.mergingSorts(sorts, () -> search(proof, sorts, budget));
     } catch (SearchBudget.Spent e) {
       return notFound(proof, "the time limit was reached while " + budget.activity() + "; a longer one may help");
     }

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove.infer;
 
-import dev.rollcall.conformance.prove.crosscheck.TemporaryModule;
+import dev.rollcall.conformance.prove.TemporaryModule;
 import dev.rollcall.conformance.prove.infer.LemmaVocabulary.Range;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** Searches for a step that violates a property. Uses small constant sets to keep the counterexample readable. */
 public final class BoundedSearch {
-  static final int MAX_SIZE = 3;
+  public static final int MAX_SIZE = 3;
   /** Counterexamples with integers up to this value are preferred. */
   private static final int MAX_SMALL_INT = 4;
   /** Z3's resource limit (rlimit) for one check: a few CPU seconds, independent of machine load. */
@@ -78,7 +78,7 @@ public final class BoundedSearch {
   }
 
   /** Returns a concrete step that violates the obligation. The encoding must have a finite {@link #universe}. */
-  Optional<GivenStep> find(Encoding encoding, Step step, Obligation obligation) {
+  public Optional<GivenStep> find(Encoding encoding, Step step, Obligation obligation) {
     List<BoolExpr> formulas = new ArrayList<>(encoding.premises(step));
     formulas.add(encoding.logic.not(obligation.formula()));
     return model(encoding, formulas).map(model -> read(encoding, step, new ModelReader(encoding.translator, model)));

@@ -5,7 +5,7 @@ import com.microsoft.z3.EnumSort;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.FuncDecl;
 import com.microsoft.z3.Sort;
-import dev.rollcall.conformance.prove.Prover.UnprovableException;
+import dev.rollcall.conformance.prove.smt.Untranslatable.NameClash;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.HashMap;
 import java.util.List;
@@ -100,7 +100,7 @@ public final class Symbols {
   private static String claim(Map<String, Name> table, Name name) {
     Name first = table.putIfAbsent(name.text, name);
     if (first != null && !first.equals(name)) {
-      throw new UnprovableException("needs the Z3 symbol " + name.text + " both for " + first + " and for " + name
+      throw new NameClash("needs the Z3 symbol " + name.text + " both for " + first + " and for " + name
           + ": rename one of them");
     }
     return name.text;

@@ -18,6 +18,15 @@ public class Untranslatable extends RuntimeException {
     return ENDS_WITH_PLACE.matcher(getMessage()).find() ? this : new Untranslatable(getMessage() + " (" + place + ")");
   }
 
+  /** Thrown when two names need the same Z3 symbol. It ends the proof, because no approximation can avoid it. */
+  public static final class NameClash extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    NameClash(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
   /** Thrown when two constant sets turn out to overlap. The translation is then repeated with a shared sort. */
   public static final class SortsOverlap extends RuntimeException {
     private static final long serialVersionUID = 1L;

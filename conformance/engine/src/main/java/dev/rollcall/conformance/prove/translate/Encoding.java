@@ -2,18 +2,15 @@ package dev.rollcall.conformance.prove.translate;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.prove.smt.Logic;
 import dev.rollcall.conformance.prove.smt.Solvers;
 import dev.rollcall.conformance.prove.smt.Term;
 import dev.rollcall.conformance.prove.smt.Type;
 import dev.rollcall.conformance.prove.smt.Untranslatable;
-import dev.rollcall.conformance.prove.smt.Untranslatable.SortsOverlap;
 import dev.rollcall.conformance.prove.translate.ProofGoal.Kind;
 import dev.rollcall.conformance.prove.translate.Scope.Substitution;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
-import dev.rollcall.conformance.prove.translate.Valuation.Unassigned;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Place;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A specification in Z3: an arbitrary state that satisfies the invariants, its steps, and the proof obligations. */
@@ -100,23 +96,6 @@ public final class Encoding implements AutoCloseable {
     }
     this.steps = steps(before, next);
     translator.takeUnknown();
-  }
-
-  /**
-   * Runs a translation, and repeats it with merged sorts whenever two constant sets turn out to overlap.
-   *
-   * @throws UnprovableException if the specification cannot be translated for Z3
-   */
-  public static <T> T mergingSorts(Map<String, String> sorts, Supplier<T> work) {
-    while (true) {
-      try {
-        return work.get();
-      } catch (SortsOverlap e) {
-        e.mergeIn(sorts);
-      } catch (Untranslatable | Unassigned e) {
-        throw new UnprovableException(e.getMessage());
-      }
-    }
   }
 
   private List<Step> steps(Map<Symbol, Term> from, List<Substitution> formulas) {

@@ -8,7 +8,7 @@ import java.util.Map;
 /** The values of the variables in a state; {@code next} is the successor state, or null outside an action. */
 public record Valuation(Map<Symbol, Term> values, Valuation next) {
   /** Thrown when a variable is read before the conjunct that assigns it has been translated. */
-  static final class Unassigned extends RuntimeException {
+  public static final class Unassigned extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Unassigned(Symbol variable) {

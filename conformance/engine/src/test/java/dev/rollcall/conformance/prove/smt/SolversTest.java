@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.z3.Context;
-import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.prove.smt.Symbols.Name;
+import dev.rollcall.conformance.prove.smt.Untranslatable.NameClash;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.ReferenceQueue;
 import java.util.List;
@@ -42,7 +42,7 @@ class SolversTest {
 
       assertThat(symbols.constant(nested, z3.mkIntSort())).isEqualTo(symbols.constant(nested, z3.mkIntSort()));
       assertThatThrownBy(() -> symbols.constant(Name.of("m").part("a.b"), z3.mkIntSort()))
-          .isInstanceOf(UnprovableException.class).hasMessageContaining("m.a.b both for b of a of m and for a.b of m");
+          .isInstanceOf(NameClash.class).hasMessageContaining("m.a.b both for b of a of m and for a.b of m");
     }
   }
 }

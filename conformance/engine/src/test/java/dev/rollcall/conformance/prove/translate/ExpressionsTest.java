@@ -7,7 +7,7 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
-import dev.rollcall.conformance.prove.crosscheck.ValueEncoder;
+import dev.rollcall.conformance.prove.ValueEncoder;
 import dev.rollcall.conformance.prove.smt.Connectives;
 import dev.rollcall.conformance.prove.smt.Logic;
 import dev.rollcall.conformance.prove.smt.SetSort;

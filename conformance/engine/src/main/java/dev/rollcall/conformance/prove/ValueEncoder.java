@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import dev.rollcall.conformance.prove.smt.Logic;

@@ -1,7 +1,8 @@
-package dev.rollcall.conformance.prove.search;
+package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
+import dev.rollcall.conformance.prove.search.BoundedSearch;
 import dev.rollcall.conformance.prove.smt.Untranslatable;
 import dev.rollcall.conformance.prove.translate.Encoding;
 import dev.rollcall.conformance.prove.translate.ProofGoal;
@@ -21,27 +22,27 @@ import java.util.function.Predicate;
  * Finds a counterexample for each failed proof goal. Tries larger sets and other branches of the action until TLC
  * confirms a counterexample. If that never happens, keeps the smallest counterexample. Not thread-safe.
  */
-public final class CounterexampleSearch {
+final class CounterexampleSearch {
   private final Spec spec;
   private final Map<String, String> sorts;
   private final CounterexampleCheck check;
   private final Map<Failure, Gap> gaps = new LinkedHashMap<>();
 
-  public record Failure(String action, String property, Place at) {
+  record Failure(String action, String property, Place at) {
     private boolean isAbout(ProofGoal goal) {
       return goal.property().equals(property) && goal.formula().at().equals(at);
     }
   }
 
   /** @param left the invariants that are left to TLC, each with the reason */
-  public CounterexampleSearch(TlcRun run, Spec spec, Map<String, String> sorts, Map<String, String> left) {
+  CounterexampleSearch(TlcRun run, Spec spec, Map<String, String> sorts, Map<String, String> left) {
     this.spec = spec;
     this.sorts = sorts;
     this.check = new CounterexampleCheck(run, left);
   }
 
   /** Returns a counterexample to induction for each distinct failure. Those that TLC confirms are listed first. */
-  public List<Gap> of(List<Failure> failures) {
+  List<Gap> of(List<Failure> failures) {
     if (failures.isEmpty()) {
       return List.of();
     }

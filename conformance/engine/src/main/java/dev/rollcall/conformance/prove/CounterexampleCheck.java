@@ -1,8 +1,9 @@
-package dev.rollcall.conformance.prove.search;
+package dev.rollcall.conformance.prove;
 
+import dev.rollcall.conformance.prove.CounterexampleSearch.Failure;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
-import dev.rollcall.conformance.prove.search.CounterexampleSearch.Failure;
+import dev.rollcall.conformance.prove.search.BoundedSearch;
 import dev.rollcall.conformance.prove.translate.Translator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Expression.Place;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Evaluates counterexamples to induction with TLC, and explains whether they are real. Not thread-safe. */
-public final class CounterexampleCheck {
+final class CounterexampleCheck {
   private static final int MAX_ERROR_LENGTH = 240;
   private static final int MAX_CAUSES = 5;
 
@@ -128,7 +129,7 @@ public final class CounterexampleCheck {
   }
 
   /** Shortens a TLC error to one line. The middle is cut, because TLC quotes entire values there. */
-  public static String brief(String error) {
+  static String brief(String error) {
     String line = error.strip().replaceAll("\\s+", " ").replaceFirst("\\.$", "");
     return line.length() <= MAX_ERROR_LENGTH ? line
         : line.substring(0, MAX_ERROR_LENGTH / 2) + " ... " + line.substring(line.length() - MAX_ERROR_LENGTH / 2);

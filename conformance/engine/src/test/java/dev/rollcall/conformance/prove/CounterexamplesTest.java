@@ -1,13 +1,11 @@
-package dev.rollcall.conformance.prove.search;
+package dev.rollcall.conformance.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
-import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Value;

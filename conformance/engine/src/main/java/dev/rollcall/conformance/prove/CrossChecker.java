@@ -1,13 +1,11 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import static dev.rollcall.conformance.report.TextLayout.count;
 
-import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.CrossCheck.Effort;
 import dev.rollcall.conformance.prove.CrossCheck.Instance;
 import dev.rollcall.conformance.prove.CrossCheck.Result;
 import dev.rollcall.conformance.prove.CrossCheck.Translation;
-import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.tlc.CheckResult;
@@ -116,7 +114,7 @@ public final class CrossChecker {
   }
 
   /** Describes how far TLC got in a run that ended with the given result. */
-  public static String progress(CrossCheck run, Result end) {
+  static String progress(CrossCheck run, Result end) {
     String counts = count(run.states(), "state") + " and " + count(run.transitions(), "transition");
     return switch (end) {
       case COMPLETE -> "no violation in all " + counts;

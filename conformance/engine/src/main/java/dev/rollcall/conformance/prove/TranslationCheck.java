@@ -1,10 +1,9 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.CrossCheck.Translation;
-import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.prove.smt.Logic;
 import dev.rollcall.conformance.prove.smt.Solvers;
 import dev.rollcall.conformance.prove.smt.Term;
@@ -86,7 +85,7 @@ final class TranslationCheck {
     Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
         states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
     Map<String, String> sorts = new HashMap<>();
-    return Encoding.mergingSorts(sorts, () -> {
+    return Prover.mergingSorts(sorts, () -> {
       Map<String, Set<String>> universe = universe(spec, sorts, names);
       try {
         return using(spec, sorts, universe, work);

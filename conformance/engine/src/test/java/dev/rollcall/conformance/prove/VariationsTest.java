@@ -1,13 +1,11 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.Proofs;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.CrossCheck.Effort;
-import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.tlc.TlcRun;

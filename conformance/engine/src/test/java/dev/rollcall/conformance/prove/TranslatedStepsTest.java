@@ -1,8 +1,8 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.prove.crosscheck.TranslatedSteps.Result;
+import dev.rollcall.conformance.prove.TranslatedSteps.Result;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;

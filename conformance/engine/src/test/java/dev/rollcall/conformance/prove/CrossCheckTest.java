@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.Proofs;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.CrossCheck.Result;
-import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.tlc.TlcRun;

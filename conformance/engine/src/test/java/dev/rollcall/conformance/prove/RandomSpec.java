@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import static java.util.stream.Collectors.joining;
 

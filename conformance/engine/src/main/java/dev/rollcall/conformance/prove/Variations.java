@@ -1,14 +1,11 @@
-package dev.rollcall.conformance.prove.crosscheck;
+package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.Context;
 import dev.rollcall.conformance.model.ModelCheck;
-import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.CrossCheck.Instance;
 import dev.rollcall.conformance.prove.cover.CoveredConstants;
-import dev.rollcall.conformance.prove.search.CounterexampleCheck;
 import dev.rollcall.conformance.prove.smt.Logic;
 import dev.rollcall.conformance.prove.smt.Solvers;
-import dev.rollcall.conformance.prove.translate.Encoding;
 import dev.rollcall.conformance.prove.translate.ExpressionFinder;
 import dev.rollcall.conformance.prove.translate.Hypotheses;
 import dev.rollcall.conformance.prove.translate.ProofGoal;
@@ -68,7 +65,7 @@ final class Variations {
     this.proved = proved;
     this.modelValues = new LinkedHashSet<>(spec.modelValues());
     Map<String, String> sorts = new HashMap<>();
-    this.kinds = changed(Encoding.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
+    this.kinds = changed(Prover.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
   }
 
   /**
