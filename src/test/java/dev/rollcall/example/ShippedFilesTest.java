@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShippedFilesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String WORKFLOW_TO_COPY = "src/it/own-class/.github/workflows/conformance.yml";
-  private static final String PAGE_WITH_WORKFLOW = "docs/guides/own-ci.md";
+  private static final String PAGE_WITH_WORKFLOW = "docs/start/own-system.md";
   /** For each GitHub Action, the first major version that runs on Node.js 24. */
   private static final Map<String, Integer> ON_NODE_24 =
       Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6,

@@ -65,7 +65,7 @@ import picocli.CommandLine.Spec;
         "With membership and --exec, it checks a port instead of the Java code. See docs/guides/other-languages.md.",
         "",
         "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
-            + "the program given with --exec. See docs/guides/own-ci.md."},
+            + "the program given with --exec. See docs/start/own-system.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,

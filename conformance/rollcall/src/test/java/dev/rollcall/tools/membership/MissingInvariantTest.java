@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the example of a missing invariant in docs/concepts/proofs.md. */
+/** Tests the example of a missing invariant in docs/concepts/verification.md. */
 @Tag("slow")
 class MissingInvariantTest {
   private static final Path SPECS = Path.of("../../tla");
