@@ -46,8 +46,8 @@ class ReadmeTest {
   }
 
   @Test
-  void the_readme_quotes_no_split_brain_from_the_specification() throws IOException {
-    assertThat(block("tla")).contains("NoSplitBrain ==");
+  void the_readme_quotes_both_invariants_from_the_specification() throws IOException {
+    assertThat(block("tla")).contains("NoSplitBrain ==", "MembershipConsistency ==");
     assertThat(read("tla/MembershipProperties.tla").lines()).containsAll(block("tla").lines().toList());
   }
 
