@@ -43,7 +43,8 @@ public final class ProjectFiles {
     Configurations configurations = Configurations.in(specDir);
     scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
     Path properties = specDir.resolveSibling(PropertyTables.PAGE);
-    texts.put(properties, new PropertyTables(specDir, scope.whole()).fill(Files.readString(properties)));
+    String guarantees = Files.readString(specDir.resolveSibling(PropertyTables.GUARANTEES));
+    texts.put(properties, new PropertyTables(specDir, scope.whole(), guarantees).fill(Files.readString(properties)));
     texts.putAll(footprints(scope));
     if (scope.isAll()) {
       Path guide = specDir.resolveSibling("docs/guides/running-checks.md");

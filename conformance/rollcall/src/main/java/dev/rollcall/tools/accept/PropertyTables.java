@@ -5,9 +5,11 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,20 +17,26 @@ import java.util.stream.Stream;
 /**
  * Generates the manual's tables of properties from the comments above their definitions. A table follows a line such as
  * {@code <!-- Generated: the invariants of Locks, WaitQueue -->}, and has the properties that a model or proof checks.
+ * Those that the page of guarantees defines share one row, which links there.
  */
 final class PropertyTables {
   static final String PAGE = "docs/reference/properties.md";
+  static final String GUARANTEES = "docs/concepts/guarantees.md";
   private static final Pattern TABLE = Pattern.compile(
       "(<!-- Generated: the (invariants|step properties|properties) of ([\\w, ]+) -->)\\s*+(?:\\|.*+\\R)*+");
+  private static final Pattern LAST_CELL = Pattern.compile("\\|[^|\\n]*+\\|$", Pattern.MULTILINE);
   /** Begins the part of a comment that goes into a third column. */
   private static final String REASON = " Why it holds: ";
 
   private final Path specDir;
   /** Whether each checked property is an invariant. */
   private final Map<String, Boolean> checked = new HashMap<>();
+  /** The last cell of each table row on the page of guarantees, which names the properties that the row defines. */
+  private final List<String> guaranteeCells;
 
-  PropertyTables(Path specDir, Manifest manifest) {
+  PropertyTables(Path specDir, Manifest manifest, String guaranteesPage) {
     this.specDir = specDir;
+    this.guaranteeCells = LAST_CELL.matcher(guaranteesPage).results().map(MatchResult::group).toList();
     Stream.concat(manifest.models().stream(), manifest.proofs().stream()).forEach(entry -> {
       ConfigFile config = entry.config(specDir);
       config.properties().forEach(name -> checked.put(name, config.isInvariant(name)));
@@ -53,15 +61,27 @@ final class PropertyTables {
     return isInvariant != null && (kind.equals("properties") || isInvariant == kind.equals("invariants"));
   }
 
-  private static String table(List<Definition> properties) {
+  private String table(List<Definition> properties) {
     boolean hasReasons = properties.stream().anyMatch(property -> property.description().contains(REASON));
     StringBuilder table = new StringBuilder(hasReasons
         ? "| property | meaning | why it holds |\n| --- | --- | --- |\n"
         : "| property | meaning |\n| --- | --- |\n");
+    List<String> guarantees = new ArrayList<>();
     for (Definition property : properties) {
-      String cells = property.description().replace("|", "\\|").replace(REASON, " | ");
-      table.append("| `").append(property.name()).append("` | ").append(cells).append(" |\n");
+      String name = "`" + property.name() + "`";
+      if (guaranteeCells.stream().anyMatch(cell -> cell.contains(name))) {
+        guarantees.add(name);
+      } else {
+        table.append(row(name, property.description().replace("|", "\\|").replace(REASON, " | ")));
+      }
+    }
+    if (!guarantees.isEmpty()) {
+      table.append(row(String.join(", ", guarantees), "See [Guarantees](../concepts/guarantees.md)."));
     }
     return table.toString();
+  }
+
+  private static String row(String names, String cells) {
+    return "| " + names + " | " + cells + " |\n";
   }
 }

@@ -15,8 +15,9 @@ class PropertyTablesTest {
   void the_manual_has_the_current_comments_of_the_properties() throws IOException {
     Path specDir = Path.of("../../tla");
     Path page = specDir.resolveSibling(PropertyTables.PAGE);
+    String guarantees = Files.readString(specDir.resolveSibling(PropertyTables.GUARANTEES));
     assertThat(page).as("edit the comment in the module, and run scripts/verify --quick --accept")
-        .hasContent(new PropertyTables(specDir, Manifest.read(specDir)).fill(Files.readString(page)));
+        .hasContent(new PropertyTables(specDir, Manifest.read(specDir), guarantees).fill(Files.readString(page)));
   }
 
   @Test
@@ -31,7 +32,7 @@ class PropertyTablesTest {
         (* A remark.            *)
         MutualExclusion ==""").replacing("Door.tla", "\nUsesNeverFall ==",
         "\n\n\\* Uses grow.\n\\* Why it holds: Acquire adds one.\nUsesNeverFall ==");
-    assertThat(new PropertyTables(door.directory(), door.manifest()).fill("""
+    assertThat(new PropertyTables(door.directory(), door.manifest(), "").fill("""
         <!-- Generated: the invariants of Door -->
 
         | outdated |
@@ -51,6 +52,20 @@ class PropertyTablesTest {
         | property | meaning | why it holds |
         | --- | --- | --- |
         | `UsesNeverFall` | Uses grow. | Acquire adds one. |
+        """);
+  }
+
+  @Test
+  void a_property_that_a_guarantee_defines_is_only_linked(@TempDir Path temp) throws IOException {
+    DoorSpec door = DoorSpec.in(temp)
+        .replacing("Door.tla", "\nMutualExclusion ==", "\n\n\\* One client.\nMutualExclusion ==")
+        .replacing("Door.tla", "\nUsesNeverFall ==", "\n\n\\* Uses grow.\nUsesNeverFall ==");
+    String guarantees = "| One holder, whatever `UsesNeverFall` says | `MutualExclusion` |\n";
+    PropertyTables tables = new PropertyTables(door.directory(), door.manifest(), guarantees);
+    assertThat(tables.fill("<!-- Generated: the properties of Door -->")).endsWith("""
+        | --- | --- |
+        | `UsesNeverFall` | Uses grow. |
+        | `MutualExclusion` | See [Guarantees](../concepts/guarantees.md). |
         """);
   }
 }
