@@ -1,6 +1,7 @@
 package dev.rollcall.conformance;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,6 +12,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.Explorer;
 
 /** Enforces the allowed dependencies between the packages of the conformance engine. */
 @AnalyzeClasses(packages = "dev.rollcall.conformance", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -50,10 +53,10 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage("..prove.infer..", "..prove.report..");
 
   @ArchTest
-  static final ArchRule the_prover_and_its_subpackages_form_no_cycle =
-      slices().matching("dev.rollcall.conformance.(**)")
-          .that(DescribedPredicate.describe("belong to the prover", slice -> slice.getNamePart(1).startsWith("prove")))
-          .should().beFreeOfCycles();
+  static final ArchRule no_package_forms_a_cycle_with_its_parent_or_any_other =
+      slices().matching("dev.rollcall.(**)").should().beFreeOfCycles()
+          .ignoreDependency(belongToAnyOf(Explorer.class, ClosedExplorer.class), resideInAnyPackage("..explore.*"))
+          .because("only the entry points of exploration may call subpackages that use their package");
 
   private static DescribedPredicate<JavaAccess<?>> ofZ3(String methods) {
     return DescribedPredicate.describe("the target is a method of Z3's Context that matches " + methods,

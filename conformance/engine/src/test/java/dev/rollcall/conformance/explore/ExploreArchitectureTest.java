@@ -3,7 +3,6 @@ package dev.rollcall.conformance.explore;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -34,7 +33,4 @@ class ExploreArchitectureTest {
   static final ArchRule adapter_interfaces_options_and_results_do_not_depend_on_subpackages = noClasses()
       .that().resideInAPackage("..explore").and().doNotBelongToAnyOf(Explorer.class, ClosedExplorer.class)
       .should().dependOnClassesThat().resideInAPackage("..explore.*");
-
-  @ArchTest
-  static final ArchRule subpackages_form_no_cycle = slices().matching("..explore.(*)").should().beFreeOfCycles();
 }
