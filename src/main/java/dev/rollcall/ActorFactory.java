@@ -10,6 +10,9 @@ package dev.rollcall;
  * expired, or after the {@linkplain ClusterMember.Builder#startTimeout start timeout}, the worker is closed
  * immediately. A worker that implements {@link ActorWorker} learns why it is closed, and can report a failure.
  *
+ * <p>An open may wait for the {@linkplain Actors#worker worker} of another actor, provided that the waits form no
+ * cycle. That worker can get an extra thread; {@code docs/guides/threads.md} has the conditions.
+ *
  * @see ClusterMember.Builder#actorFactory
  */
 @FunctionalInterface

@@ -34,6 +34,12 @@ public final class Environments {
         asked -> asked == purpose ? executor : all.executors().apply(asked), all.requiredActors(), all.startTimeout());
   }
 
+  /** Sets the application's executor for actor callbacks. */
+  public static MemberEnvironment withActorExecutor(MemberEnvironment all, Executor executor) {
+    return copy(
+        all, all.actorFactory(), Optional.of(executor), all.executors(), all.requiredActors(), all.startTimeout());
+  }
+
   /** Replaces the required actors, and the time limit for starts. */
   public static MemberEnvironment withActors(
       MemberEnvironment all, List<ActorId> required, Optional<Duration> timeout) {

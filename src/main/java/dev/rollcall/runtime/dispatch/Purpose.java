@@ -17,6 +17,8 @@ public enum Purpose {
   PLACEMENT(1, "placement thread"),
   /** Opens the workers of actors. */
   OPEN(16, "actors' executor"),
+  /** Opens the workers that requests wait for, while other opens wait too; see {@link OpeningThreads}. */
+  OPEN_EXTRA(128, "executor that opens awaited workers"),
   /** Closes the workers of actors. It is separate, so that closing never waits behind opening. */
   CLOSE(64, "executor that closes workers"),
   /** Runs the dependent stages of requests that have waited for an actor's worker. */
