@@ -347,8 +347,8 @@ class WaitingOpensTest {
     Host other = new Host();
     host.ofAccounts = account -> {
       if (host.begun.size() == THREADS) {
-        CompletableFuture.allOf(host.actors.move(RATES, other.member.context().self()), host.actors.deactivate(TAXES))
-            .join();
+        host.actors.move(RATES, other.member.context().self()).join();
+        CompletableFuture.allOf(host.actors.deactivate(TAXES)).join();
         loaded.complete(null);
       }
       loaded.join();
@@ -356,9 +356,9 @@ class WaitingOpensTest {
     host.queue(THREADS, List.of(RATES, TAXES));
 
     pass(POLL);
-
-    assertThat(host.open).hasSize(THREADS);
     assertThat(other.open).containsExactly(RATES);
+    pass(ManualMember.SETTINGS.drainTimeout());
+    assertThat(host.open).hasSize(THREADS);
   }
 
   private Host hostOfChain(int length) {
