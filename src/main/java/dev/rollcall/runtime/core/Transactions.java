@@ -100,9 +100,10 @@ public final class Transactions {
       Throwable thrown = performed.get(i).thrown();
       if (thrown instanceof DamagedValueException damaged) {
         member.damage.found(damaged);
+      } else if (thrown != null && areOfElections()) {
+        member.failures.error("election failed", " election=" + current.get(i).name() + "; will retry", thrown);
       } else if (thrown != null) {
-        String kind = areOfElections() ? "election" : "actor";
-        member.failures.error(kind + " failed", " " + kind + "=" + current.get(i).name() + "; will retry", thrown);
+        member.failures.error("actor failed", " actor=" + current.get(i).name() + "; will retry", thrown);
       }
       results.put(current.get(i), new OwnershipTable.Result(performed.get(i).outcome(), thrown));
     }
