@@ -21,6 +21,10 @@ public interface Fence {
   /**
    * Checks that this term or epoch is current, and makes the transaction's commit conditional on it. Reads one key.
    *
+   * <p>This method blocks. Never call it on a thread of the executor that completes the transaction's reads: not in the
+   * function of {@code Database.runAsync}, and not in a stage of a FoundationDB future. Once all of those threads wait
+   * here, no read completes, not even with a timeout. Use {@link dev.rollcall.store.fdb.FdbStore#checkAsync} there.
+   *
    * @param transaction a transaction of the cluster's store, or the store's read view of your own transaction. It must
    *     not be a snapshot view, because snapshot reads do not cause conflicts
    * @throws StaleFenceException if the term or epoch has ended, or a {@linkplain ActorFactory worker} has a successor

@@ -70,4 +70,18 @@ class FencedLedgerTest {
           .hasMessageContaining("in epoch " + old.token() + ", which has ended");
     }
   }
+
+  @Test
+  void a_former_primary_cannot_write_asynchronously() throws Exception {
+    AsyncSettings settings = new AsyncSettings(database, store);
+    byte[] key = ledger.ledger().pack("limit");
+    try (ClusterMember n1 = Members.join(store, "n1")) {
+      Fence old = Members.await(n1::fence);
+      settings.set(old, key, new byte[] {1}).join();
+
+      n1.leave().get(60, TimeUnit.SECONDS);
+      assertThatThrownBy(settings.set(old, key, new byte[] {2})::join).hasCauseInstanceOf(StaleFenceException.class);
+      assertThat(database.readAsync(transaction -> transaction.get(key)).join()).containsExactly(1);
+    }
+  }
 }

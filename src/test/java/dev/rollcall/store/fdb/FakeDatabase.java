@@ -53,6 +53,7 @@ final class FakeDatabase {
 
   final List<Recorded> transactions = new ArrayList<>();
   private final Deque<Integer> commits = new ArrayDeque<>();
+  private final Deque<CompletableFuture<byte[]>> delayedReads = new ArrayDeque<>();
   final Connection connection;
   /** Whether requests for a read version time out. */
   boolean isFull;
@@ -72,6 +73,12 @@ final class FakeDatabase {
     for (int code : codes) {
       commits.add(code);
     }
+  }
+
+  /** Delays one more read of a key, until the test completes the returned future. */
+  CompletableFuture<byte[]> delaysRead() {
+    delayedReads.add(new CompletableFuture<>());
+    return delayedReads.getLast();
   }
 
   FdbStore store() {
@@ -146,13 +153,13 @@ final class FakeDatabase {
     });
   }
 
-  private static Transaction snapshot(Recorded recorded) {
+  private Transaction snapshot(Recorded recorded) {
     return proxy(Transaction.class,
         (method, args) -> method.getName().equals("snapshot") ? snapshot(recorded) : read(recorded, true, method));
   }
 
   /** Records a read, and answers that no key exists, or that a range holds {@link #IN_RANGE}. */
-  private static Object read(Recorded recorded, boolean isSnapshot, Method method) {
+  private Object read(Recorded recorded, boolean isSnapshot, Method method) {
     if (method.getName().equals("isSnapshot")) {
       return isSnapshot;
     } else if (method.getName().equals("getRange")) {
@@ -161,7 +168,7 @@ final class FakeDatabase {
       return proxy(AsyncIterable.class, (asList, none) -> CompletableFuture.completedFuture(entries));
     }
     recorded.calls.add(isSnapshot ? "get from snapshot" : "get");
-    return CompletableFuture.completedFuture(null);
+    return delayedReads.isEmpty() ? CompletableFuture.completedFuture(null) : delayedReads.remove();
   }
 
   /** Implements {@code onError}: retries after a conflict and propagates any other error. */

@@ -9,6 +9,9 @@ import dev.rollcall.runtime.FenceContract;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 @FdbCluster.Needed
 @Tag("slow")
 class FdbFenceContractTest extends FenceContract {
+  private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
   private Bytes prefix;
   private Database database;
   private FdbStore owning;
@@ -36,6 +40,7 @@ class FdbFenceContractTest extends FenceContract {
     borrowing.close();
     database.close();
     owning.close();
+    oneThread.shutdown();
   }
 
   @Override
@@ -47,7 +52,8 @@ class FdbFenceContractTest extends FenceContract {
   protected Stream<Route> routes() {
     return Stream.concat(super.routes(), Stream.of(new Route("callFenced", callFenced(owning)),
         new Route("callFenced on a borrowed Database", callFenced(borrowing)),
-        new Route("within Database.run", this::inDatabaseRun)));
+        new Route("within Database.run", unwrapping(this::inDatabaseRun)),
+        new Route("checkAsync in Database.runAsync", unwrapping(this::inDatabaseRunAsync))));
   }
 
   private FencedWrite callFenced(FdbStore store) {
@@ -55,14 +61,27 @@ class FdbFenceContractTest extends FenceContract {
   }
 
   private void inDatabaseRun(Fence fence, Runnable afterCheck, Bytes value) {
-    try {
-      database.run(transaction -> {
-        fence.check(borrowing.within(transaction));
-        return write(transaction, afterCheck, value);
-      });
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof StaleFenceException stale ? stale : e;
-    }
+    database.run(transaction -> {
+      fence.check(borrowing.within(transaction));
+      return write(transaction, afterCheck, value);
+    });
+  }
+
+  /** The check runs on the executor's only thread, where a blocking read would never complete. */
+  private void inDatabaseRunAsync(Fence fence, Runnable afterCheck, Bytes value) {
+    database.runAsync(transaction -> transaction.getReadVersion()
+        .thenComposeAsync(version -> borrowing.checkAsync(fence::check, transaction), oneThread)
+        .thenApply(checked -> write(transaction, afterCheck, value)), oneThread).orTimeout(1, TimeUnit.MINUTES).join();
+  }
+
+  private static FencedWrite unwrapping(FencedWrite write) {
+    return (fence, afterCheck, value) -> {
+      try {
+        write.run(fence, afterCheck, value);
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof StaleFenceException stale ? stale : e;
+      }
+    };
   }
 
   private Bytes write(Transaction transaction, Runnable afterCheck, Bytes value) {
