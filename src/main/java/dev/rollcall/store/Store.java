@@ -19,7 +19,8 @@ public interface Store extends AutoCloseable {
    * call.
    *
    * @throws StoreUnavailableException if the store cannot be reached; a store may defer this exception to a later call
-   * @throws IllegalStateException if the store is closed
+   * @throws IllegalStateException if the store is closed. If it is a {@link StoreClosedException}, members report that
+   *     they need a restart
    */
   Transaction begin();
 

@@ -3,6 +3,7 @@ package dev.rollcall.store.fdb;
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDBException;
 import com.apple.foundationdb.Transaction;
+import dev.rollcall.store.StoreClosedException;
 import dev.rollcall.store.StoreLimits;
 import java.time.Duration;
 import java.util.Set;
@@ -66,9 +67,18 @@ final class Connection {
     return callbacks;
   }
 
+  private Transaction create(Executor executor) {
+    try {
+      return database.createTransaction(executor);
+    } catch (IllegalStateException e) {
+      // The binding has no other way to report that a database is closed.
+      throw new StoreClosedException("the store's Database is closed; close it only after its members and stores", e);
+    }
+  }
+
   /** Creates a transaction for a store's own use. Code that depends on its futures must not block. */
   Transaction begin(Duration timeout) {
-    Transaction transaction = database.createTransaction(ON_NETWORK_THREAD);
+    Transaction transaction = create(ON_NETWORK_THREAD);
     transaction.options().setTimeout(timeout.toMillis());
     if (borrowed) {
       // Overrides the database's default transaction options where they would violate the store's contract.
@@ -127,7 +137,7 @@ final class Connection {
    * @param timeout the total time allowed for all attempts
    */
   <T extends @Nullable Object> T call(Duration timeout, Function<Transaction, T> work) {
-    Transaction transaction = database.createTransaction(callbacks);
+    Transaction transaction = create(callbacks);
     try {
       transaction.options().setTimeout(timeout.toMillis());
       while (true) {

@@ -134,4 +134,17 @@ class TerminalStateTest {
     assertThat(n1.driver().health().isReady()).isFalse();
     assertThat(n1.driver().health().needsRestart()).isFalse();
   }
+
+  @Test
+  void a_member_whose_store_was_closed_needs_a_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    store.close();
+    for (Duration time : List.of(ManualMember.SETTINGS.heartbeatInterval(), LONG)) {
+      n1.advance(time);
+      MemberHealth health = n1.driver().health();
+      assertThat(health.complaints()).extracting(Complaint::code).startsWith(Code.STORE_CLOSED);
+      assertThat(health.needsRestart()).isTrue();
+      assertThat(health.isReady()).isFalse();
+    }
+  }
 }

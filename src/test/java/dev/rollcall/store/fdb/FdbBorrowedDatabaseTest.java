@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreClosedException;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.Transaction;
@@ -99,5 +101,18 @@ class FdbBorrowedDatabaseTest {
     Bytes large = Bytes.of(new byte[StoreLimits.VALUE_BYTES]);
     StoreFixture.commit(store, t -> t.set(A, large));
     assertThat(StoreFixture.read(store, A)).isEqualTo(large);
+  }
+
+  @Test
+  void a_member_needs_a_restart_once_the_database_is_closed() {
+    open(Runnable::run);
+    ManualMember n1 = new ManualMember("n1", store);
+    ManualMember.join(n1);
+    database.close();
+    n1.advance(ManualMember.SETTINGS.heartbeatInterval());
+    assertThat(n1.driver().health().needsRestart()).isTrue();
+    assertThatExceptionOfType(StoreClosedException.class)
+        .isThrownBy(() -> store.callFenced(view -> {}, transaction -> 1)).withMessageContaining("Database is closed");
+    n1.driver().close();
   }
 }
