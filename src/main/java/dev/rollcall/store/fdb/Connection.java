@@ -32,6 +32,7 @@ final class Connection {
   private static final Executor ON_NETWORK_THREAD = Runnable::run;
 
   private final Database database;
+  private final String description;
   private final boolean borrowed;
   private final Executor callbacks;
   private final Set<CompletableFuture<?>> outstanding = ConcurrentHashMap.newKeySet();
@@ -39,8 +40,9 @@ final class Connection {
   private volatile boolean stopped;
   private int users;
 
-  private Connection(Database database, boolean borrowed, Executor callbacks) {
+  private Connection(Database database, String description, boolean borrowed, Executor callbacks) {
     this.database = database;
+    this.description = description;
     this.borrowed = borrowed;
     this.callbacks = callbacks;
   }
@@ -48,19 +50,24 @@ final class Connection {
   /**
    * Returns a connection that closes its database when the last store releases it.
    *
+   * @param description names the cluster file in messages
    * @param callbacks an unbounded executor for code that may block
    */
-  static Connection owned(Database database, Executor callbacks) {
-    return new Connection(database, false, callbacks);
+  static Connection owned(Database database, String description, Executor callbacks) {
+    return new Connection(database, description, false, callbacks);
   }
 
   /** Returns a connection to a database that the application opens, configures and closes. */
   static Connection borrowed(Database database, Executor callbacks) {
-    return new Connection(database, true, callbacks);
+    return new Connection(database, "the cluster file of the application's Database", true, callbacks);
   }
 
   Database database() {
     return database;
+  }
+
+  String description() {
+    return description;
   }
 
   Executor callbacks() {

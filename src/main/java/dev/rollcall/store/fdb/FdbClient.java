@@ -3,6 +3,7 @@ package dev.rollcall.store.fdb;
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
 import com.apple.foundationdb.FDBException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -49,9 +50,10 @@ final class FdbClient {
       Connection connection = CONNECTIONS.get(clusterFile);
       if (connection == null) {
         Database database = fdb.open(clusterFile.map(Path::toString).orElse(null));
-        connection = Connection.owned(database, FDB.DEFAULT_EXECUTOR);
+        connection = Connection.owned(database, shown, FDB.DEFAULT_EXECUTOR);
         CONNECTIONS.put(clusterFile, connection);
         LOG.info("connecting to FoundationDB with {}", shown);
+        clusterFile.ifPresent(FdbClient::warnIfReadOnly);
       }
       connection.acquire();
       return connection;
@@ -69,6 +71,13 @@ final class FdbClient {
         CONNECTIONS.computeIfAbsent(database, its -> Connection.borrowed(database, FDB.DEFAULT_EXECUTOR));
     connection.acquire();
     return connection;
+  }
+
+  private static void warnIfReadOnly(Path clusterFile) {
+    ClusterFile.readOnlyPart(clusterFile, Files::isWritable).ifPresent(part -> LOG.warn(
+        "cluster file not writable file={}: it goes stale when the coordinators change, and a restarted process may "
+            + "then not connect. Make {} writable, or use a writable copy",
+        clusterFile, part));
   }
 
   /** Releases a store's reference to its connection. Must be called exactly once per store. */
@@ -109,7 +118,8 @@ final class FdbClient {
   static void requireVersion(int wanted, int selected) {
     if (wanted != selected) {
       throw new IllegalStateException("the application has started FoundationDB's client with API version " + selected
-          + ", and this store asks for " + wanted + ": use FdbNetwork.withApiVersion(" + selected + ")");
+          + ", and this store asks for " + wanted + ": use FdbNetwork.withApiVersion(" + selected
+          + "), or open the store on the application's Database with FdbStore.open(database, options)");
     }
   }
 

@@ -58,7 +58,8 @@ final class KeyPrefix {
     } catch (NoSuchDirectoryException e) {
       throw new DirectoryMissingException(directory.path(), options.clusterFile());
     } catch (FDBException e) {
-      throw FdbErrors.ofRead(Objects.requireNonNullElse(locked.get(), e), "directory " + directory.path());
+      throw FdbErrors.ofRead(Objects.requireNonNullElse(locked.get(), e),
+          "opening directory " + directory.path() + " with " + connection.description());
     }
   }
 

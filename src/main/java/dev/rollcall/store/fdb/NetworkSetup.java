@@ -67,7 +67,8 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
    */
   private void reportLate(FdbNetwork network) {
     String late = "the application has already started FoundationDB's network, so ";
-    String advice = ". Set that with FDB.options() before the first FDB.open(), or open the store first";
+    String advice = ". Set that where the application starts the client, with FDB.options() or the client's "
+        + "environment variables, and remove it from the store's FdbNetwork";
     if (network.externalClients().isPresent()) {
       throw new IllegalArgumentException(late + "the store cannot add external clients" + advice);
     }

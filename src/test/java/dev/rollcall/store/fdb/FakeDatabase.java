@@ -60,7 +60,7 @@ final class FakeDatabase {
   private boolean stopsInCommit;
 
   FakeDatabase() {
-    this(Connection::owned);
+    this((database, callbacks) -> Connection.owned(database, "a fake cluster file", callbacks));
   }
 
   /** @param connect {@link Connection#owned} or {@link Connection#borrowed} */

@@ -54,7 +54,8 @@ class FdbOwnDatabaseTest {
     try (ChildJvm child = ChildJvm.start(First.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).containsExactly("after the store: one",
           "refused: the application has started FoundationDB's client with API version 710, and this store asks for "
-              + "730: use FdbNetwork.withApiVersion(710)",
+              + "730: use FdbNetwork.withApiVersion(710), or open the store on the application's Database with "
+              + "FdbStore.open(database, options)",
           "beside it: one");
     }
   }

@@ -85,9 +85,10 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void opening_a_directory_on_an_unreachable_cluster_times_out() {
+  void opening_a_directory_on_an_unreachable_cluster_times_out_and_names_the_cluster_file() {
     FdbOptions inDirectory = options.withDirectory("rollcall-test").withTimeout(TIMEOUT);
     endsInTime(() -> assertThatExceptionOfType(StoreUnavailableException.class)
-        .isThrownBy(() -> FdbStore.open(inDirectory)).withMessageContaining("directory [rollcall-test]"));
+        .isThrownBy(() -> FdbStore.open(inDirectory))
+        .withMessageContaining("directory [rollcall-test] with cluster file " + directory.resolve("nobody.cluster")));
   }
 }

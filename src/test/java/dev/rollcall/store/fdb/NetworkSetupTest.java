@@ -92,7 +92,7 @@ class NetworkSetupTest {
     theApplicationHasStartedTheNetwork();
     apply(WITH_TLS.withTraceDirectory(SOME), true);
     assertThat(warnings).satisfiesExactly(
-        tls -> assertThat(tls).contains("TLS configuration is ignored", "open the store first"),
+        tls -> assertThat(tls).contains("TLS configuration is ignored", "where the application starts the client"),
         traces -> assertThat(traces).contains("trace directory is ignored"));
   }
 
