@@ -26,6 +26,7 @@ class ExceptionsPageTest {
       Pattern.compile(TYPE + "::new"));
 
   private static final Set<String> NOT_THROWN_TO_CALLERS = Set.of(
+      "Aborted", // Makes checkAsync repeat a check.
       "FrameRefusedException", // Drops the connection of a probe.
       "LinkageError", // Becomes a ClientMissingException.
       "RejectedExecutionException", // Becomes a health issue.
