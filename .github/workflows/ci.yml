@@ -15,7 +15,7 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-# The checks are in .ci/run and .ci/nightly. A job only prepares its machine and keeps the results.
+# The checks are in .ci/run. A job only prepares its machine and keeps the results.
 jobs:
   check:
     name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
@@ -75,10 +75,16 @@ jobs:
           if-no-files-found: ignore
 
   foundationdb:
-    name: On FoundationDB
+    name: ${{ matrix.step }} on FoundationDB
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {step: fdb-tests}
+          - {step: fdb-traces}
     env:
       FDB_VERSION: "7.3.77"
       FDB_CLUSTER_FILE: /tmp/fdb.cluster
@@ -106,12 +112,13 @@ jobs:
           docker compose -f docs/compose/compose.yaml run --rm configure
           echo 'rollcall:rollcall@172.30.73.11:4500,172.30.73.12:4500,172.30.73.13:4500' > "$FDB_CLUSTER_FILE"
           fdbcli --exec status
-      - run: .ci/run foundationdb
+      - run: .ci/run ${{ matrix.step }}
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: verdict-foundationdb
+          name: ${{ matrix.step }}
           path: |
+            **/target/surefire-reports
             target/rollcall/verdict.json
             target/rollcall/report.html
             target/rollcall/counterexamples
@@ -145,11 +152,21 @@ jobs:
           if-no-files-found: error
 
   nightly:
-    name: New seeds, torture, soak, database faults and large benchmarks
+    name: ${{ matrix.step }}, nightly
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {step: seeded-tests}
+          - {step: seeded-slow}
+          - {step: seeded-specs}
+          - {step: endurance}
+          - {step: coverage}
     env:
+      SEED: ${{ github.run_number }}000 # Each run has its own seed, and a rerun has the same one.
       FDB_VERSION: "7.3.77"
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
@@ -171,8 +188,7 @@ jobs:
           sudo dpkg -i /tmp/clients.deb
           dpkg-deb -x /tmp/server.deb /tmp/foundationdb
           "$FDB_SERVER" --version # Without it, DatabaseFaultsTest would only be reported as not run.
-      # Each run has seeds of its own, and a rerun has the same ones.
-      - run: .ci/nightly ${{ github.run_number }}000
+      - run: .ci/run ${{ matrix.step }}
 
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}
