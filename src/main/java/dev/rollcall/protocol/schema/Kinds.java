@@ -50,6 +50,11 @@ public final class Kinds {
   public static final EntryKind<Availability> AVAILABILITY = entry("availability", "availability", List.of(Part.NODE),
       new Codec<Availability>(Availability::encode, Availability::decode), Journaling.NOT_JOURNALED, Repair.REMOVE);
 
+  /** How far the node has come in placing its required actors. */
+  public static final EntryKind<RequiredProgress> REQUIRED = entry("required", "required", List.of(Part.NODE),
+      new Codec<RequiredProgress>(RequiredProgress::encode, RequiredProgress::decode), Journaling.NOT_JOURNALED,
+      Repair.REMOVE);
+
   /** The node's state, incarnation and address; absent if it is Left. */
   public static final KeyKind NODE = kind("node", "nodes", List.of(Part.NODE), MEMBERSHIP, NodeRecord::decode,
       Repair.byHand("stop all processes, remove the key and those under changes by hand, and start them again"));

@@ -5,11 +5,13 @@ import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
+import dev.rollcall.runtime.actors.RequiredActorsClaim.Duty;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.OwnershipTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +24,19 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Ensures that each of the application's required actors has a host. The task places them all after each join, and
  * retries failed placements every poll interval. It then rechecks one batch per lease, in case an actor was
- * deactivated.
+ * deactivated. Members that join together place a set of several batches only once; see {@link RequiredActorsClaim}.
  */
 public final class RequiredActorsTask extends MemberTask {
   private static final int BATCH = 500;
 
+  /** How often per poll interval a claim is updated by its holder, and read by the members that wait. */
+  private static final int CLAIM_CHECKS = 8;
+
   private final MemberActors actors;
   private final OwnershipTable table;
   private final List<ActorId> required;
+  private final RequiredActorsClaim claim;
+  private final Deadline nextReport = clock.deadline();
   private final Set<ActorId> missing = new TreeSet<>();
   private final Map<ActorId, CompletableFuture<Placement>> requests = new TreeMap<>();
   /** The missing actors that were never found with a host, or whose latest conclusive request failed. */
@@ -37,6 +44,7 @@ public final class RequiredActorsTask extends MemberTask {
   private CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
   private Optional<Complaint> complaint = Optional.empty();
   private long incarnation;
+  private boolean needsClaim;
   private int next;
 
   public RequiredActorsTask(MemberContext member, MemberActors actors, OwnershipTable table, List<ActorId> required) {
@@ -44,6 +52,7 @@ public final class RequiredActorsTask extends MemberTask {
     this.actors = actors;
     this.table = table;
     this.required = List.copyOf(required);
+    this.claim = new RequiredActorsClaim(member, required);
     this.unplaced = Set.copyOf(required);
     missing.addAll(required);
   }
@@ -60,18 +69,72 @@ public final class RequiredActorsTask extends MemberTask {
 
   @Override
   protected long run() {
-    if (required.isEmpty() || !answered.isDone() || !member.isActive() || !member.wantsMembership()) {
+    if (required.isEmpty() || !member.isActive() || !member.wantsMembership()) {
       return Deadline.NEVER;
+    }
+    if (!answered.isDone()) {
+      return claim.isHeld() ? reportProgress() : Deadline.NEVER;
     }
     if (!requests.isEmpty()) {
       collectAnswers();
+      reportResult();
     }
     if (member.process().incarnation() != incarnation) {
       incarnation = member.process().incarnation();
       missing.addAll(required);
-    } else if (!deadline.isDue()) {
+      needsClaim = missing.size() > BATCH;
+      deadline.now();
+    }
+    if (!deadline.isDue()) {
       return deadline.left();
     }
+    // The result of the first pass is a lease old by now, so a member that joins later must check for itself.
+    claim.withdraw();
+    return switch (needsClaim ? claim.tryClaim(missing.size()) : Duty.PLACE) {
+      case PLACE -> place();
+      case WAIT -> runIn(claimInterval());
+      case NONE -> placedByOther();
+    };
+  }
+
+  private Duration claimInterval() {
+    return settings.pollInterval().dividedBy(CLAIM_CHECKS);
+  }
+
+  private long runIn(Duration time) {
+    deadline.in(time);
+    return deadline.left();
+  }
+
+  private long reportProgress() {
+    if (!nextReport.isAhead()) {
+      // Zero would mean success, which is not known before the answers are collected.
+      claim.report(Math.max(1, requests.values().stream().filter(request -> !request.isDone()).count()));
+      nextReport.in(claimInterval());
+    }
+    return nextReport.left();
+  }
+
+  /** After a failure, the other members try for themselves, because their strategies or connections may do better. */
+  private void reportResult() {
+    if (missing.isEmpty()) {
+      claim.report(0);
+    } else {
+      claim.withdraw();
+    }
+  }
+
+  private long placedByOther() {
+    needsClaim = false;
+    missing.clear();
+    unplaced = Set.of();
+    complaint = Optional.empty();
+    return runIn(member.config.leaseDuration());
+  }
+
+  /** Requests the placement of the missing actors, and of the next batch to recheck. */
+  private long place() {
+    needsClaim = false;
     missing.forEach(actor -> requests.put(actor, actors.place(actor, new CompletableFuture<>())));
     for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
       // Skip this member's own actors. A request to place a stopping actor would wait, and so delay the next batch.
@@ -83,7 +146,7 @@ public final class RequiredActorsTask extends MemberTask {
     deadline.in(member.config.leaseDuration());
     answered = CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new));
     answered.whenComplete((all, failure) -> member.wake.run());
-    return Deadline.NEVER;
+    return claim.isHeld() ? claimInterval().toNanos() : Deadline.NEVER;
   }
 
   private void collectAnswers() {

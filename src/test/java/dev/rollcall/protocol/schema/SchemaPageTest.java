@@ -70,6 +70,7 @@ class SchemaPageTest {
     actual.put("receipt", hex(new Receipt(new UUID(1, 2)).encode()));
     actual.put("failures", hex(new Failures(4, 1000).encode()));
     actual.put("availability", hex(new Availability(7, Availability.State.FAILING, true).encode()));
+    actual.put("required progress", hex(new RequiredProgress(7, 5, 258).encode()));
     actual.put("change, joined", hex(ChangeLog.encode(
         new MembershipChange(5, N1, Kind.JOINED, 7, "h:1", Tags.of(Map.of("rack", "r7"))))));
     actual.put("change, other", hex(ChangeLog.encode(new MembershipChange(5, N1, Kind.FAILED, 7))));

@@ -32,7 +32,7 @@ final class StoreRules {
 
   private static final Set<KeyKind> NEED_RECEIPT = Set.of(Kinds.NODE, Kinds.PRIMARY, Kinds.SUSPICION);
   /** The kinds that no step may delete. The state comparison checks the deletion of modelled data. */
-  private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY,
+  private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY, Kinds.REQUIRED,
       Kinds.VIEW_NUMBER, Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR,
       Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL);
 
