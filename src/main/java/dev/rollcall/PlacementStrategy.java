@@ -16,13 +16,17 @@ import java.util.TreeMap;
  * The strategy is invoked by
  *
  * <ul>
- *   <li>the primary, for actors whose host has failed or has released them. After an exception, the primary retries at
- *       its next poll. It calls the strategy even if no node accepts actors, and then ignores an exception.
- *   <li>a leaving member, for its own actors. If the call throws or takes longer than a poll interval, the primary
- *       moves the actors instead.
- *   <li>a member that {@linkplain ClusterMember.Builder#rebalance rebalances} its actors.
- *   <li>the member on which {@link Actors#place} is called. If the call throws, the future fails with that exception.
+ *   <li>the primary, for actors whose host has failed or has released them. It keeps retrying those that get no node.
+ *       It calls the strategy even if no node accepts actors, and then ignores an exception.
+ *   <li>a leaving member, for its own actors. Those that get no node within a poll interval are left to the primary.
+ *   <li>a member that {@linkplain ClusterMember.Builder#rebalance rebalances} its actors. It understates its own load,
+ *       may ask several times about one actor, and does not follow every choice.
+ *   <li>the member on which {@link Actors#place} is called. If the strategy throws for the actor, the future fails with
+ *       that exception.
  * </ul>
+ *
+ * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for
+ * each half of its actors, down to single ones. After a lease duration, all actors of a call that throws fail together.
  */
 @FunctionalInterface
 public interface PlacementStrategy {

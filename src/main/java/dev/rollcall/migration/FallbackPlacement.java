@@ -4,9 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
-import dev.rollcall.PlacementStrategy;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +22,8 @@ final class FallbackPlacement {
   private FallbackPlacement() {}
 
   static Map<ActorId, NodeId> choose(
-      PlacementStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    // Copy the strategy's result, because the returned map may itself be implemented by application code.
-    Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
+      IsolatedStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+    Map<ActorId, NodeId> chosen = strategy.choose(candidates, loads);
     Set<NodeId> onTrial = loads.stream().filter(NodeLoad::onTrial).map(NodeLoad::node).collect(Collectors.toSet());
     if (onTrial.size() == loads.size()) {
       return chosen;
@@ -56,17 +53,12 @@ final class FallbackPlacement {
   }
 
   private static void chooseAgain(
-      PlacementStrategy strategy, List<MigrationCandidate> again, List<NodeLoad> loads, Map<ActorId, NodeId> chosen) {
+      IsolatedStrategy strategy, List<MigrationCandidate> again, List<NodeLoad> loads, Map<ActorId, NodeId> chosen) {
     if (again.isEmpty() || loads.isEmpty()) {
       return;
     }
-    Map<NodeId, Long> added = new HashMap<>();
-    chosen.values().forEach(node -> added.merge(node, 1L, Long::sum));
-    List<NodeLoad> now = loads.stream()
-        .map(load -> new NodeLoad(load.node(), load.actors() + added.getOrDefault(load.node(), 0L), load.tags()))
-        .toList();
     Set<NodeId> nodes = loads.stream().map(NodeLoad::node).collect(Collectors.toSet());
-    Map<ActorId, NodeId> answer = strategy.chooseAmong(again, now);
+    Map<ActorId, NodeId> answer = strategy.choose(again, IsolatedStrategy.loadsAfter(loads, chosen.values()));
     for (MigrationCandidate candidate : again) {
       NodeId node = answer.get(candidate.actor());
       if (node != null && nodes.contains(node)) {

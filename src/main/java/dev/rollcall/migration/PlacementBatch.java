@@ -23,6 +23,13 @@ public record PlacementBatch(List<MigrationCandidate> candidates, SortedMap<Node
     loads = Collections.unmodifiableSortedMap(new TreeMap<>(loads));
   }
 
+  /** Returns this batch as if the node had that many fewer actors. */
+  public PlacementBatch withFewerAt(NodeId node, int fewer) {
+    SortedMap<NodeId, NodeLoad> lower = new TreeMap<>(loads);
+    lower.computeIfPresent(node, (any, load) -> new NodeLoad(node, Math.max(0, load.actors() - fewer), load.tags()));
+    return new PlacementBatch(candidates, lower);
+  }
+
   public List<ActorId> actors() {
     return candidates.stream().map(MigrationCandidate::actor).toList();
   }

@@ -18,34 +18,48 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The hosts that a placement strategy has chosen for a batch. A commit writes the moves to eligible hosts, and enforces
- * the hosts' {@link Limits}. Immutable.
+ * the hosts' {@link Limits}. An actor is <em>declined</em> if the strategy omits it, throws for it, or chooses a node
+ * that is full or not eligible. Immutable.
  */
 public final class PlacementPlan {
   private final PlacementBatch batch;
   private final Limits limits;
   private final Map<ActorId, NodeId> chosen;
+  private final Map<ActorId, Throwable> failures;
 
-  private PlacementPlan(PlacementBatch batch, Limits limits, Map<ActorId, NodeId> chosen) {
+  private PlacementPlan(
+      PlacementBatch batch, Limits limits, Map<ActorId, NodeId> chosen, Map<ActorId, Throwable> failures) {
     this.batch = batch;
     this.limits = limits;
     this.chosen = limits.fit(batch.candidates(), batch.loads().values(), chosen);
+    this.failures = failures;
   }
 
   /** Returns a plan that moves no actor. */
   public static PlacementPlan none(PlacementBatch batch) {
-    return new PlacementPlan(batch, Limits.NONE, Map.of());
+    return new PlacementPlan(batch, Limits.NONE, Map.of(), Map.of());
   }
 
-  /** Asks the strategy for hosts, and then for their limits: those of all hosts, if it has chosen none. */
-  public static PlacementPlan choose(PlacementStrategy strategy, PlacementBatch batch) {
+  /**
+   * Asks the strategy for hosts, and then for their limits: those of all hosts, if it has chosen none.
+   *
+   * @param onThrow receives what the strategy throws
+   * @param maySplit whether a call that threw may be repeated for each half of its actors. Otherwise they all fail
+   */
+  public static PlacementPlan choose(
+      PlacementStrategy strategy, PlacementBatch batch, Consumer<Throwable> onThrow, BooleanSupplier maySplit) {
+    IsolatedStrategy isolated = new IsolatedStrategy(strategy, onThrow, maySplit);
     List<NodeLoad> loads = List.copyOf(batch.loads().values());
-    Map<ActorId, NodeId> chosen = FallbackPlacement.choose(strategy, batch.candidates(), loads);
+    Map<ActorId, NodeId> chosen = FallbackPlacement.choose(isolated, batch.candidates(), loads);
     Set<NodeId> targets = new HashSet<>(chosen.values());
     List<NodeLoad> asked = loads.stream().filter(load -> targets.isEmpty() || targets.contains(load.node())).toList();
-    return new PlacementPlan(batch, Limits.of(strategy, asked), chosen);
+    Limits limits = isolated.limits(asked, chosen);
+    return new PlacementPlan(batch, limits, chosen, isolated.failures());
   }
 
   public PlacementBatch batch() {
@@ -68,6 +82,20 @@ public final class PlacementPlan {
     return moves;
   }
 
+  public boolean declinesAny() {
+    return !moves().keySet().containsAll(batch.actors());
+  }
+
+  /** Returns the actors that have a {@link #failure}. */
+  public List<ActorId> failed() {
+    return batch.actors().stream().filter(actor -> failure(actor).isPresent()).toList();
+  }
+
+  /** Returns what the strategy threw instead of choosing a node for the actor. */
+  public Optional<Throwable> failure(ActorId actor) {
+    return chosen.containsKey(actor) ? Optional.empty() : Optional.ofNullable(failures.get(actor));
+  }
+
   /** Returns whether there are eligible hosts, but each is at its actor limit. */
   public boolean findsNoRoom() {
     return !batch.loads().isEmpty() && batch.loads().values().stream().allMatch(limits::isReached);
@@ -77,7 +105,7 @@ public final class PlacementPlan {
   public String whyNotMoved(ActorId actor, ActorOutcome outcome) {
     NodeId node = chosen.get(actor);
     if (node == null) {
-      return "no node can accept it";
+      return failures.containsKey(actor) ? "the placement strategy has not chosen a node" : "no node can accept it";
     } else if (!batch.loads().containsKey(node)) {
       return "the strategy chose " + node + ", which accepts no actors";
     }

@@ -96,7 +96,9 @@ class LimitsTest {
   @Test
   void placements_on_a_node_without_a_limit_do_not_conflict() {
     PlaceActor plain = new PlaceActor();
-    assertThat(Limits.of(new LeastLoaded(), List.of(new NodeLoad(target.id, 0, Tags.NONE))).on(plain)).isSameAs(plain);
+    Limits limits = new IsolatedStrategy(new LeastLoaded(), thrown -> {}, () -> false)
+        .limits(List.of(new NodeLoad(target.id, 0, Tags.NONE)), Map.of());
+    assertThat(limits.on(plain)).isSameAs(plain);
 
     PlaceActor action = new Limits(Map.of(n2.id, 1L)).on(plain);
     n1.during(() -> action.perform(n2.process.context, n2.process.state, B, target.id));

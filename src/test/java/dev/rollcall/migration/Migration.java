@@ -36,8 +36,10 @@ public final class Migration {
   public Progress step(ProcessState process) {
     DueActors due = read(process);
     PlacementBatch batch = due.batch();
-    PlacementPlan plan =
-        batch.candidates().isEmpty() ? PlacementPlan.none(batch) : PlacementPlan.choose(strategy, batch);
+    PlacementPlan plan = batch.candidates().isEmpty() ? PlacementPlan.none(batch)
+        : PlacementPlan.choose(strategy, batch, thrown -> {
+          throw new AssertionError(thrown);
+        }, () -> false);
     try {
       ActorOutcome outcome = plan.commit(context, process, new MigrateActors());
       queue.committed(due, outcome);

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.actors;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
@@ -8,6 +9,8 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.loop.Deadline;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** The collaborators shared by the classes that place and run a member's actors. Thread-safe. */
@@ -16,6 +19,8 @@ public final class ActorContext {
   final ActorDirectory directory;
   /** Whether a request is retried after the given number of failed attempts. */
   final IntPredicate triesAgain;
+  private final MemberContext member;
+  private final boolean hasCustomStrategy;
   @GuardedBy("this")
   private final PlacementStrategy strategy;
 
@@ -23,12 +28,24 @@ public final class ActorContext {
     NodeContext node = member.node;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());
+    this.member = member;
+    this.hasCustomStrategy = !(strategy instanceof LeastLoaded);
     this.strategy = strategy;
     this.triesAgain = triesAgain;
   }
 
-  /** Calls the application's strategy, which need not be thread-safe. May block. */
-  synchronized PlacementPlan choose(PlacementBatch batch) {
-    return PlacementPlan.choose(strategy, batch);
+  /** Returns whether the strategy is the application's own, which may care where a particular actor runs. */
+  boolean hasCustomStrategy() {
+    return hasCustomStrategy;
+  }
+
+  /**
+   * Calls the application's strategy, which need not be thread-safe. May block. The search for the actors that make it
+   * throw ends after a lease duration, because a strategy that times out for all of them would otherwise take hours.
+   */
+  synchronized PlacementPlan choose(PlacementBatch batch, Consumer<Throwable> onThrow) {
+    Deadline search = member.clock.deadline();
+    search.in(member.config.leaseDuration());
+    return PlacementPlan.choose(strategy, batch, onThrow, search::isAhead);
   }
 }

@@ -32,6 +32,9 @@ import java.util.TreeMap;
  * {@link HostChurn} bounds that wait. Explicitly activated actors stay, because they may serve as locks. Nothing moves
  * while callbacks are queued, because the listener could not stop an actor in time.
  *
+ * <p>Each round asks the strategy about a sample. If that shows no overload, a custom strategy is also asked about all
+ * other actors; see {@link MisplacedActors}.
+ *
  * <p>TLA+: {@code HandOverActors}.
  */
 public final class BalanceTask extends MemberTask {
@@ -58,6 +61,7 @@ public final class BalanceTask extends MemberTask {
   private final boolean balances;
   private final ActorPolicy actors;
   private final Placer placer;
+  private final MisplacedActors misplaced;
   private final HostChurn churn;
   /** True if the next load comparison must include all nodes, because a sample showed an imbalance. */
   private boolean comparesAll;
@@ -73,6 +77,7 @@ public final class BalanceTask extends MemberTask {
     this.balances = balances;
     this.actors = actors;
     this.placer = new Placer(member, actors.context(), member::process);
+    this.misplaced = new MisplacedActors(member, actors, placer);
     this.churn = new HostChurn(member);
   }
 
@@ -110,7 +115,7 @@ public final class BalanceTask extends MemberTask {
   }
 
   private boolean isBusy() {
-    return placer.isChoosing() || actors.isMoving();
+    return !placer.isReady() || actors.isMoving();
   }
 
   @Override
@@ -152,9 +157,8 @@ public final class BalanceTask extends MemberTask {
       deadline.in(idleDelay());
       return;
     }
-    loads.computeIfPresent(member.self,
-        (node, load) -> new NodeLoad(node, Math.max(0, load.actors() - sample.size()), load.tags()));
-    placer.begin(new PlacementBatch(sample, loads), this::rebalance);
+    placer.begin(
+        new PlacementBatch(sample, loads).withFewerAt(member.self, sample.size()), plan -> sampled(plan, loads));
   }
 
   /** Returns a random sample of the movable actors, so that the same ones do not always move. */
@@ -175,39 +179,67 @@ public final class BalanceTask extends MemberTask {
     return sample;
   }
 
-  /** Moves one trial actor to a failing node, if the node is due for a retry and the strategy chose it. */
-  private boolean beginsTrial(PlacementPlan plan, Map<ActorId, NodeId> moves) {
-    Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
+  /** Returns a move to a failing node, if one is due for a trial and the strategy chose it. */
+  private static Optional<Map.Entry<ActorId, NodeId>> trial(PlacementPlan plan) {
+    return plan.moves().entrySet().stream()
         .filter(move -> Objects.requireNonNull(plan.batch().loads().get(move.getValue())).onTrial()).findFirst();
-    trial.ifPresent(move -> {
-      deadline.in(member.config.leaseDuration());
-      actors.rebalance(Map.ofEntries(move), plan.limits());
-    });
-    return trial.isPresent();
+  }
+
+  private Map<ActorId, NodeId> movesAway(PlacementPlan plan) {
+    Map<ActorId, NodeId> moves = plan.moves();
+    moves.values().removeIf(member.self::equals);
+    return moves;
   }
 
   /** Moves actors if the placement strategy has assigned enough of the sampled actors to other nodes. */
-  private void rebalance(PlacementPlan plan) {
-    Map<ActorId, NodeId> moves = plan.moves();
-    moves.values().removeIf(member.self::equals);
-    if (beginsTrial(plan, moves)) {
-      return;
+  private void sampled(PlacementPlan plan, SortedMap<NodeId, NodeLoad> loads) {
+    // Actors that came back do not count. Members that disagree could otherwise keep overloading each other.
+    long away =
+        movesAway(plan).entrySet().stream().filter(move -> !misplaced.hasMoved(move.getKey(), move.getValue())).count();
+    if (trial(plan).isPresent() || away * OVERLOAD_DIVISOR >= plan.batch().candidates().size()) {
+      placer.passEnded();
+      actors.rebalance(scheduleRound(plan), plan.limits());
+    } else if (actors.context().hasCustomStrategy()) {
+      misplaced.search(loads, this::searched);
+    } else {
+      rest();
+    }
+  }
+
+  private void searched(PlacementPlan plan) {
+    if (plan.moves().isEmpty()) {
+      rest();
+    } else {
+      Map<ActorId, NodeId> moves = scheduleRound(plan);
+      moves.forEach(misplaced::moves);
+      actors.rebalance(moves, plan.limits());
+    }
+  }
+
+  private void rest() {
+    comparesAll = false;
+    placer.passEnded();
+    churn.balanced();
+    deadline.in(idleDelay());
+  }
+
+  /** Schedules the next round, and returns the moves of the plan that this round may make. */
+  private Map<ActorId, NodeId> scheduleRound(PlacementPlan plan) {
+    Optional<Map.Entry<ActorId, NodeId>> trial = trial(plan);
+    if (trial.isPresent()) {
+      deadline.in(member.config.leaseDuration());
+      return Map.ofEntries(trial.get());
     }
     // To bound the total number of reads, members of larger clusters read all node loads less often.
     int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);
-    if (moves.isEmpty() || moves.size() * OVERLOAD_DIVISOR < plan.batch().candidates().size()) {
-      comparesAll = false;
-      churn.balanced();
-      deadline.in(idleDelay());
-      return;
-    } else if (!comparesAll && member.process().view().size() > MAX_SAMPLED_NODES + 1) {
+    if (!comparesAll && member.process().view().size() > MAX_SAMPLED_NODES + 1) {
       comparesAll = true;
       deadline.in(clock.upTo(pause().multipliedBy(parts)));
-      return;
+      return Map.of();
     }
     int limit = Math.max(1, actors.table().count() / MOVE_DIVISOR);
     Map<ActorId, NodeId> now = new TreeMap<>();
-    moves.forEach((actor, node) -> {
+    movesAway(plan).forEach((actor, node) -> {
       // Each round at most doubles a node's actor count, because a nearly empty node may be unable to start actors.
       long load = Objects.requireNonNull(plan.batch().loads().get(node)).actors();
       if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {
@@ -216,6 +248,6 @@ public final class BalanceTask extends MemberTask {
     });
     triedUntil.in(pause());
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS_PER_LEASE));
-    actors.rebalance(now, plan.limits());
+    return now;
   }
 }

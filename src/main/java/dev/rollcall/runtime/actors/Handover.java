@@ -12,7 +12,6 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.Backoff;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.Collections;
 import java.util.List;
@@ -31,9 +30,6 @@ public final class Handover {
   private final Placer placer;
   /** The deadline for giving up a handover that makes no progress. Unset while waiting for actors to stop. */
   private final Deadline limit;
-  /** The end of the backoff after a failed batch. For example, a batch fails if its target node leaves. */
-  private final Deadline retry;
-  private final Backoff backoff;
   /**
    * The cursor of the final store scan. That scan finds incoming actors that have not started yet. It runs only once,
    * because two leaving members could otherwise keep handing actors to each other.
@@ -42,15 +38,13 @@ public final class Handover {
   /** The current batch of stopped actors, kept until it has been handed over. */
   private List<ActorId> stopped = List.of();
   private boolean done;
-  private boolean foundNoRoom;
+  private boolean hasDeclined;
 
   public Handover(MemberContext member, ActorPolicy actors) {
     this.member = member;
     this.actors = actors;
     this.placer = new Placer(member, actors.context(), member::process);
     this.limit = member.clock.deadline();
-    this.retry = member.clock.deadline();
-    this.backoff = member.clock.backoff();
     this.done = !actors.hasClaims();
   }
 
@@ -60,8 +54,7 @@ public final class Handover {
    * @param haveAllStopped whether all actors had stopped before this call
    */
   public boolean isDone(boolean haveAllStopped) {
-    while (!done && !placer.isChoosing() && !limit.isDue() && !retry.isAhead()) {
-      retry.off();
+    while (!done && placer.isReady() && !limit.isDue()) {
       try {
         if (!placer.deliver() && !beginBatch(haveAllStopped)) {
           limit.off();
@@ -78,14 +71,14 @@ public final class Handover {
     return done;
   }
 
-  /** Returns whether the handover has ended because every other host is at its actor limit. */
-  public boolean foundNoRoom() {
-    return foundNoRoom;
+  /** Returns whether the strategy has declined an actor, so that the primary may be unable to move it either. */
+  public boolean hasDeclined() {
+    return hasDeclined || placer.hasThrown();
   }
 
   /** Returns the nanoseconds until the next check. A result from the strategy triggers an earlier check. */
   public long left() {
-    return done || !member.isActive() ? Deadline.NEVER : Math.min(limit.left(), retry.left());
+    return done || !member.isActive() || !limit.isSet() ? Deadline.NEVER : Math.min(limit.left(), placer.left());
   }
 
   /** Returns false if the next batch has to wait for more actors to stop. */
@@ -112,23 +105,23 @@ public final class Handover {
   }
 
   private void handOver(PlacementPlan plan) {
-    if (plan.moves().isEmpty()) {
-      foundNoRoom = plan.findsNoRoom();
+    hasDeclined |= plan.declinesAny();
+    if (plan.findsNoRoom()) {
       done = true;
       return;
     }
     ActorOutcome outcome = placer.commit(plan, HandOverActors.class);
     if (outcome instanceof ActorOutcome.Performed moved) {
-      member.log.info("hands over {} actors={}", member.logId(), moved.placements().size());
       after = stopped.isEmpty() ? Collections.max(plan.batch().actors()) : after;
       stopped = List.of();
-      limit.in(member.settings.pollInterval());
-      backoff.reset();
+      if (!moved.placements().isEmpty()) {
+        member.log.info("hands over {} actors={}", member.logId(), moved.placements().size());
+        limit.in(member.settings.pollInterval());
+      }
     } else {
       // NOT_PLACED_HERE means that an earlier commit with an unknown outcome succeeded in moving some of these
       // actors. Drop the batch; the final store scan finds the remaining actors.
       stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
-      retry.in(backoff.next());
     }
   }
 }

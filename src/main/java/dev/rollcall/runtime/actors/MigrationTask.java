@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * can run between batches and during calls of the placement strategy. TLA+: {@code MigrateActors}.
  */
 public final class MigrationTask extends MemberTask {
-  /** How many batches to read per poll interval while the scan finds only actors in restart backoff. */
-  private static final int WAITING_BATCHES = 16;
-
   /** Up to this cluster size, the task reads all node records within the failure detector's transaction. */
   private static final int MAX_NODES_IN_SHARED_POLL = 100;
 
@@ -39,6 +36,7 @@ public final class MigrationTask extends MemberTask {
   private final WaitingActors waiting;
   private final RestartDelay restartDelay;
   private MigrationQueue queue;
+  private ScanPace pace;
   private long term;
   /** The number of cluster members when this task last ran. */
   private int members;
@@ -63,6 +61,7 @@ public final class MigrationTask extends MemberTask {
     this.waiting = new WaitingActors(member, "moved");
     this.restartDelay = new RestartDelay(member, actors -> context.directory.locate(actors, member.damage::found));
     this.queue = newQueue();
+    this.pace = new ScanPace(settings.pollInterval());
   }
 
   private MigrationQueue newQueue() {
@@ -113,6 +112,7 @@ public final class MigrationTask extends MemberTask {
     if (member.process().primaryTerm() != term) {
       term = member.process().primaryTerm();
       queue = newQueue();
+      pace = new ScanPace(settings.pollInterval());
       placer.cancel();
       deadline.now();
     }
@@ -122,11 +122,11 @@ public final class MigrationTask extends MemberTask {
       deadline.now();
     }
     members = now;
-    if (!placer.isChoosing() && !placer.deliver() && deadline.isDue()) {
+    if (placer.isReady() && !placer.deliver() && deadline.isDue()) {
       beginBatch();
       placer.deliver();
     }
-    return placer.isChoosing() ? Deadline.NEVER : deadline.left();
+    return Math.max(placer.left(), deadline.left());
   }
 
   private void beginBatch() {
@@ -138,23 +138,20 @@ public final class MigrationTask extends MemberTask {
           : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + due.count() + "), and no node accepts actors"));
       if (isIdle) {
         waiting.forget();
+        placer.reset();
       }
       placer.begin(new PlacementBatch(restartDelay.ready(all), all.loads()), plan -> move(due, plan));
     } catch (StoreUnavailableException e) {
       batchEnded(0, "unknown", new BatchResult.Refused(Refusal.STORE_UNAVAILABLE));
-      deadline.in(backoff.next());
+      placer.readFailed();
     }
   }
 
   private void move(DueActors due, PlacementPlan plan) {
-    if (placer.hasFailed()) {
-      waits(due, plan.batch().actors(), actor -> "the placement strategy has not chosen a node", due.count());
-      deadline.in(settings.pollInterval());
-      return;
-    }
     try {
       committed(due, plan, placer.commit(plan, MigrateActors.class));
     } catch (StoreUnavailableException e) {
+      placer.readFailed();
       committed(due, plan, new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE));
     } catch (DamagedValueException e) {
       queue.foundDamage();
@@ -174,23 +171,19 @@ public final class MigrationTask extends MemberTask {
         actor -> plan.whyNotMoved(actor, outcome), left);
     if (due.isLast()) {
       restartDelay.scanCompleted();
+      placer.passEnded();
     }
     if (!(outcome instanceof ActorOutcome.Performed)) {
       Refusal why = outcome instanceof ActorOutcome.Refused refused ? refused.reason() : Refusal.CONFLICT;
       batchEnded(0, left, new BatchResult.Refused(why));
-      deadline.in(backoff.next());
-    } else if (tried.isEmpty() && due.damaged().isEmpty()) {
+      return;
+    }
+    if (tried.isEmpty() && due.damaged().isEmpty()) {
       latest = new BatchResult.None();
-      // If all actors in this batch are in restart backoff, those in the next batch probably are too.
-      deadline.in(settings.pollInterval().dividedBy(due.isLast() ? 1 : WAITING_BATCHES));
-    } else if (moved.isEmpty()) {
-      batchEnded(0, left, new BatchResult.Performed());
-      deadline.in(settings.pollInterval());
     } else {
       batchEnded(moved.size(), left, new BatchResult.Performed());
-      // Leave the task's deadline in the past, so that the next batch runs at once.
-      backoff.reset();
     }
+    deadline.in(pace.after(due, plan, moved.size()));
   }
 
   private void waits(DueActors due, List<ActorId> actors, Function<ActorId, String> why, long left) {

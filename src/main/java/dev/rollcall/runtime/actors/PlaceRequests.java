@@ -23,7 +23,6 @@ import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.OwnershipTable;
 import dev.rollcall.runtime.ownership.UnderOwner;
-import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +85,7 @@ final class PlaceRequests {
     boolean isAdmitted;
     /** Whether an earlier deactivation was still being retried when this attempt began. It would undo the placement. */
     boolean followsDeactivation;
-    final Backoff backoff = member.clock.backoff();
+    final PlacementRetry retry = new PlacementRetry(member);
     /** The actor's placement before the latest attempt; null if it is damaged. */
     @Nullable
     PlacementRecord found;
@@ -158,8 +156,6 @@ final class PlaceRequests {
       }
     } catch (StoreUnavailableException e) {
       batch.forEach(request -> retry(request, Refusal.STORE_UNAVAILABLE));
-    } catch (CompletionException e) {
-      batch.forEach(request -> request.fail(Objects.requireNonNullElse(e.getCause(), e)));
     } catch (Throwable e) {
       batch.forEach(request -> request.fail(e));
     }
@@ -210,6 +206,8 @@ final class PlaceRequests {
       request.contested = target != null && plan.limits().covers(target) ? loads : null;
       if (request.followsDeactivation) {
         onWorker(request, () -> retry(request, Refusal.CONFLICT));
+      } else if (plan.failure(request.actor).isPresent()) {
+        onWorker(request, () -> request.fail(plan.failure(request.actor).orElseThrow()));
       } else if (target == null || request.placement().isPresent()) {
         onWorker(request, () -> answerWithoutStep(request));
       } else {
@@ -270,7 +268,8 @@ final class PlaceRequests {
 
   private void retry(Request request, Refusal why) {
     if (TRANSIENT.contains(why) && context.triesAgain.test(++request.tries)) {
-      Duration pause = request.backoff.next();
+      request.retry.failed();
+      Duration pause = request.retry.delay();
       owner.change(() -> owner.after(pause, () -> add(request)));
     } else {
       request.refuse(why);

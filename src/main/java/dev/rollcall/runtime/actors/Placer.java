@@ -13,10 +13,12 @@ import dev.rollcall.migration.PlacementView;
 import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.Store;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,8 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The placement pipeline: reads the eligible hosts for a batch of candidates, asks the application's strategy for a
- * plan, and commits the plan. A failed plan is never repeated. After a backoff, its source supplies the candidates
- * again, so that the strategy sees new loads.
+ * plan, and commits the plan. All sources retry in the same way:
+ *
+ * <ul>
+ *   <li>A plan that fails in the store is never repeated. After a {@link PlacementRetry}, the source supplies the
+ *       candidates again, so that the strategy sees new loads.
+ *   <li>An actor that the strategy {@linkplain PlacementPlan declines} waits for the source's next pass over its
+ *       actors. The source continues with the others at once.
+ * </ul>
  *
  * <p>Each source of candidates has its own placer, and passes it one batch at a time.
  */
@@ -40,16 +48,21 @@ final class Placer {
   private final MemberContext member;
   private final ActorContext context;
   private final Supplier<ProcessState> process;
+  private final PlacementRetry retry;
   private volatile Call call =
       new Call(PlacementBatch.EMPTY, 0, CompletableFuture.completedFuture(PlacementPlan.none(PlacementBatch.EMPTY)));
   /** Receives the plan of the latest {@link #begin}; null once it has, or if the plan is no longer wanted. */
   private @Nullable Consumer<PlacementPlan> receiver;
-  private String failure = "";
+  private volatile boolean hasThrown;
+  /** Describes the strategy's latest failure, until a whole pass has had none. */
+  private Optional<Complaint> failure = Optional.empty();
+  private boolean hasFailedInPass;
 
   Placer(MemberContext member, ActorContext context, Supplier<ProcessState> process) {
     this.member = member;
     this.context = context;
     this.process = process;
+    this.retry = new PlacementRetry(member);
   }
 
   private record Call(PlacementBatch batch, long sinceNanos, CompletableFuture<PlacementPlan> answer) {}
@@ -58,11 +71,7 @@ final class Placer {
     return PlacementView.read(member.node, process.get(), member.damage::found, reader);
   }
 
-  /**
-   * Calls the strategy on this thread, which must be a worker. Without hosts, the plan is empty at once.
-   *
-   * @throws CompletionException if the strategy throws
-   */
+  /** Calls the strategy on this thread, which must be a worker. Without hosts, the plan is empty at once. */
   PlacementPlan choose(PlacementBatch batch) {
     return batch.loads().isEmpty() ? PlacementPlan.none(batch) : call(batch, Runnable::run).join();
   }
@@ -91,40 +100,61 @@ final class Placer {
     return answer;
   }
 
-  /** A strategy may start a host when it is offered none. If it throws instead, it had nothing to choose anyway. */
+  /** Reports each class of exception once, because the strategy throws again for each half that has the same actor. */
   private PlacementPlan plan(PlacementBatch batch) {
-    try {
-      return context.choose(batch);
-    } catch (Throwable e) {
-      if (batch.loads().isEmpty()) {
-        return PlacementPlan.none(batch);
+    Map<Class<?>, Throwable> reported = new LinkedHashMap<>();
+    PlacementPlan plan = context.choose(batch, thrown -> {
+      hasThrown = true;
+      if (reported.putIfAbsent(thrown.getClass(), thrown) == null) {
+        member.supervisor.report(thrown);
       }
-      throw e;
+    });
+    if (plan.failed().isEmpty()) {
+      // No request or health issue will show these exceptions.
+      reported.values().forEach(thrown -> member.failures.error("placement failed", "; no actor is affected", thrown));
     }
+    return plan;
   }
 
-  boolean isChoosing() {
-    return !call.answer.isDone();
+  /** Returns whether the strategy has ever thrown for this source, even in a plan that is not finished. */
+  boolean hasThrown() {
+    return hasThrown;
   }
 
-  /** Passes a finished plan to its receiver, and returns whether there was one. It is empty if the strategy threw. */
+  /** Returns whether the source may proceed: the strategy is not running, and no backoff is pending. */
+  boolean isReady() {
+    return left() == 0;
+  }
+
+  /** Returns the nanoseconds until the source may proceed. While the strategy runs, that takes a wake-up. */
+  long left() {
+    return call.answer.isDone() ? retry.delay().toNanos() : Deadline.NEVER;
+  }
+
+  /** Passes a finished plan to its receiver, and returns whether there was one. */
   boolean deliver() {
     Consumer<PlacementPlan> then = receiver;
-    if (then == null || isChoosing()) {
+    if (then == null || !call.answer.isDone()) {
       return false;
     }
     receiver = null;
-    PlacementPlan plan = PlacementPlan.none(call.batch);
-    try {
-      plan = call.answer.join();
-      failure = "";
-    } catch (CompletionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      member.failures.error("placement failed", "; will retry", cause);
-      failure = cause.toString();
+    PlacementPlan plan = call.answer.join();
+    List<ActorId> failed = plan.failed();
+    if (!failed.isEmpty()) {
+      Throwable cause = plan.failure(failed.get(0)).orElseThrow();
+      member.failures.error("placement failed", " actor=" + failed.get(0) + "; will retry", cause);
+      hasFailedInPass = true;
+      failure = Optional.of(new Complaint(Code.PLACEMENT_FAILED,
+          "the placement strategy failed to place " + actors(failed.size()) + ": " + cause));
     }
     then.accept(plan);
     return true;
+  }
+
+  /** Records that the source has supplied all its candidates. A pass without a failure clears the health issue. */
+  void passEnded() {
+    failure = hasFailedInPass ? failure : Optional.empty();
+    hasFailedInPass = false;
   }
 
   /** Discards the plan that has not been delivered yet. */
@@ -135,12 +165,24 @@ final class Placer {
   /** Like {@link #cancel}, but also clears the strategy's failure from the member's health. */
   void reset() {
     cancel();
-    failure = "";
+    failure = Optional.empty();
+    hasFailedInPass = false;
   }
 
-  /** Moves all actors of the plan in one step, on this thread. */
+  /** Moves all actors of the plan in one step, on this thread. Unless the step is performed, a backoff begins. */
   ActorOutcome commit(PlacementPlan plan, Class<? extends ActorAction> action) {
-    return plan.commit(member.node, process.get(), context.actions.action(action));
+    ActorOutcome outcome = plan.commit(member.node, process.get(), context.actions.action(action));
+    if (outcome instanceof ActorOutcome.Performed) {
+      retry.succeeded();
+    } else {
+      retry.failed();
+    }
+    return outcome;
+  }
+
+  /** Begins a backoff, because a read has found the store unavailable. */
+  void readFailed() {
+    retry.failed();
   }
 
   /** Places each of the given actors of the plan in a step of its own, on workers. Halves a failed group. */
@@ -159,26 +201,18 @@ final class Placer {
     }, member.dispatcher.workers::add);
   }
 
-  /** Returns whether the strategy threw instead of making the latest plan that was delivered. */
-  boolean hasFailed() {
-    return !failure.isEmpty();
-  }
-
   /** Returns a health issue if the strategy threw, or has been running for longer than a lease duration. */
   Optional<Complaint> complaint() {
     Call latest = call;
-    String thrown = failure;
     Duration taken = member.clock.since(latest.sinceNanos);
     if (!latest.answer.isDone() && taken.compareTo(member.config.leaseDuration()) > 0) {
       return Optional.of(new Complaint(Code.PLACEMENT_BLOCKED, "the placement strategy has run for "
-          + taken.toMillis() + " ms to place " + actors(latest)));
+          + taken.toMillis() + " ms to place " + actors(latest.batch.candidates().size())));
     }
-    return thrown.isEmpty() ? Optional.empty() : Optional.of(new Complaint(Code.PLACEMENT_FAILED,
-        "the placement strategy failed to place " + actors(latest) + ": " + thrown));
+    return failure;
   }
 
-  private static String actors(Call call) {
-    int count = call.batch.candidates().size();
+  private static String actors(int count) {
     return count == 1 ? "an actor" : count + " actors";
   }
 }

@@ -1,0 +1,154 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.migration.PlacementPlan;
+import dev.rollcall.runtime.core.MemberContext;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Searches all of this member's actors for those that the strategy wants elsewhere, however few they are. Three rules
+ * keep actors from moving without end. Not thread-safe.
+ *
+ * <ul>
+ *   <li>This node's load is understated by a tenth, so a strategy that follows the loads ignores a small imbalance.
+ *   <li>The strategy must repeat its choice several times, which a random one rarely does.
+ *   <li>Each actor is considered once for each target process. That bounds the moves under any strategy, also if the
+ *       members' strategies disagree.
+ * </ul>
+ */
+final class MisplacedActors {
+  private static final int TOLERANCE_DIVISOR = 10;
+  private static final int CONFIRMATIONS = 4;
+  /** Bounds the memory if actors come and go. At this number, the search pauses until a target process has ended. */
+  private static final int MAX_REMEMBERED = 100_000;
+
+  private final MemberContext member;
+  private final ActorPolicy actors;
+  private final Placer placer;
+  /** The rest of the current pass over the actors, which continues across rounds of rebalancing. */
+  private final Set<ActorId> remaining = new TreeSet<>();
+  private final Set<Move> made = new HashSet<>();
+  private final Set<Move> unconfirmed = new HashSet<>();
+
+  private record Move(ActorId actor, ActorHost target) {}
+
+  MisplacedActors(MemberContext member, ActorPolicy actors, Placer placer) {
+    this.member = member;
+    this.actors = actors;
+    this.placer = placer;
+  }
+
+  /**
+   * Continues the pass, or begins the next one. The search advances each time the placer delivers a plan.
+   *
+   * @param then receives a plan whose moves are all confirmed. It has none if the pass has ended
+   */
+  void search(SortedMap<NodeId, NodeLoad> loads, Consumer<PlacementPlan> then) {
+    Set<ActorId> movable = new HashSet<>(actors.movable());
+    made.removeIf(move -> !move.target.equals(process(move.target.node())));
+    unconfirmed.removeIf(move -> !movable.contains(move.actor) || !move.target.equals(process(move.target.node())));
+    remaining.retainAll(movable);
+    if (made.size() >= MAX_REMEMBERED) {
+      remaining.clear();
+    } else if (remaining.isEmpty()) {
+      remaining.addAll(movable);
+    }
+    new Search(loads, then).nextBatch();
+  }
+
+  /** Records that an actor that the search found is being moved. */
+  void moves(ActorId actor, NodeId target) {
+    made.add(new Move(actor, process(target)));
+  }
+
+  /** Returns whether the search has moved the actor to this node before, so that it must have been sent back. */
+  boolean hasMoved(ActorId actor, NodeId target) {
+    return made.contains(new Move(actor, process(target)));
+  }
+
+  private ActorHost process(NodeId node) {
+    return new ActorHost(node, member.process().view().incarnation(node));
+  }
+
+  /** One search, with the loads of one round. */
+  private final class Search {
+    private final SortedMap<NodeId, NodeLoad> loads;
+    private final Consumer<PlacementPlan> then;
+
+    Search(SortedMap<NodeId, NodeLoad> loads, Consumer<PlacementPlan> then) {
+      this.loads = loads;
+      this.then = then;
+    }
+
+    void nextBatch() {
+      if (remaining.isEmpty()) {
+        then.accept(PlacementPlan.none(PlacementBatch.EMPTY));
+      } else {
+        ask(remaining.stream().limit(MigrationQueue.BATCH).toList(), this::proposed);
+      }
+    }
+
+    private void proposed(PlacementPlan plan) {
+      Map<ActorId, NodeId> moves = plan.moves();
+      if (plan.declinesAny()) {
+        // Declined actors stay, so ask again with a load that includes them.
+        narrow(plan, moves.keySet(), this::proposed);
+        return;
+      }
+      moves.entrySet().removeIf(move -> !isConsidered(move.getKey(), move.getValue()));
+      narrow(plan, moves.keySet(), next -> confirm(moves, next, 1));
+    }
+
+    private boolean isConsidered(ActorId actor, NodeId target) {
+      return !target.equals(member.self) && !hasMoved(actor, target)
+          && !unconfirmed.contains(new Move(actor, process(target)));
+    }
+
+    private void confirm(Map<ActorId, NodeId> proposal, PlacementPlan plan, int count) {
+      Map<ActorId, NodeId> repeated = plan.moves();
+      proposal.forEach((actor, target) -> {
+        if (!target.equals(repeated.get(actor))) {
+          repeated.remove(actor);
+          if (plan.failure(actor).isEmpty()) {
+            unconfirmed.add(new Move(actor, process(target)));
+          }
+        }
+      });
+      if (count >= CONFIRMATIONS && repeated.equals(proposal)) {
+        then.accept(plan);
+      } else {
+        narrow(plan, repeated.keySet(), next -> confirm(repeated, next, count + 1));
+      }
+    }
+
+    /** Asks again about some actors of a plan. The others are done for this pass. */
+    private void narrow(PlacementPlan plan, Set<ActorId> kept, Consumer<PlacementPlan> next) {
+      plan.batch().actors().stream().filter(actor -> !kept.contains(actor)).forEach(remaining::remove);
+      if (kept.isEmpty()) {
+        nextBatch();
+      } else {
+        ask(kept, next);
+      }
+    }
+
+    private void ask(Collection<ActorId> about, Consumer<PlacementPlan> next) {
+      int tolerance = 1 + actors.table().count() / TOLERANCE_DIVISOR;
+      ActorHost here = new ActorHost(member.self, member.process().incarnation());
+      List<MigrationCandidate> candidates = about.stream().map(actor -> new MigrationCandidate(actor, here)).toList();
+      placer.begin(new PlacementBatch(candidates, loads).withFewerAt(member.self, about.size() + tolerance), next);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.rollcall.runtime.actors;
+
+import static dev.rollcall.runtime.actors.Hosts.LEASE;
+import static dev.rollcall.runtime.actors.Hosts.count;
+import static dev.rollcall.runtime.actors.Hosts.place;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.runtime.ManualMember;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests that rebalancing reaches a deterministic strategy's placement, and comes to rest under other strategies. */
+class MisplacedActorsTest {
+  private static final NodeId N1 = NodeId.of("n1");
+  private static final NodeId N2 = NodeId.of("n2");
+
+  private final Hosts cluster = new Hosts();
+  private PlacementStrategy strategy = new LeastLoaded();
+
+  private static PlacementStrategy each(BiFunction<MigrationCandidate, Set<NodeId>, NodeId> choice) {
+    return (candidates, loads) -> candidates.stream()
+        .collect(Collectors.toMap(MigrationCandidate::actor, candidate -> choice.apply(candidate, loads.keySet())));
+  }
+
+  /** Sends the matching actors to the other one of two nodes. */
+  private static PlacementStrategy sendsAway(Predicate<ActorId> matches) {
+    return each((candidate, nodes) -> matches.test(candidate.actor()) == candidate.from().node().equals(N1) ? N2 : N1);
+  }
+
+  private static NodeId home(ActorId actor, Set<NodeId> nodes) {
+    return Collections.max(nodes,
+        Comparator.comparing(node -> UUID.nameUUIDFromBytes((actor + "/" + node).getBytes(UTF_8))));
+  }
+
+  private void twoHostsWith(int actors) {
+    cluster.strategy = (candidates, loads) -> strategy.choose(candidates, loads);
+    cluster.join("n1");
+    place(cluster.join("n2"), "shard", actors);
+    cluster.until(() -> cluster.running() == actors);
+  }
+
+  private long movesWithin(int leases) {
+    long before = cluster.stops();
+    cluster.pass(LEASE.multipliedBy(leases));
+    return cluster.stops() - before;
+  }
+
+  @Test
+  void a_tenth_node_gets_exactly_the_actors_that_a_hash_assigns_to_it() {
+    cluster.strategy = each((candidate, nodes) -> home(candidate.actor(), nodes));
+    IntStream.range(0, 9).forEach(i -> cluster.join("n" + i));
+    place(cluster.members.get(0), "shard-", 1_000);
+    cluster.until(() -> cluster.running() == 1_000);
+    ManualMember added = cluster.join("n9");
+
+    assertThat(movesWithin(10)).isEqualTo(99);
+
+    Set<NodeId> nodes = added.driver().process().view().members();
+    for (ManualMember member : cluster.members) {
+      assertThat(member.driver().actors().running().keySet())
+          .allMatch(actor -> home(actor, nodes).equals(member.context().self()));
+    }
+    assertThat(count(added)).isEqualTo(99);
+  }
+
+  @Test
+  void a_single_actor_follows_a_change_of_the_strategy_without_a_change_of_the_membership() {
+    twoHostsWith(600);
+    assertThat(movesWithin(10)).isZero();
+    ActorId actor = cluster.members.get(0).driver().actors().running().lastKey();
+
+    strategy = (candidates, loads) -> Map.of(actor, N2);
+
+    assertThat(movesWithin(10)).isEqualTo(1);
+    assertThat(cluster.members.get(1).driver().actors().runs(actor)).isTrue();
+  }
+
+  @Test
+  void a_strategy_that_sends_a_few_random_actors_away_moves_none() {
+    twoHostsWith(800);
+    Random random = new Random(1);
+    strategy = sendsAway(actor -> random.nextInt(20) == 0);
+
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  @Test
+  void a_strategy_that_sends_actors_away_in_turn_moves_none() {
+    twoHostsWith(200);
+    AtomicInteger turn = new AtomicInteger();
+    strategy = sendsAway(actor -> turn.incrementAndGet() % 10 == 0);
+
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  @Test
+  void a_strategy_that_breaks_ties_of_load_against_the_current_host_moves_none() {
+    twoHostsWith(201);
+    strategy = (candidates, loads) -> {
+      ActorHost other = new ActorHost(candidates.get(0).from().node().equals(N1) ? N2 : N1, ActorHost.RELEASED);
+      return new LeastLoaded()
+          .choose(candidates.stream().map(each -> new MigrationCandidate(each.actor(), other)).toList(), loads);
+    };
+
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  /** Together, the six actors are a fifth of a sample, which would count as an overload wherever they are. */
+  @Test
+  void members_that_disagree_about_some_actors_stop_moving_them() {
+    twoHostsWith(200);
+    cluster.members.get(0).setRandom(0);
+    cluster.members.get(1).setRandom(0.01);
+    Set<ActorId> disputed = cluster.members.stream()
+        .flatMap(member -> member.driver().actors().running().keySet().stream().skip(5).limit(3))
+        .collect(Collectors.toSet());
+    strategy = sendsAway(disputed::contains);
+
+    assertThat(movesWithin(30)).isBetween(6L, 24L);
+    assertThat(movesWithin(30)).isZero();
+  }
+}
