@@ -11,6 +11,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -29,6 +30,8 @@ import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.runtime.MemberActivity;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.runtime.dispatch.Replies;
+import dev.rollcall.runtime.dispatch.Replies.Promise;
 import dev.rollcall.runtime.observer.RunningObserver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +40,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +50,12 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final String RUNTIME = "dev.rollcall.runtime";
   private static final String TEST_KIT = "dev.rollcall.testkit..";
+  /** The classes that complete or cancel futures of their own, which the application never sees. */
+  private static final String WITH_INTERNAL_FUTURES = ".*\\.(ActivationTask|Placer|LeaveTask\\$Drain|OwnershipTable"
+      + "|Candidacies|ElectionTask|MemberElection\\$JobService|PlacementWatches|ActorLocations|ObserverDriver)";
+  /** The classes that return futures to the application. */
+  private static final String WITH_API_FUTURES =
+      ".*\\.(RunningMember|MemberDriver|MemberActors|MemberElection|MemberLock|LockRequests\\$Request)";
 
   @ArchTest
   static final ArchRule production_code_does_not_depend_on_test_or_conformance_code = noClasses()
@@ -63,6 +74,31 @@ class ArchitectureTest {
       .orShould().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
           com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching(".*Async")))
       .because("protocol steps are pure, and the runtime owns all threads");
+
+  @ArchTest
+  static final ArchRule only_one_class_completes_the_futures_of_the_application = noClasses()
+      .that().resideInAPackage(RUNTIME + "..").and().doNotBelongToAnyOf(Replies.class)
+      .and().haveNameNotMatching(WITH_INTERNAL_FUTURES)
+      .should().accessTargetWhere(
+          uses(Future.class, "complete(Exceptionally|Async|OnTimeout)?|cancel|orTimeout|obtrude.*"))
+      .because("that runs dependent stages, which may block and call the member. Give the result to a Reply");
+
+  @ArchTest
+  static final ArchRule internal_code_holds_only_the_reply_of_a_future = noClasses()
+      .that().doNotBelongToAnyOf(Replies.class).and().haveNameNotMatching(WITH_API_FUTURES)
+      .should().accessTargetWhere(uses(Promise.class, "future").or(uses(Replies.class, "map|cancelNow|close")));
+
+  @ArchTest
+  static final ArchRule the_api_creates_no_pending_future_of_its_own = noClasses()
+      .that().haveNameMatching(WITH_API_FUTURES)
+      .should().accessTargetWhere(uses(CompletableFuture.class, "<init>|.*Async"))
+      .because("Replies.open creates them, with the ReplyKind that selects their thread");
+
+  /** Matches both calls and method references. */
+  private static DescribedPredicate<JavaAccess<?>> uses(Class<?> type, String methods) {
+    return DescribedPredicate.describe("it is " + methods + " of " + type.getSimpleName(),
+        access -> access.getName().matches(methods) && access.getTargetOwner().isAssignableTo(type));
+  }
 
   @ArchTest
   static final ArchRule no_other_package_depends_on_the_test_kit = noClasses()

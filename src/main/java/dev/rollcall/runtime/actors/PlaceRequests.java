@@ -19,6 +19,7 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.NewWorkStore;
+import dev.rollcall.runtime.dispatch.Reply;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.OwnershipTable;
@@ -79,7 +80,7 @@ final class PlaceRequests {
   /** A pending placement, used by one thread at a time. */
   private final class Request {
     final ActorId actor;
-    final CompletableFuture<Placement> answer;
+    final Reply<Placement> answer;
     int tries;
     /** Whether a throttled store has granted a read version for the next attempt. */
     boolean isAdmitted;
@@ -96,7 +97,7 @@ final class PlaceRequests {
     @Nullable
     Map<NodeId, NodeLoad> contested;
 
-    Request(ActorId actor, CompletableFuture<Placement> answer) {
+    Request(ActorId actor, Reply<Placement> answer) {
       this.actor = actor;
       this.answer = answer;
     }
@@ -116,13 +117,12 @@ final class PlaceRequests {
     }
 
     void fail(Throwable failure) {
-      answer.completeExceptionally(ifApplied == null ? failure
+      answer.fail(ifApplied == null ? failure
           : new OutcomeUnknownException("it is not known whether actor " + actor + " was placed"));
     }
   }
 
-  /** @param answer receives the result on an arbitrary thread; it is completed even if the member is closed first */
-  void place(ActorId actor, CompletableFuture<Placement> answer) {
+  void place(ActorId actor, Reply<Placement> answer) {
     owner.change(() -> add(new Request(actor, answer)));
   }
 
@@ -169,7 +169,7 @@ final class PlaceRequests {
   @UnderOwner
   private List<Request> next() {
     List<Request> batch = Stream.generate(waiting::poll).takeWhile(Objects::nonNull)
-        .filter(request -> !request.answer.isDone()).limit(BATCH).toList();
+        .filter(request -> request.answer.isAwaited()).limit(BATCH).toList();
     for (Request request : batch) {
       request.followsDeactivation = isDeactivating(table.entry(request.actor));
     }
@@ -205,42 +205,41 @@ final class PlaceRequests {
       }
       request.contested = target != null && plan.limits().covers(target) ? loads : null;
       if (request.followsDeactivation) {
-        onWorker(request, () -> retry(request, Refusal.CONFLICT));
+        retry(request, Refusal.CONFLICT);
+      } else if (request.found == null) {
+        member.dispatcher.workers.add(() -> answerDamaged(request));
       } else if (plan.failure(request.actor).isPresent()) {
-        onWorker(request, () -> request.fail(plan.failure(request.actor).orElseThrow()));
+        request.fail(plan.failure(request.actor).orElseThrow());
       } else if (target == null || request.placement().isPresent()) {
-        onWorker(request, () -> answerWithoutStep(request));
+        answerWithoutStep(request, request.placement());
       } else {
         request.ifApplied = null;
         writing.computeIfAbsent(request.actor, any -> new ArrayList<>()).add(request);
       }
     }
     return placer.commitEach(store, plan, List.copyOf(writing.keySet()), (actor, result) -> writing
-        .getOrDefault(actor, List.of()).forEach(request -> onWorker(request, () -> conclude(request, store, result))));
+        .getOrDefault(actor, List.of()).forEach(request -> conclude(request, store, result)));
   }
 
-  /** Completes each request in its own task, because the dependent stages of its future may block. */
-  private void onWorker(Request request, Runnable answer) {
-    member.dispatcher.workers.add(() -> {
-      try {
-        answer.run();
-      } catch (Throwable e) {
-        request.fail(e);
-      }
-    });
+  /** Reads a damaged placement again, so that the request fails with the exception that names the key. */
+  private void answerDamaged(Request request) {
+    try {
+      answerWithoutStep(request, context.directory.locate(request.actor));
+    } catch (Throwable e) {
+      request.fail(e);
+    }
   }
 
-  private void answerWithoutStep(Request request) {
-    Optional<Placement> placed = request.found == null ? context.directory.locate(request.actor) : request.placement();
+  private static void answerWithoutStep(Request request, Optional<Placement> placed) {
     request.ifApplied = null;
-    placed.ifPresentOrElse(request.answer::complete, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
+    placed.ifPresentOrElse(request.answer::succeed, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
   }
 
   private void conclude(Request request, Store store, StepGroup.Result result) {
     if (result.thrown() != null) {
       request.fail(result.thrown());
     } else if (result.outcome() instanceof ActorOutcome.Performed performed) {
-      request.answer.complete(performed.placement(request.actor));
+      request.answer.succeed(performed.placement(request.actor));
     } else if (result.outcome() instanceof ActorOutcome.OutcomeUnknown unknown) {
       request.ifApplied = unknown.ifApplied().get(request.actor);
       retry(request, Refusal.CONFLICT);
@@ -254,14 +253,14 @@ final class PlaceRequests {
   /** An admitted request is planned again, because the loads may have changed while it waited. */
   @UnderOwner
   private void awaitAdmission(Request request) {
-    member.admission.await(() -> !request.answer.isDone(), outcome -> {
+    member.admission.await(request.answer::isAwaited, outcome -> {
       switch (outcome) {
         case ADMITTED -> {
           request.isAdmitted = true;
           add(request);
         }
-        case ABANDONED -> owner.later(() -> onWorker(request, () -> retry(request, Refusal.STORE_UNAVAILABLE)));
-        case EXPIRED -> owner.later(() -> onWorker(request, () -> request.refuse(Refusal.STORE_UNAVAILABLE)));
+        case ABANDONED -> owner.later(() -> retry(request, Refusal.STORE_UNAVAILABLE));
+        case EXPIRED -> request.refuse(Refusal.STORE_UNAVAILABLE);
       }
     });
   }

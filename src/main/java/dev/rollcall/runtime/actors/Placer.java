@@ -185,7 +185,7 @@ final class Placer {
     retry.failed();
   }
 
-  /** Places each of the given actors of the plan in a step of its own, on workers. Halves a failed group. */
+  /** Places each of the given actors of the plan in a step of its own, on request threads. Halves a failed group. */
   CompletableFuture<Void> commitEach(
       Store store, PlacementPlan plan, List<ActorId> actors, BiConsumer<ActorId, StepGroup.Result> results) {
     PlaceActor action = context.actions.action(PlaceActor.class);

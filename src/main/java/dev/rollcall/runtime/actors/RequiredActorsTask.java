@@ -135,11 +135,11 @@ public final class RequiredActorsTask extends MemberTask {
   /** Requests the placement of the missing actors, and of the next batch to recheck. */
   private long place() {
     needsClaim = false;
-    missing.forEach(actor -> requests.put(actor, actors.place(actor, new CompletableFuture<>())));
+    missing.forEach(actor -> requests.put(actor, actors.placeRequired(actor)));
     for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
       // Skip this member's own actors. A request to place a stopping actor would wait, and so delay the next batch.
       if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
-        requests.computeIfAbsent(required.get(next), actor -> actors.place(actor, new CompletableFuture<>()));
+        requests.computeIfAbsent(required.get(next), actors::placeRequired);
       }
       next = (next + 1) % required.size();
     }

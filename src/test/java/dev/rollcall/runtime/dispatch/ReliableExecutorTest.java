@@ -192,7 +192,7 @@ class ReliableExecutorTest {
     assertThat(activated).isDone();
     assertThat(n1.listener().events()).contains("joined n1");
     CompletableFuture<Void> later = new CompletableFuture<>();
-    n1.afterEvents(() -> later.complete(null));
+    n1.afterFinalEvents(() -> later.complete(null));
     assertThat(later).isCompleted();
   }
 

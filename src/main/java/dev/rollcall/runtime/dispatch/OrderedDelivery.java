@@ -1,6 +1,5 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.dispatch;
 
-import dev.rollcall.runtime.dispatch.ReliableExecutor;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.UnderOwner;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 
 /**
  * Runs the handlers of the requests that have waited for one worker. They run in order on one thread while they are
@@ -15,7 +15,7 @@ import java.util.Queue;
  * does not help, all remaining handlers get their own threads. Slow handlers thus delay the others by 50 ms in all.
  */
 @UnderOwner
-final class Backlog {
+final class OrderedDelivery {
   private static final Duration FIRST_CHECK = Duration.ofMillis(40);
   private static final Duration NEXT_CHECK = Duration.ofMillis(5);
   private static final int MAX_TAKEOVERS = 2;
@@ -23,12 +23,12 @@ final class Backlog {
   private static final Duration QUICK = Duration.ofNanos(100_000);
 
   private final Owner owner;
-  private final ReliableExecutor threads;
+  private final Executor threads;
   private final Queue<Runnable> handlers;
   /** The number of takeovers so far, which identifies the thread that may begin handlers. */
   private int turn;
 
-  Backlog(Owner owner, ReliableExecutor threads, List<Runnable> handlers) {
+  OrderedDelivery(Owner owner, Executor threads, List<Runnable> handlers) {
     this.owner = owner;
     this.threads = threads;
     this.handlers = new ArrayDeque<>(handlers);
@@ -38,11 +38,11 @@ final class Backlog {
   void submit() {
     if (turn <= MAX_TAKEOVERS) {
       int own = turn;
-      owner.later(() -> threads.add(() -> runInOrder(own)));
+      owner.later(() -> threads.execute(() -> runInOrder(own)));
     } else {
       List<Runnable> remaining = List.copyOf(handlers);
       handlers.clear();
-      owner.later(() -> remaining.forEach(threads::add));
+      owner.later(() -> remaining.forEach(threads::execute));
     }
   }
 

@@ -1,0 +1,123 @@
+package dev.rollcall.runtime.dispatch;
+
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.MemberBasics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares the executor of {@link Purpose#ACTORS} between the work of requests and the delivery of their results, so that
+ * neither starves the other. A result does not wait behind the work of other requests, and stages that wait for further
+ * requests cannot use up the threads that those need. Thread-safe.
+ */
+public final class RequestThreads {
+  /** If the executor starts no task for this long, a waiting stage assumes that there is no free thread. */
+  private static final Duration STALL = Duration.ofMillis(10);
+
+  @SuppressWarnings("ThreadLocalUsage") // Members may share an executor. A value lasts only as long as its task.
+  private final ThreadLocal<@Nullable Activity> current = new ThreadLocal<>();
+  private final MemberBasics member;
+  private final ReliableExecutor executor;
+  private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
+  /** The executor holds this task once for each item of {@link #work}. */
+  private final Runnable turn = this::workAndDeliver;
+
+  private sealed interface Activity {}
+
+  private record Working(List<Runnable> deliveries) implements Activity {}
+
+  private record Delivering() implements Activity {}
+
+  RequestThreads(MemberBasics member, ReliableExecutor executor) {
+    this.member = member;
+    this.executor = executor;
+  }
+
+  /** Queues work, which may block on the store. */
+  public void add(Runnable task) {
+    work.add(task);
+    executor.add(turn);
+  }
+
+  /** Drops work that has not begun. */
+  void remove(Runnable task) {
+    if (work.remove(task)) {
+      executor.remove(turn);
+    }
+  }
+
+  ReliableExecutor executor() {
+    return executor;
+  }
+
+  /**
+   * Runs a delivery on a free thread, or on this one after its current work, whichever comes first.
+   *
+   * @param delivery must do nothing when it runs again
+   */
+  void deliver(Runnable delivery) {
+    if (current.get() instanceof Working working) {
+      working.deliveries.add(delivery);
+    }
+    executor.add(() -> run(new Delivering(), delivery));
+  }
+
+  private void workAndDeliver() {
+    runNextWork().forEach(delivery -> run(new Delivering(), delivery));
+  }
+
+  /** Runs the oldest queued work, if any, and returns the deliveries that it has queued. */
+  private List<Runnable> runNextWork() {
+    List<Runnable> deliveries = new ArrayList<>();
+    Runnable task = work.poll();
+    if (task != null) {
+      run(new Working(deliveries), task);
+    }
+    return deliveries;
+  }
+
+  private void run(Activity activity, Runnable task) {
+    Activity outer = current.get();
+    current.set(activity);
+    Throwable thrown = member.supervisor.run(task::run);
+    current.set(outer);
+    if (thrown != null) {
+      member.failures.error("task failed", " executor=\"" + Purpose.ACTORS.label() + "\"", thrown);
+    }
+  }
+
+  /**
+   * Lets a stage on a request thread wait for another request. While no thread is free, the stage's thread does the
+   * queued work itself. It delivers only the result that it waits for, because the stages of others could block it.
+   * Returns at once on any other thread.
+   *
+   * @param ownDelivery delivers the awaited result, if there is one yet
+   */
+  void helpUntil(CompletableFuture<?> awaited, long nanos, Runnable ownDelivery) throws InterruptedException {
+    if (!(current.get() instanceof Delivering)) {
+      return;
+    }
+    Deadline limit = new Deadline(System::nanoTime);
+    limit.in(Duration.ofNanos(nanos));
+    CountDownLatch done = new CountDownLatch(1);
+    awaited.whenComplete((value, failure) -> done.countDown());
+    while (!awaited.isDone() && !limit.isDue()) {
+      long begun = executor.tasksBegun();
+      boolean isDone = done.await(Math.min(STALL.toNanos(), limit.left()), TimeUnit.NANOSECONDS);
+      if (!isDone && executor.tasksBegun() == begun) {
+        run(new Delivering(), ownDelivery);
+        while (!awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
+          runNextWork();
+          run(new Delivering(), ownDelivery);
+        }
+      }
+    }
+  }
+}
