@@ -56,7 +56,7 @@ final class Placer {
   private volatile boolean hasThrown;
   /** Describes the strategy's latest failure, until a whole pass has had none. */
   private Optional<Complaint> failure = Optional.empty();
-  private boolean hasFailedInPass;
+  private volatile boolean hasFailedInPass;
 
   Placer(MemberContext member, ActorContext context, Supplier<ProcessState> process) {
     this.member = member;

@@ -15,6 +15,8 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.ManualMember;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -127,10 +129,15 @@ class MisplacedActorsTest {
   void members_that_disagree_about_some_actors_stop_moving_them() {
     twoHostsWith(200);
     cluster.members.get(0).setRandom(0);
-    cluster.members.get(1).setRandom(0.01);
-    Set<ActorId> disputed = cluster.members.stream()
-        .flatMap(member -> member.driver().actors().running().keySet().stream().skip(5).limit(3))
-        .collect(Collectors.toSet());
+    cluster.members.get(1).setRandom(0.015);
+    Map<NodeId, List<MigrationCandidate>> samples = new HashMap<>();
+    strategy = (candidates, loads) -> {
+      samples.putIfAbsent(candidates.get(0).from().node(), candidates);
+      return Map.of();
+    };
+    cluster.until(() -> samples.size() == 2);
+    Set<ActorId> disputed = samples.values().stream().flatMap(sample -> sample.subList(2, 5).stream())
+        .map(MigrationCandidate::actor).collect(Collectors.toSet());
     strategy = sendsAway(disputed::contains);
 
     assertThat(movesWithin(30)).isBetween(6L, 24L);

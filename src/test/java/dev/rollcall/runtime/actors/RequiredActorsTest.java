@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.Environments;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.ReadView;
@@ -22,6 +23,7 @@ import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +85,7 @@ class RequiredActorsTest {
     return member;
   }
 
-  /** Runs one generation of each member's tasks per step, so that the members' batches overlap. */
+  /** Advances time, and runs the members' queued tasks before each step. */
   private Duration until(BooleanSupplier condition) {
     return cluster.until(() -> {
       for (Queue<Runnable> tasks : workers.values()) {
@@ -113,13 +115,29 @@ class RequiredActorsTest {
     return placementsRead;
   }
 
-  /** The placing outlasts the time after which a claim without progress is taken over. */
   @Test
   void ten_members_that_start_together_read_at_most_twice_the_placements_that_one_does() {
-    long alone = new RequiredActorsTest().readsToStart(1, 5_000);
+    long alone = new RequiredActorsTest().readsToStart(1, 2_000);
 
-    assertThat(readsToStart(10, 5_000)).isBetween(5_000L, 2 * alone);
+    assertThat(readsToStart(10, 2_000)).isBetween(2_000L, 2 * alone);
     assertThat(claimants()).containsExactly(NodeId.of("n0"));
+  }
+
+  @Test
+  void a_slow_claimant_keeps_its_claim_while_it_makes_progress() {
+    start("n1", shards(0, 2_500));
+    start("n2", shards(0, 2_500));
+    Set<Long> pausedAt = new HashSet<>();
+    cluster.link.onCall(call -> {
+      if (call.name().equals(HookedLink.BEGIN) && pausedAt.add(placed())) {
+        cluster.pass(POLL);
+      }
+    });
+
+    until(() -> placed() == 2_500);
+
+    assertThat(pausedAt).hasSizeGreaterThan(4);
+    assertThat(claimants()).containsExactly(NodeId.of("n1"));
   }
 
   @ParameterizedTest
