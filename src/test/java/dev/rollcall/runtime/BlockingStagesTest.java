@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -34,6 +35,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -222,6 +225,26 @@ class BlockingStagesTest {
     heal();
 
     retried.forEach(placed -> assertThat(await(placed).host().node()).isEqualTo(member.node()));
+  }
+
+  @Test
+  void a_fork_join_pool_replaces_a_request_thread_that_waits_for_a_combined_future() {
+    ForkJoinPool pool = new ForkJoinPool(1);
+    CountDownLatch attached = new CountDownLatch(1);
+    Executor workers = task -> pool.execute(() -> {
+      Await.latch(attached);
+      task.run();
+    });
+    try (ClusterMember peer = builder(PEER, store).workers(workers).start()) {
+      Actors lookups = peer.actors();
+      CompletableFuture<Optional<Placement>> third = lookups.locate(ACTOR)
+          .thenApply(first -> lookups.locate(ACTOR).thenCompose(second -> lookups.locate(ACTOR)).join());
+      attached.countDown();
+
+      assertThat(await(third)).isEmpty();
+    } finally {
+      pool.shutdown();
+    }
   }
 
   private void prepare(Row row) {

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,11 +107,11 @@ public final class RequestThreads {
     }
     Deadline limit = new Deadline(System::nanoTime);
     limit.in(Duration.ofNanos(nanos));
-    CountDownLatch done = new CountDownLatch(1);
-    awaited.whenComplete((value, failure) -> done.countDown());
+    // Unlike a dependent stage, this future does not run the hook that has called this method.
+    CompletableFuture<Void> done = CompletableFuture.allOf(awaited);
     while (!awaited.isDone() && !limit.isDue()) {
       long begun = executor.tasksBegun();
-      boolean isDone = done.await(Math.min(STALL.toNanos(), limit.left()), TimeUnit.NANOSECONDS);
+      boolean isDone = completesWithin(done, Math.min(STALL.toNanos(), limit.left()));
       if (!isDone && executor.tasksBegun() == begun) {
         run(new Delivering(), ownDelivery);
         while (!awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
@@ -118,6 +119,16 @@ public final class RequestThreads {
           run(new Delivering(), ownDelivery);
         }
       }
+    }
+  }
+
+  /** Waits in the future itself, so that a fork-join pool can replace the blocked thread. */
+  private static boolean completesWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    try {
+      future.get(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return future.isDone();
     }
   }
 }
