@@ -5,7 +5,6 @@ import static dev.rollcall.store.StoreFixture.B;
 import static dev.rollcall.store.StoreFixture.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.apple.foundationdb.FDBException;
 import dev.rollcall.StaleFenceException;
@@ -67,14 +66,14 @@ class NonBlockingCheckTest {
 
   @Test
   void a_fence_that_swallows_exceptions_does_not_pass_before_its_read() {
-    assertThat(check(view -> catchThrowable(() -> view.get(A)))).isNotDone();
+    assertThat(check(NonBlockingCheckTest::swallowingFence)).isNotDone();
   }
 
   @Test
   void an_error_of_foundationdb_reaches_the_retry_loop_even_if_the_fence_swallows_exceptions() {
     FDBException tooOld = new FDBException("too old", FdbErrors.TRANSACTION_TOO_OLD.code());
     read.completeExceptionally(tooOld);
-    CompletableFuture<Void> checked = check(view -> catchThrowable(() -> view.get(A)));
+    CompletableFuture<Void> checked = check(NonBlockingCheckTest::swallowingFence);
     assertThatThrownBy(() -> checked.getNow(null)).cause().isSameAs(tooOld);
   }
 
@@ -83,5 +82,13 @@ class NonBlockingCheckTest {
     CompletableFuture<Void> checked = check(view -> view.get(A));
     database.connection.stop();
     assertThatThrownBy(() -> checked.getNow(null)).hasMessageContaining("client has stopped");
+  }
+
+  private static void swallowingFence(ReadView view) {
+    try {
+      view.get(A);
+    } catch (RuntimeException swallowed) {
+      // This is the mistake under test.
+    }
   }
 }
