@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * </ul>
  *
  * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for
- * each half of its actors, down to single ones. After a lease duration, all actors of a call that throws fail together.
+ * each half of its actors, down to single ones. After a poll interval, all actors of a call that throws fail together.
  */
 @FunctionalInterface
 public interface PlacementStrategy {

@@ -1,6 +1,5 @@
 package dev.rollcall.runtime.actors;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.ActorActions;
@@ -10,6 +9,7 @@ import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -21,7 +21,8 @@ public final class ActorContext {
   final IntPredicate triesAgain;
   private final MemberContext member;
   private final boolean hasCustomStrategy;
-  @GuardedBy("this")
+  /** Held while the strategy runs. It is fair, so that a source that halves a batch can let the others go first. */
+  private final Semaphore turn = new Semaphore(1, true);
   private final PlacementStrategy strategy;
 
   public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy, IntPredicate triesAgain) {
@@ -41,11 +42,24 @@ public final class ActorContext {
 
   /**
    * Calls the application's strategy, which need not be thread-safe. May block. The search for the actors that make it
-   * throw ends after a lease duration, because a strategy that times out for all of them would otherwise take hours.
+   * throw ends after a poll interval, because a strategy that times out for all of them would otherwise take hours.
    */
-  synchronized PlacementPlan choose(PlacementBatch batch, Consumer<Throwable> onThrow) {
-    Deadline search = member.clock.deadline();
-    search.in(member.config.leaseDuration());
-    return PlacementPlan.choose(strategy, batch, onThrow, search::isAhead);
+  PlacementPlan choose(PlacementBatch batch, Consumer<Throwable> onThrow) {
+    turn.acquireUninterruptibly();
+    try {
+      Deadline search = member.clock.deadline();
+      search.in(member.settings.pollInterval());
+      return PlacementPlan.choose(strategy, batch, onThrow, () -> {
+        yieldTurn();
+        return search.isAhead();
+      });
+    } finally {
+      turn.release();
+    }
+  }
+
+  private void yieldTurn() {
+    turn.release();
+    turn.acquireUninterruptibly();
   }
 }

@@ -38,6 +38,7 @@ public final class Handover {
   /** The current batch of stopped actors, kept until it has been handed over. */
   private List<ActorId> stopped = List.of();
   private boolean done;
+  private boolean foundNoRoom;
   private boolean hasDeclined;
 
   public Handover(MemberContext member, ActorPolicy actors) {
@@ -69,6 +70,11 @@ public final class Handover {
     }
     done |= limit.isDue();
     return done;
+  }
+
+  /** Returns whether the handover has ended because every other host is at its actor limit. */
+  public boolean foundNoRoom() {
+    return foundNoRoom;
   }
 
   /** Returns whether the strategy has declined an actor, so that the primary may be unable to move it either. */
@@ -107,6 +113,7 @@ public final class Handover {
   private void handOver(PlacementPlan plan) {
     hasDeclined |= plan.declinesAny();
     if (plan.findsNoRoom()) {
+      foundNoRoom = true;
       done = true;
       return;
     }

@@ -25,14 +25,14 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>This node's load is understated by a tenth, so a strategy that follows the loads ignores a small imbalance.
  *   <li>The strategy must repeat its choice several times, which a random one rarely does.
- *   <li>Each actor is considered once for each target process. That bounds the moves under any strategy, also if the
- *       members' strategies disagree.
+ *   <li>Each actor is considered once for each target, until a host joins or leaves. That bounds the moves under any
+ *       strategy, also if the members' strategies disagree.
  * </ul>
  */
 final class MisplacedActors {
   private static final int TOLERANCE_DIVISOR = 10;
   private static final int CONFIRMATIONS = 4;
-  /** Bounds the memory if actors come and go. At this number, the search pauses until a target process has ended. */
+  /** Bounds the memory if actors come and go. At this number, the search pauses until the hosts change. */
   private static final int MAX_REMEMBERED = 100_000;
 
   private final MemberContext member;
@@ -40,6 +40,8 @@ final class MisplacedActors {
   private final Placer placer;
   /** The rest of the current pass over the actors, which continues across rounds of rebalancing. */
   private final Set<ActorId> remaining = new TreeSet<>();
+  /** The current members that a search has offered to the strategy. */
+  private final Set<ActorHost> hosts = new HashSet<>();
   private final Set<Move> made = new HashSet<>();
   private final Set<Move> unconfirmed = new HashSet<>();
 
@@ -58,7 +60,12 @@ final class MisplacedActors {
    */
   void search(SortedMap<NodeId, NodeLoad> loads, Consumer<PlacementPlan> then) {
     Set<ActorId> movable = new HashSet<>(actors.movable());
-    made.removeIf(move -> !move.target.equals(process(move.target.node())));
+    boolean hasLostHost = hosts.removeIf(host -> !host.equals(process(host.node())));
+    boolean hasNewHost = hosts.addAll(loads.keySet().stream().map(this::process).toList());
+    if (hasLostHost || hasNewHost) {
+      // A hash modulo the number of hosts also moves actors between the other hosts, and later back.
+      made.clear();
+    }
     unconfirmed.removeIf(move -> !movable.contains(move.actor) || !move.target.equals(process(move.target.node())));
     remaining.retainAll(movable);
     if (made.size() >= MAX_REMEMBERED) {

@@ -48,6 +48,8 @@ final class ScanPace {
     } else if (!isInBackoff && urgentScans > 0) {
       return Duration.ZERO;
     }
-    return due.isLast() ? poll : poll.dividedBy(WAITING_BATCHES);
+    // A strategy that throws for a whole batch may have an outage, and has just been called twice for each actor.
+    boolean haveAllFailed = !plan.failed().isEmpty() && plan.failed().equals(plan.batch().actors());
+    return due.isLast() || haveAllFailed ? poll : poll.dividedBy(WAITING_BATCHES);
   }
 }

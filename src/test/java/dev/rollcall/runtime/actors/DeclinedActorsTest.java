@@ -15,6 +15,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.PlacementStrategy;
+import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.runtime.ManualMember;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,16 +138,84 @@ class DeclinedActorsTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_leaving_member_hands_over_the_other_actors_and_does_not_wait_for_declined_ones(Decline decline) {
+  void a_leaving_member_hands_over_the_other_actors_and_soon_gives_up_on_declined_ones(Decline decline) {
     ManualMember primary = cluster.join("n1");
     ManualMember host = gpuHost(150);
     strategy = decline::choose;
 
     // The primary does not run, so only the handover can move actors.
-    assertThat(ManualMember.timeUntil(host.driver().leave()::isDone, POLL.dividedBy(8), host)).isLessThan(POLL);
+    CompletableFuture<Void> left = host.driver().leave();
+    assertThat(ManualMember.timeUntil(() -> primary.actorsDue() == 150, POLL.dividedBy(8), host)).isLessThan(POLL);
+    assertThat(ManualMember.timeUntil(left::isDone, POLL.dividedBy(8), host)).isLessThanOrEqualTo(POLL.multipliedBy(2));
 
     assertThat(primary.actorsDue()).isEqualTo(150);
     cluster.until(() -> count(primary) == 30);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_leaving_member_waits_while_the_primary_moves_the_actors_that_its_own_strategy_declined(Decline decline) {
+    ManualMember primary = cluster.join("n1");
+    ManualMember host = gpuHost(5);
+    strategy = decline::choose;
+    CompletableFuture<Void> left = host.driver().leave();
+    ManualMember.advance(POLL, host);
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(left).isNotDone();
+      ActorId next = ActorId.of("gpu" + i);
+      strategy = (candidates, loads) -> Map.of(next, NodeId.of("n1"));
+      cluster.until(() -> primary.driver().actors().runs(next));
+    }
+
+    cluster.until(left::isDone);
+  }
+
+  @Test
+  void a_strategy_that_throws_for_all_actors_is_retried_with_one_batch_per_poll() {
+    ManualMember primary = cluster.join("n1");
+    cluster.crash(gpuHost(1_000));
+    strategy = (candidates, loads) -> {
+      throw new IllegalStateException("the scheduler is unavailable");
+    };
+    cluster.until(() -> primary.complainsOf(Code.PLACEMENT_FAILED));
+    cluster.pass(POLL);
+    calls = 0;
+
+    cluster.pass(POLL.multipliedBy(4));
+
+    assertThat(calls).isBetween(4, 4 * 2 * MigrationQueue.BATCH);
+    strategy = new LeastLoaded();
+    assertThat(cluster.until(() -> count(primary) == 1_030)).isLessThanOrEqualTo(POLL.multipliedBy(2));
+  }
+
+  @Test
+  void a_request_does_not_wait_until_the_primary_has_halved_a_batch() throws InterruptedException {
+    ManualMember primary = cluster.join("n1");
+    cluster.crash(gpuHost(4));
+    ActorId urgent = ActorId.of("urgent");
+    Thread request = new Thread(() -> primary.driver().actors().place(urgent).join());
+    List<ActorId> asked = new CopyOnWriteArrayList<>();
+    strategy = (candidates, loads) -> {
+      asked.add(candidates.get(0).actor());
+      if (asked.size() == 1) {
+        request.start();
+        while (request.isAlive() && !waitsForTheStrategy(request)) {
+          Thread.onSpinWait();
+        }
+      }
+      return Decline.THROWS.choose(candidates, loads);
+    };
+
+    cluster.until(() -> !asked.isEmpty());
+    request.join();
+
+    assertThat(asked.indexOf(urgent)).isEqualTo(1);
+  }
+
+  private static boolean waitsForTheStrategy(Thread thread) {
+    return Stream.of(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("choose"))
+        && thread.getState() != Thread.State.RUNNABLE;
   }
 
   @ParameterizedTest
@@ -188,10 +258,10 @@ class DeclinedActorsTest {
   }
 
   @Test
-  void a_batch_is_not_split_once_the_strategy_has_run_for_a_lease() {
+  void a_batch_is_not_split_once_the_strategy_has_run_for_a_poll_interval() {
     ManualMember requester = requester(cluster.strategy);
     strategy = (candidates, loads) -> {
-      requester.pauseFor(LEASE);
+      requester.pauseFor(POLL);
       throw new IllegalStateException("timed out");
     };
 

@@ -83,6 +83,20 @@ class MisplacedActorsTest {
   }
 
   @Test
+  void an_actor_whose_home_depends_on_the_number_of_hosts_follows_each_change() {
+    twoHostsWith(200);
+    ActorId actor = cluster.members.get(0).driver().actors().running().lastKey();
+    strategy = (candidates, loads) -> Map.of(actor, loads.size() == 2 ? N1 : N2);
+
+    for (int i = 0; i < 2; i++) {
+      ManualMember added = cluster.join("n3");
+      assertThat(movesWithin(10)).isEqualTo(1);
+      cluster.leave(added);
+      assertThat(movesWithin(10)).isEqualTo(1);
+    }
+  }
+
+  @Test
   void a_single_actor_follows_a_change_of_the_strategy_without_a_change_of_the_membership() {
     twoHostsWith(600);
     assertThat(movesWithin(10)).isZero();
