@@ -193,12 +193,17 @@ public final class BalanceTask extends MemberTask {
 
   /** Moves actors if the placement strategy has assigned enough of the sampled actors to other nodes. */
   private void sampled(PlacementPlan plan, SortedMap<NodeId, NodeLoad> loads) {
+    misplaced.noteKept(plan);
     // Actors that came back do not count. Members that disagree could otherwise keep overloading each other.
-    long away =
-        movesAway(plan).entrySet().stream().filter(move -> !misplaced.hasMoved(move.getKey(), move.getValue())).count();
+    long away = movesAway(plan).entrySet().stream()
+        .filter(move -> !misplaced.isDisputed(move.getKey(), move.getValue())).count();
     if (trial(plan).isPresent() || away * OVERLOAD_DIVISOR >= plan.batch().candidates().size()) {
       placer.passEnded();
-      actors.rebalance(scheduleRound(plan), plan.limits());
+      Map<ActorId, NodeId> moves = scheduleRound(plan);
+      if (actors.context().hasCustomStrategy()) {
+        misplaced.sheds(moves.keySet());
+      }
+      actors.rebalance(moves, plan.limits());
     } else if (actors.context().hasCustomStrategy()) {
       misplaced.search(loads, this::searched);
     } else {

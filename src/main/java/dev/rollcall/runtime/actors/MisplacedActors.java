@@ -10,6 +10,7 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.runtime.core.MemberContext;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 final class MisplacedActors {
   private static final int TOLERANCE_DIVISOR = 10;
   private static final int CONFIRMATIONS = 4;
+  private static final int MAX_RETURNS = 3;
   /** Bounds the memory if actors come and go. At this number, the search pauses until the hosts change. */
   private static final int MAX_REMEMBERED = 100_000;
 
@@ -44,6 +46,8 @@ final class MisplacedActors {
   private final Set<ActorHost> hosts = new HashSet<>();
   private final Set<Move> made = new HashSet<>();
   private final Set<Move> unconfirmed = new HashSet<>();
+  /** How often each actor was sent away for an overload, since the strategy last chose this node for it. */
+  private final Map<ActorId, Integer> timesShed = new HashMap<>();
 
   private record Move(ActorId actor, ActorHost target) {}
 
@@ -65,6 +69,7 @@ final class MisplacedActors {
     if (hasLostHost || hasNewHost) {
       // A hash modulo the number of hosts also moves actors between the other hosts, and later back.
       made.clear();
+      timesShed.clear();
     }
     unconfirmed.removeIf(move -> !movable.contains(move.actor) || !move.target.equals(process(move.target.node())));
     remaining.retainAll(movable);
@@ -81,8 +86,32 @@ final class MisplacedActors {
     made.add(new Move(actor, process(target)));
   }
 
-  /** Returns whether the search has moved the actor to this node before, so that it must have been sent back. */
-  boolean hasMoved(ActorId actor, NodeId target) {
+  /** Records that these actors are being moved because a sample showed an overload. */
+  void sheds(Set<ActorId> moved) {
+    if (timesShed.size() >= MAX_REMEMBERED) {
+      timesShed.clear();
+    }
+    moved.forEach(actor -> timesShed.merge(actor, 1, Integer::sum));
+  }
+
+  /** Records which actors the strategy keeps here. If they came back, the members agree about that. */
+  void noteKept(PlacementPlan plan) {
+    plan.moves().forEach((actor, node) -> {
+      if (node.equals(member.self)) {
+        timesShed.remove(actor);
+      }
+    });
+  }
+
+  /**
+   * Returns whether the actor was sent back after this move. Searches can collect such actors on two members, where
+   * they would look like a permanent overload.
+   */
+  boolean isDisputed(ActorId actor, NodeId target) {
+    return hasMoved(actor, target) || timesShed.getOrDefault(actor, 0) >= MAX_RETURNS;
+  }
+
+  private boolean hasMoved(ActorId actor, NodeId target) {
     return made.contains(new Move(actor, process(target)));
   }
 
@@ -109,6 +138,7 @@ final class MisplacedActors {
     }
 
     private void proposed(PlacementPlan plan) {
+      noteKept(plan);
       Map<ActorId, NodeId> moves = plan.moves();
       if (plan.declinesAny()) {
         // Declined actors stay, so ask again with a load that includes them.

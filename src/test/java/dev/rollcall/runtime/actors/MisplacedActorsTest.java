@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -93,6 +94,38 @@ class MisplacedActorsTest {
       assertThat(movesWithin(10)).isEqualTo(1);
       cluster.leave(added);
       assertThat(movesWithin(10)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void disputed_actors_that_collect_on_two_of_many_hosts_come_to_rest() {
+    cluster.strategy = (candidates, loads) -> strategy.choose(candidates, loads);
+    IntStream.range(0, 8).forEach(i -> cluster.join("n" + i));
+    place(cluster.members.get(0), "shard", 320);
+    cluster.until(() -> cluster.running() == 320);
+    // One in ten, so that no sample shows an overload at first.
+    Set<ActorId> disputed = cluster.members.stream()
+        .map(member -> List.copyOf(member.driver().actors().running().keySet()))
+        .flatMap(own -> IntStream.range(0, 4).mapToObj(i -> own.get(10 * i))).collect(Collectors.toSet());
+    strategy = each((candidate, nodes) -> {
+      NodeId here = candidate.from().node();
+      NodeId other = here.equals(N1) ? N2 : N1;
+      return disputed.contains(candidate.actor()) ? other : here;
+    });
+
+    assertThat(movesWithin(100)).isPositive();
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  @Test
+  void a_strategy_that_all_members_switch_back_and_forth_is_followed_each_time() {
+    twoHostsWith(20);
+
+    for (int i = 0; i < 12; i++) {
+      ManualMember target = cluster.members.get(i % 2);
+      strategy = each((candidate, nodes) -> target.context().self());
+      cluster.pass(LEASE.multipliedBy(20));
+      assertThat(count(target)).isEqualTo(20);
     }
   }
 
