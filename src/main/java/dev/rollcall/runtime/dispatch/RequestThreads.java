@@ -27,7 +27,7 @@ public final class RequestThreads {
   private final MemberBasics member;
   private final ReliableExecutor executor;
   private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
-  /** The executor holds this task once for each item of {@link #work}. */
+  /** The executor holds this task at least once for each item of {@link #work}. */
   private final Runnable turn = this::workAndDeliver;
 
   private sealed interface Activity {}
@@ -49,8 +49,9 @@ public final class RequestThreads {
 
   /** Drops work that has not begun. */
   void remove(Runnable task) {
-    if (work.remove(task)) {
-      executor.remove(turn);
+    // Take the turn first. Otherwise a thread could use it up meanwhile, and this would remove that of later work.
+    if (executor.remove(turn) && !work.remove(task)) {
+      executor.add(turn);
     }
   }
 
