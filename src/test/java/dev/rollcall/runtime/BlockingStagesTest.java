@@ -66,6 +66,9 @@ class BlockingStagesTest {
   private static final Set<Class<?>> CANCELLED = Set.of(CancellationException.class);
   /** Closing ends the term, which completes a resignation unless its cancellation comes first. */
   private static final Set<Class<?>> DONE_OR_CANCELLED = Set.of(Void.class, CancellationException.class);
+  /** The leader can be read until the final callbacks have returned. */
+  private static final Set<Class<?>> UNAVAILABLE_OR_CANCELLED =
+      Set.of(StoreUnavailableException.class, CancellationException.class);
   /** A member in a terminal state holds no lock that it could lose. */
   private static final Set<Class<?>> IMPOSSIBLE = Set.of();
 
@@ -92,7 +95,7 @@ class BlockingStagesTest {
           test -> {}, test -> test.election.campaign()),
       new Row("Election.resign", "lost", DONE, DONE, DONE_OR_CANCELLED,
           test -> await(test.election.campaign()), test -> test.election.resign()),
-      new Row("Election.leader", "actors", DENIED, UNAVAILABLE, CANCELLED,
+      new Row("Election.leader", "actors", DENIED, UNAVAILABLE, UNAVAILABLE_OR_CANCELLED,
           test -> {}, test -> test.election.leader()),
       new Row("ClusterLock.acquireAsync", "elections", ILLEGAL, DONE, ILLEGAL,
           test -> {}, BlockingStagesTest::acquire),

@@ -4,8 +4,10 @@ package dev.rollcall.runtime.dispatch;
 public enum ReplyKind {
   /** The member's {@code join}, {@code leave} and {@code resign}: the listener's executor, after the queued events. */
   MEMBERSHIP(OnClose.CANCEL_PENDING),
-  /** The requests for actors, and lookups: {@link Purpose#ACTORS}. */
+  /** The requests for actors, including lookups: {@link Purpose#ACTORS}. */
   REQUEST(OnClose.CANCEL_ALL),
+  /** An election's {@code leader}, which the final callbacks can still read: {@link Purpose#ACTORS}. */
+  LEADER(OnClose.CANCEL_PENDING),
   /** A request that has waited for an actor's worker: {@link Purpose#HANDLERS}. */
   WORKER(OnClose.CANCEL_ALL),
   /** An election's {@code campaign}: {@link Purpose#ELECTIONS}. */
@@ -32,6 +34,10 @@ public enum ReplyKind {
 
   ReplyKind(OnClose onClose) {
     this.onClose = onClose;
+  }
+
+  boolean usesRequestThreads() {
+    return this == REQUEST || this == LEADER;
   }
 
   OnClose onClose() {
