@@ -7,6 +7,8 @@ package dev.rollcall.runtime.dispatch;
 public enum Purpose {
   /** Runs the application's requests, which block on the store, and the dependent stages of their futures. */
   ACTORS(4, "workers' executor"),
+  /** Serves requests while stages occupy all threads of {@link #ACTORS}; see {@link RequestThreads}. */
+  ACTORS_EXTRA(1, "extra request thread"),
   /** Runs the actor transactions that the member starts by itself, without an application request. */
   MOVES(4, "actors' threads"),
   /** Runs the transactions that release locks and elections, and those of failover. */

@@ -6,17 +6,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the executor of {@link Purpose#ACTORS} between the work of requests and the delivery of their results, so that
  * neither starves the other. A result does not wait behind the work of other requests, and stages that wait for further
- * requests cannot use up the threads that those need. Thread-safe.
+ * requests cannot use up the threads that those need.
+ *
+ * <p>A stage can also wait in ways that the member cannot see, such as in {@code allOf}. So while stages occupy all
+ * threads, an extra one does the work, and delivers the results that they may be waiting for. It leaves the other
+ * results queued, because their stages would block it too. Thread-safe.
  */
 public final class RequestThreads {
   /** If the executor starts no task for this long, a waiting stage assumes that there is no free thread. */
@@ -26,6 +33,11 @@ public final class RequestThreads {
   private final ThreadLocal<@Nullable Activity> current = new ThreadLocal<>();
   private final MemberBasics member;
   private final ReliableExecutor executor;
+  private final ReliableExecutor extra;
+  private final int size;
+  private final AtomicInteger threadsInStages = new AtomicInteger();
+  /** The deliveries that the extra thread may run. */
+  private final Set<Runnable> urgent = ConcurrentHashMap.newKeySet();
   private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
   /** The executor holds this task at least once for each item of {@link #work}. */
   private final Runnable turn = this::workAndDeliver;
@@ -36,15 +48,19 @@ public final class RequestThreads {
 
   private record Delivering() implements Activity {}
 
-  RequestThreads(MemberBasics member, ReliableExecutor executor) {
+  /** @param size the largest number of threads that {@code executor} may have */
+  RequestThreads(MemberBasics member, ReliableExecutor executor, ReliableExecutor extra, int size) {
     this.member = member;
     this.executor = executor;
+    this.extra = extra;
+    this.size = size;
   }
 
   /** Queues work, which may block on the store. */
   public void add(Runnable task) {
     work.add(task);
     executor.add(turn);
+    useExtraThread();
   }
 
   /** Drops work that has not begun. */
@@ -68,11 +84,53 @@ public final class RequestThreads {
     if (current.get() instanceof Working working) {
       working.deliveries.add(delivery);
     }
-    executor.add(() -> run(new Delivering(), delivery));
+    executor.add(() -> runStages(delivery));
+  }
+
+  /** Returns whether the calling thread runs a stage of a request. */
+  boolean isInStage() {
+    return current.get() instanceof Delivering;
+  }
+
+  /** Offers the extra thread the delivery that completes the future, because a stage may depend on it. */
+  void expedite(CompletableFuture<?> future, Runnable delivery) {
+    urgent.add(delivery);
+    future.whenComplete((value, failure) -> urgent.remove(delivery));
+    useExtraThread();
   }
 
   private void workAndDeliver() {
-    runNextWork().forEach(delivery -> run(new Delivering(), delivery));
+    runNextWork().forEach(this::runStages);
+  }
+
+  private void runStages(Runnable delivery) {
+    threadsInStages.incrementAndGet();
+    try {
+      useExtraThread();
+      run(new Delivering(), delivery);
+    } finally {
+      threadsInStages.decrementAndGet();
+    }
+  }
+
+  private boolean needsExtraThread() {
+    return threadsInStages.get() >= size && !(work.isEmpty() && urgent.isEmpty());
+  }
+
+  private void useExtraThread() {
+    if (needsExtraThread()) {
+      extra.add(this::serveAsExtra);
+    }
+  }
+
+  private void serveAsExtra() {
+    while (needsExtraThread()) {
+      for (Runnable delivery : List.copyOf(urgent)) {
+        urgent.remove(delivery);
+        run(new Delivering(), delivery);
+      }
+      runNextWork();
+    }
   }
 
   /** Runs the oldest queued work, if any, and returns the deliveries that it has queued. */
@@ -103,7 +161,7 @@ public final class RequestThreads {
    * @param ownDelivery delivers the awaited result, if there is one yet
    */
   void helpUntil(CompletableFuture<?> awaited, long nanos, Runnable ownDelivery) throws InterruptedException {
-    if (!(current.get() instanceof Delivering)) {
+    if (!isInStage()) {
       return;
     }
     Deadline limit = new Deadline(System::nanoTime);
