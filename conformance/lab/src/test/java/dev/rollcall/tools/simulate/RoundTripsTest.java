@@ -122,7 +122,7 @@ class RoundTripsTest {
     primary.ask(primary.driver::leave);
 
     Duration took = cluster.until(() -> cluster.living().anyMatch(other -> other != primary && other.isPrimary()));
-    assertWithinBudget("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
+    assertWithinBudget("graceful handover of the primary role", cluster.roundTrips(took), 7);
   }
 
   /** Uses the median of five measurements, to exclude those that a concurrent heartbeat has slowed. */
@@ -213,11 +213,11 @@ class RoundTripsTest {
 
     assertWithinBudget("acquiring a free lock",
         median(i -> cluster.members.get(0).driver.lock("free").acquireAsync().thenAccept(ClusterLock.Held::close)), 2);
-    assertWithinBudget("hand-over of a lock, from `close()` to the next holder", median(i -> {
+    assertWithinBudget("handover of a lock, from `close()` to the next holder", median(i -> {
       requests.get(i).join().close();
       return requests.get(i + 1);
     }), 7);
-    assertWithinBudget("hand-over of an election, from `resign()` to the next leader", median(i -> {
+    assertWithinBudget("handover of an election, from `resign()` to the next leader", median(i -> {
       cluster.members.get(i).driver.election("reports").resign();
       return campaigns.get(i + 1);
     }), 7);
@@ -232,7 +232,7 @@ class RoundTripsTest {
       cluster.pass(LEASE);
     }
 
-    assertWithinBudget("hand-over to a member that waits for more than eight names", median(i -> {
+    assertWithinBudget("handover to a member that waits for more than eight names", median(i -> {
       requests.get(i).join().close();
       return requests.get(100 + i);
     }), 7);
