@@ -113,7 +113,7 @@ class FairTurnsTest {
   void four_members_share_a_contended_lock_equally_and_hand_it_over_within_milliseconds(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
-    assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a hand-over").isLessThan(3);
+    assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a handover").isLessThan(3);
     assertThat(shares()).allMatch(turns -> turns == TURNS / 4);
   }
 
