@@ -39,7 +39,6 @@ public final class Handover {
   private List<ActorId> stopped = List.of();
   private boolean done;
   private boolean foundNoRoom;
-  private boolean hasDeclined;
 
   public Handover(MemberContext member, ActorPolicy actors) {
     this.member = member;
@@ -79,7 +78,7 @@ public final class Handover {
 
   /** Returns whether the strategy has declined an actor, so that the primary may be unable to move it either. */
   public boolean hasDeclined() {
-    return hasDeclined || placer.hasThrown();
+    return placer.hasDeclined();
   }
 
   /** Returns the nanoseconds until the next check. A result from the strategy triggers an earlier check. */
@@ -111,7 +110,6 @@ public final class Handover {
   }
 
   private void handOver(PlacementPlan plan) {
-    hasDeclined |= plan.declinesAny();
     if (plan.findsNoRoom()) {
       foundNoRoom = true;
       done = true;

@@ -53,7 +53,8 @@ final class Placer {
       new Call(PlacementBatch.EMPTY, 0, CompletableFuture.completedFuture(PlacementPlan.none(PlacementBatch.EMPTY)));
   /** Receives the plan of the latest {@link #begin}; null once it has, or if the plan is no longer wanted. */
   private @Nullable Consumer<PlacementPlan> receiver;
-  private volatile boolean hasThrown;
+  private volatile boolean hasAnswered;
+  private volatile boolean hasDeclined;
   /** Describes the strategy's latest failure, until a whole pass has had none. */
   private Optional<Complaint> failure = Optional.empty();
   private volatile boolean hasFailedInPass;
@@ -104,7 +105,6 @@ final class Placer {
   private PlacementPlan plan(PlacementBatch batch) {
     Map<Class<?>, Throwable> reported = new LinkedHashMap<>();
     PlacementPlan plan = context.choose(batch, thrown -> {
-      hasThrown = true;
       if (reported.putIfAbsent(thrown.getClass(), thrown) == null) {
         member.supervisor.report(thrown);
       }
@@ -113,12 +113,21 @@ final class Placer {
       // No request or health issue will show these exceptions.
       reported.values().forEach(thrown -> member.failures.error("placement failed", "; no actor is affected", thrown));
     }
+    if (plan.failed().size() < batch.candidates().size()) {
+      hasAnswered = true;
+    }
+    if (plan.declinesAny()) {
+      hasDeclined = true;
+    }
     return plan;
   }
 
-  /** Returns whether the strategy has ever thrown for this source, even in a plan that is not finished. */
-  boolean hasThrown() {
-    return hasThrown;
+  /**
+   * Returns whether the strategy has declined particular actors of this source, even in a plan that was not delivered.
+   * A strategy that has thrown for every actor is unavailable, and says nothing about any of them.
+   */
+  boolean hasDeclined() {
+    return hasAnswered && hasDeclined;
   }
 
   /** Returns whether the source may proceed: the strategy is not running, and no backoff is pending. */

@@ -172,6 +172,32 @@ class DeclinedActorsTest {
   }
 
   @Test
+  void a_leaving_member_waits_for_a_strategy_that_throws_for_all_actors() {
+    ManualMember primary = cluster.join("n1");
+    ManualMember host = gpuHost(5);
+    strategy = (candidates, loads) -> {
+      throw new IllegalStateException("the scheduler is unavailable");
+    };
+    CompletableFuture<Void> left = host.driver().leave();
+
+    cluster.pass(POLL.multipliedBy(8));
+    assertThat(left).isNotDone();
+
+    strategy = new LeastLoaded();
+    cluster.until(left::isDone);
+    assertThat(primary.actorsDue()).isZero();
+  }
+
+  @Test
+  void a_leaving_member_soon_gives_up_if_the_strategy_omits_all_actors() {
+    cluster.join("n1");
+    ManualMember host = gpuHost(5);
+    strategy = (candidates, loads) -> Map.of();
+
+    assertThat(cluster.until(host.driver().leave()::isDone)).isLessThanOrEqualTo(POLL.multipliedBy(3));
+  }
+
+  @Test
   void a_strategy_that_throws_for_all_actors_is_retried_with_one_batch_per_poll() {
     ManualMember primary = cluster.join("n1");
     cluster.crash(gpuHost(1_000));
