@@ -53,7 +53,7 @@ final class Placer {
       new Call(PlacementBatch.EMPTY, 0, CompletableFuture.completedFuture(PlacementPlan.none(PlacementBatch.EMPTY)));
   /** Receives the plan of the latest {@link #begin}; null once it has, or if the plan is no longer wanted. */
   private @Nullable Consumer<PlacementPlan> receiver;
-  private volatile boolean hasAnswered;
+  private volatile boolean hasThrown;
   private volatile boolean hasDeclined;
   /** Describes the strategy's latest failure, until a whole pass has had none. */
   private Optional<Complaint> failure = Optional.empty();
@@ -109,14 +109,15 @@ final class Placer {
         member.supervisor.report(thrown);
       }
     });
-    if (plan.failed().isEmpty()) {
+    int failed = plan.failed().size();
+    if (failed == 0) {
       // No request or health issue will show these exceptions.
       reported.values().forEach(thrown -> member.failures.error("placement failed", "; no actor is affected", thrown));
+    } else {
+      hasThrown = true;
     }
-    if (plan.failed().size() < batch.candidates().size()) {
-      hasAnswered = true;
-    }
-    if (plan.declinesAny()) {
+    boolean hasAnswered = failed < batch.candidates().size();
+    if (hasAnswered && (hasThrown || plan.declinesAny())) {
       hasDeclined = true;
     }
     return plan;
@@ -124,10 +125,10 @@ final class Placer {
 
   /**
    * Returns whether the strategy has declined particular actors of this source, even in a plan that was not delivered.
-   * A strategy that has thrown for every actor is unavailable, and says nothing about any of them.
+   * An exception counts only if the strategy has answered for another actor since, because it may be unavailable.
    */
   boolean hasDeclined() {
-    return hasAnswered && hasDeclined;
+    return hasDeclined;
   }
 
   /** Returns whether the source may proceed: the strategy is not running, and no backoff is pending. */

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that what a strategy does for one actor affects no other, in each source of the {@link Placer}. */
 class DeclinedActorsTest {
@@ -171,11 +172,16 @@ class DeclinedActorsTest {
     cluster.until(left::isDone);
   }
 
-  @Test
-  void a_leaving_member_waits_for_a_strategy_that_throws_for_all_actors() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void a_leaving_member_waits_for_a_strategy_that_begins_to_throw_for_all_actors(int answers) {
     ManualMember primary = cluster.join("n1");
-    ManualMember host = gpuHost(5);
+    ManualMember host = gpuHost(150);
+    calls = 0;
     strategy = (candidates, loads) -> {
+      if (calls <= answers) {
+        return new LeastLoaded().choose(candidates, loads);
+      }
       throw new IllegalStateException("the scheduler is unavailable");
     };
     CompletableFuture<Void> left = host.driver().leave();
@@ -186,6 +192,15 @@ class DeclinedActorsTest {
     strategy = new LeastLoaded();
     cluster.until(left::isDone);
     assertThat(primary.actorsDue()).isZero();
+  }
+
+  @Test
+  void a_leaving_member_soon_gives_up_on_a_whole_batch_that_throws_if_the_strategy_answers_for_the_next() {
+    cluster.join("n1");
+    ManualMember host = gpuHost(MigrationQueue.BATCH);
+    strategy = Decline.THROWS::choose;
+
+    assertThat(cluster.until(host.driver().leave()::isDone)).isLessThanOrEqualTo(POLL.multipliedBy(3));
   }
 
   @Test
