@@ -217,7 +217,7 @@ class BlockingStagesTest {
     gated.whileSuspended(() -> {
       for (int i = 0; i < 3 * threads; i++) {
         ActorId actor = ActorId.of("a" + i);
-        retried.add(actors.place(actor).exceptionally(failure -> {
+        retried.add(actors.locate(actor).handle((found, failure) -> {
           allThreadsInStages.countDown();
           Await.latch(healed);
           return actors.place(actor).join();
@@ -225,6 +225,28 @@ class BlockingStagesTest {
       }
     });
     Await.latch(allThreadsInStages);
+    heal();
+
+    retried.forEach(placed -> assertThat(await(placed).host().node()).isEqualTo(member.node()));
+  }
+
+  @Test
+  void more_placements_than_there_are_request_threads_may_each_be_retried_in_their_stage() {
+    await(member.join());
+    CountDownLatch failed = new CountDownLatch(1);
+    List<CompletableFuture<Placement>> retried = new ArrayList<>();
+    link.cut();
+    gated.whileSuspended(() -> {
+      for (int i = 0; i < 3 * Purpose.ACTORS.quota(); i++) {
+        ActorId actor = ActorId.of("a" + i);
+        retried.add(actors.place(actor).exceptionally(failure -> {
+          failed.countDown();
+          Await.latch(healed);
+          return actors.place(actor).join();
+        }));
+      }
+    });
+    Await.latch(failed);
     heal();
 
     retried.forEach(placed -> assertThat(await(placed).host().node()).isEqualTo(member.node()));

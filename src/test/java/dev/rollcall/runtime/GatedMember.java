@@ -27,8 +27,8 @@ final class GatedMember implements AutoCloseable {
   private final ClusterMember member;
 
   GatedMember(ClusterMember.Builder builder) {
-    Platform platform = new Platform(threads.loop(), threads.timer(), gated(threads.listener()),
-        purpose -> gated(threads.pool().apply(purpose)), threads.closer(), this::awaitInClose, () -> JITTER,
+    Platform platform = new Platform(threads.loop(), threads.timer(), suspendable(threads.listener()),
+        purpose -> suspendable(threads.pool().apply(purpose)), threads.closer(), this::awaitInClose, () -> JITTER,
         threads.tokens(), threads.supervisor(), threads.shutdown());
     this.member = ((MemberBuilder) builder).assemble(platform).start(Protocol.standard(), ActorActions.STANDARD);
   }
@@ -37,7 +37,8 @@ final class GatedMember implements AutoCloseable {
     return member;
   }
 
-  private Executor gated(Executor executor) {
+  /** Returns an executor that {@link #whileSuspended} suspends too. */
+  Executor suspendable(Executor executor) {
     return task -> executor.execute(() -> {
       gate.readLock().lock();
       try {

@@ -117,8 +117,20 @@ final class PlaceRequests {
     }
 
     void fail(Throwable failure) {
-      answer.fail(ifApplied == null ? failure
-          : new OutcomeUnknownException("it is not known whether actor " + actor + " was placed"));
+      answer.fail(unlessUnknown(failure));
+    }
+
+    void refuseWithBatch(Refusal reason) {
+      failWithBatch(new ActorRefusedException(actor, reason));
+    }
+
+    void failWithBatch(Throwable failure) {
+      answer.failWithBatch(unlessUnknown(failure));
+    }
+
+    private Throwable unlessUnknown(Throwable failure) {
+      return ifApplied == null ? failure
+          : new OutcomeUnknownException("it is not known whether actor " + actor + " was placed");
     }
   }
 
@@ -152,12 +164,12 @@ final class PlaceRequests {
       if (process.get().isRunning()) {
         placed = commit(batch, placer.choose(placer.read(view -> unhosted(batch, view))));
       } else {
-        batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
+        batch.forEach(request -> request.refuseWithBatch(Refusal.NOT_IN_THIS_STATE));
       }
     } catch (StoreUnavailableException e) {
-      batch.forEach(request -> retry(request, Refusal.STORE_UNAVAILABLE));
+      batch.forEach(this::retryAfterOutage);
     } catch (Throwable e) {
-      batch.forEach(request -> request.fail(e));
+      batch.forEach(request -> request.failWithBatch(e));
     }
     placed.whenComplete((done, failure) -> owner.change(() -> {
       isBusy = false;
@@ -209,7 +221,7 @@ final class PlaceRequests {
       } else if (request.found == null) {
         member.dispatcher.workers.add(() -> answerDamaged(request));
       } else if (plan.failure(request.actor).isPresent()) {
-        request.fail(plan.failure(request.actor).orElseThrow());
+        request.failWithBatch(plan.failure(request.actor).orElseThrow());
       } else if (target == null || request.placement().isPresent()) {
         answerWithoutStep(request, request.placement());
       } else {
@@ -259,19 +271,32 @@ final class PlaceRequests {
           request.isAdmitted = true;
           add(request);
         }
-        case ABANDONED -> owner.later(() -> retry(request, Refusal.STORE_UNAVAILABLE));
-        case EXPIRED -> request.refuse(Refusal.STORE_UNAVAILABLE);
+        case ABANDONED -> owner.later(() -> retryAfterOutage(request));
+        case EXPIRED -> request.refuseWithBatch(Refusal.STORE_UNAVAILABLE);
       }
     });
   }
 
   private void retry(Request request, Refusal why) {
-    if (TRANSIENT.contains(why) && context.triesAgain.test(++request.tries)) {
-      request.retry.failed();
-      Duration pause = request.retry.delay();
-      owner.change(() -> owner.after(pause, () -> add(request)));
-    } else {
+    if (!TRANSIENT.contains(why) || !scheduleAttempt(request)) {
       request.refuse(why);
     }
+  }
+
+  private void retryAfterOutage(Request request) {
+    if (!scheduleAttempt(request)) {
+      request.refuseWithBatch(Refusal.STORE_UNAVAILABLE);
+    }
+  }
+
+  /** Queues the request again after a backoff. Returns false if it has no attempt left. */
+  private boolean scheduleAttempt(Request request) {
+    if (!context.triesAgain.test(++request.tries)) {
+      return false;
+    }
+    request.retry.failed();
+    Duration pause = request.retry.delay();
+    owner.change(() -> owner.after(pause, () -> add(request)));
+    return true;
   }
 }

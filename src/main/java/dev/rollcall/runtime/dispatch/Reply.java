@@ -14,6 +14,9 @@ public sealed interface Reply<T> permits Replies.Pending {
 
   void fail(Throwable failure);
 
+  /** Fails for a cause that can fail many requests at once. Their stages cannot then occupy all request threads. */
+  void failWithBatch(Throwable failure);
+
   /** Returns whether there is no result yet, and the caller has not given up. */
   boolean isAwaited();
 

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * results queued, because their stages would block it too. Thread-safe.
  */
 public final class RequestThreads {
+  /** The size of an application's executor, which therefore gets no extra thread. */
+  static final int UNKNOWN_SIZE = Integer.MAX_VALUE;
+
   /** If the executor starts no task for this long, a waiting stage assumes that there is no free thread. */
   private static final Duration STALL = Duration.ofMillis(10);
 
@@ -103,13 +106,38 @@ public final class RequestThreads {
     runNextWork().forEach(this::runStages);
   }
 
-  private void runStages(Runnable delivery) {
+  /** Runs a task that invokes stages on this request thread, which counts as occupied meanwhile. */
+  void runStages(Runnable task) {
     threadsInStages.incrementAndGet();
     try {
       useExtraThread();
-      run(new Delivering(), delivery);
+      runDelivery(task);
     } finally {
       threadsInStages.decrementAndGet();
+    }
+  }
+
+  /** Runs a delivery on this thread, and logs what it throws. */
+  void runDelivery(Runnable delivery) {
+    run(new Delivering(), delivery);
+  }
+
+  /** Returns whether the executor soon starts a task beside that of the caller, which must be a request thread. */
+  boolean hasAnotherFreeThread() {
+    long begun = executor.tasksBegun();
+    CompletableFuture<Void> probe = CompletableFuture.runAsync(() -> {}, executor::add);
+    try {
+      return completesWithin(probe, STALL.toNanos()) || executor.tasksBegun() != begun;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Delivers the results that stages may be waiting for, unless the executor is the application's. */
+  void deliverUrgentOnExtraThread() {
+    if (size != UNKNOWN_SIZE && !urgent.isEmpty()) {
+      extra.add(this::deliverUrgent);
     }
   }
 
@@ -125,11 +153,15 @@ public final class RequestThreads {
 
   private void serveAsExtra() {
     while (needsExtraThread()) {
-      for (Runnable delivery : List.copyOf(urgent)) {
-        urgent.remove(delivery);
-        run(new Delivering(), delivery);
-      }
+      deliverUrgent();
       runNextWork();
+    }
+  }
+
+  private void deliverUrgent() {
+    for (Runnable delivery : List.copyOf(urgent)) {
+      urgent.remove(delivery);
+      runDelivery(delivery);
     }
   }
 
@@ -170,13 +202,15 @@ public final class RequestThreads {
     CompletableFuture<Void> done = CompletableFuture.allOf(awaited);
     while (!awaited.isDone() && !limit.isDue()) {
       long begun = executor.tasksBegun();
-      boolean isDone = completesWithin(done, Math.min(STALL.toNanos(), limit.left()));
-      if (!isDone && executor.tasksBegun() == begun) {
-        run(new Delivering(), ownDelivery);
-        while (!awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
-          runNextWork();
-          run(new Delivering(), ownDelivery);
-        }
+      if (completesWithin(done, Math.min(STALL.toNanos(), limit.left()))) {
+        return;
+      }
+      boolean isStalled = executor.tasksBegun() == begun;
+      // Even while other threads are free, a failure may be queued behind this stage.
+      runDelivery(ownDelivery);
+      while (isStalled && !awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
+        runNextWork();
+        runDelivery(ownDelivery);
       }
     }
   }

@@ -30,7 +30,9 @@ class ReleasedProgramsTest {
       new Case(UserProgram.SlowService.class, "5cb8cbb0", List.of(), "starts: 2"),
       new Case(UserProgram.SlowRestore.class, "9e963e32", List.of("0df07b70"), "starts: 1"),
       new Case(UserProgram.QueuedRestores.class, "9e963e32", List.of(), "restored: 40"),
-      new Case(UserProgram.SlowLockHolders.class, "9e963e32", List.of(), "starts: 3"));
+      new Case(UserProgram.SlowLockHolders.class, "9e963e32", List.of(), "starts: 3"),
+      new Case(UserProgram.FailedPlacements.class, "0df07b70", List.of(), "looked up: 10"),
+      new Case(UserProgram.LeaveWithoutScheduler.class, "0df07b70", List.of(), "host after the leave: n1"));
 
   /** A program that works since preview 4, and its wrong result on preview 5. */
   private record Regression(String name, Function<SimulatedPrograms, String> program, String right, String wrong) {}

@@ -2,8 +2,10 @@ package dev.rollcall.tools.api;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
@@ -16,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * An application with slow callbacks and no faults. It uses only the public API of the release for which it is written.
- * All settings are defaults, and its delays are measured in leases.
+ * An application with slow or failing callbacks, and no other faults. It uses only the public API of the release for
+ * which it is written. All timeouts are defaults, and its delays are measured in leases.
  */
 public abstract class UserProgram implements Callable<String> {
   static final String OVERLAP = "the same work ran on two members at once";
@@ -155,6 +159,54 @@ public abstract class UserProgram implements Callable<String> {
         stop("invoices");
         return held.isHeld();
       }
+    }
+  }
+
+  /** The strategy fails ten placements, whose stages wait for lookups on the application's four request threads. */
+  public static final class FailedPlacements extends UserProgram {
+    @Override
+    String run() throws Exception {
+      ExecutorService pool = Executors.newFixedThreadPool(4);
+      try {
+        CompletableFuture<Void> attached = new CompletableFuture<>();
+        Actors actors = join(builder -> builder.workers(pool).hostsActors(true).placement((candidates, loads) -> {
+          attached.join();
+          throw new IllegalStateException("the scheduler is unavailable");
+        })).actors();
+        AtomicInteger lookups = new AtomicInteger();
+        for (int i = 0; i < 10; i++) {
+          actors.place(ActorId.of("shard" + i)).exceptionally(failure -> {
+            CompletableFuture.allOf(actors.locate(SHARD)).join();
+            lookups.incrementAndGet();
+            return null;
+          });
+        }
+        attached.complete(null);
+        await(() -> lookups.get() == 10);
+        return "looked up: " + lookups;
+      } finally {
+        pool.shutdown();
+      }
+    }
+  }
+
+  /** A member leaves while a service that the strategy needs is unavailable for two leases. */
+  public static final class LeaveWithoutScheduler extends UserProgram {
+    @Override
+    String run() throws Exception {
+      CompletableFuture<Void> available = new CompletableFuture<>();
+      UnaryOperator<ClusterMember.Builder> host = builder -> builder.hostsActors(true).placement((candidates, loads) -> {
+        if (!available.isDone()) {
+          throw new IllegalStateException("the scheduler is unavailable");
+        }
+        return new LeastLoaded().choose(candidates, loads);
+      });
+      ClusterMember leaving = join(host);
+      ClusterMember staying = join(host);
+      leaving.actors().activate(SHARD).join();
+      available.completeOnTimeout(null, 2 * LEASE.toMillis(), TimeUnit.MILLISECONDS);
+      await(leaving.leave()::isDone);
+      return "host after the leave: " + staying.actors().locate(SHARD).join().orElseThrow().host().node();
     }
   }
 

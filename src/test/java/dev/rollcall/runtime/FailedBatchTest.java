@@ -1,0 +1,243 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.runtime.dispatch.Purpose;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests what the stages of {@code place} may wait for when one cause fails many of those requests. */
+class FailedBatchTest {
+  private static final ActorId OTHER = ActorId.of("other");
+  private static final int REQUESTS = 20;
+  private static final int THREADS = Purpose.ACTORS.quota();
+
+  private final HookedLink link = new HookedLink(new MemoryStore());
+  private final ExecutorService pool = Executors.newFixedThreadPool(THREADS);
+  /** Stands for a server of the application, whose requests the member cannot attribute to a stage. */
+  private final ExecutorService server = Executors.newCachedThreadPool();
+  private final CountDownLatch released = new CountDownLatch(1);
+  private final Object attaching = new Object();
+  private volatile PlacementStrategy strategy = (candidates, loads) -> {
+    synchronized (attaching) {
+      throw new IllegalStateException("the scheduler is unavailable");
+    }
+  };
+  private GatedMember gated;
+  private Actors actors;
+
+  enum Cause {
+    STRATEGY_THROWS, NOT_JOINED, OUTAGE, ACCESS_DENIED
+  }
+
+  enum Threads {
+    OF_MEMBER, OF_APPLICATION
+  }
+
+  @AfterEach
+  void close() {
+    released.countDown();
+    link.heal();
+    gated.close();
+    pool.shutdownNow();
+    server.shutdownNow();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_stages_leave_a_thread_of_the_applications_executor_for_what_they_wait_for(Cause cause) throws Exception {
+    start(this::onPool);
+    if (cause != Cause.NOT_JOINED) {
+      Await.result(gated.member().join());
+    }
+    if (cause == Cause.OUTAGE) {
+      link.cut();
+    } else if (cause == Cause.ACCESS_DENIED) {
+      link.onCall(call -> {
+        throw new SecurityException("access denied");
+      });
+    }
+
+    onEachFailure(REQUESTS, actor -> awaitCombined(actors.locate(OTHER)));
+  }
+
+  @Test
+  void the_stages_of_one_batch_run_one_at_a_time_on_the_threads_of_the_member() throws Exception {
+    join(UnaryOperator.identity());
+    AtomicInteger running = new AtomicInteger();
+
+    onEachFailure(REQUESTS, actor -> {
+      assertThat(running.incrementAndGet()).isEqualTo(1);
+      awaitCombined(actors.locate(OTHER));
+      running.decrementAndGet();
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_stage_may_wait_for_a_retry_that_another_thread_makes_and_that_fails_too(Threads threads) throws Exception {
+    join(threads == Threads.OF_MEMBER ? UnaryOperator.identity() : this::onPool);
+
+    onEachFailure(REQUESTS, actor -> awaitCombined(onServer(() -> actors.place(actor))));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failures_that_overtake_slow_stages_leave_one_thread_free_and_health_reports_those_that_cannot(Threads threads)
+      throws Exception {
+    join(threads == Threads.OF_MEMBER ? UnaryOperator.identity() : this::onPool);
+    List<CompletableFuture<?>> stages = blockAllThreadsButOne(() -> {});
+
+    CountDownLatch begun = new CountDownLatch(1);
+    stages.add(placeWithStage(OTHER, begun::countDown));
+
+    Await.until("health reports the held failure", this::reportsHeldFailure);
+    assertThat(begun.getCount()).as("the last stage has not begun").isOne();
+    assertThat(Await.result(actors.locate(OTHER).copy()).isPresent()).isFalse();
+    released.countDown();
+    Await.result(CompletableFuture.allOf(stages.toArray(CompletableFuture[]::new)));
+    assertThat(reportsHeldFailure()).isFalse();
+  }
+
+  @Test
+  void stages_that_leave_only_one_thread_of_the_member_may_wait_for_their_own_retries() throws Exception {
+    join(UnaryOperator.identity());
+    List<CompletableFuture<?>> stages = blockAllThreadsButOne(() -> awaitCombined(actors.place(OTHER)));
+
+    released.countDown();
+
+    Await.result(CompletableFuture.allOf(stages.toArray(CompletableFuture[]::new)));
+  }
+
+  @Test
+  void a_stage_may_wait_for_a_thread_that_waits_for_a_failure_of_the_same_batch() throws Exception {
+    join(this::onPool);
+
+    waitInFirstStageForSecondFailure(second -> awaitCombined(CompletableFuture.runAsync(second::join, server)));
+  }
+
+  @Test
+  void a_stage_may_wait_for_a_stage_of_the_same_batch() throws Exception {
+    join(this::onPool);
+
+    waitInFirstStageForSecondFailure(second -> second.exceptionally(failure -> null).join());
+  }
+
+  @Test
+  void the_stages_of_omitted_actors_use_all_threads() throws Exception {
+    strategy = (candidates, loads) -> Map.of();
+    join(this::onPool);
+    CountDownLatch allRun = new CountDownLatch(THREADS);
+
+    onEachFailure(THREADS, actor -> {
+      allRun.countDown();
+      Await.latch(allRun);
+    });
+  }
+
+  /** Places actors in one batch, and waits until each request has failed and its stage has returned. */
+  private void onEachFailure(int requests, Consumer<ActorId> stage) throws Exception {
+    CompletableFuture<List<CompletableFuture<Boolean>>> stages = new CompletableFuture<>();
+    gated.whileSuspended(() -> stages.complete(IntStream.range(0, requests).mapToObj(i -> ActorId.of("a" + i))
+        .map(actor -> actors.place(actor).handle((placed, failure) -> {
+          stage.accept(actor);
+          return failure != null;
+        })).toList()));
+    for (CompletableFuture<Boolean> hasFailed : stages.join()) {
+      assertThat(Await.result(hasFailed)).isTrue();
+    }
+  }
+
+  private void waitInFirstStageForSecondFailure(Consumer<CompletableFuture<Placement>> wait) throws Exception {
+    CompletableFuture<CompletableFuture<Placement>> second = new CompletableFuture<>();
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    gated.whileSuspended(() -> {
+      actors.place(ActorId.of("first")).whenComplete((placed, failure) -> {
+        wait.accept(second.join());
+        ended.complete(null);
+      });
+      second.complete(actors.place(OTHER));
+    });
+    Await.result(ended);
+  }
+
+  /** Lets each stage overtake the earlier ones, and blocks it until {@link #released} opens. */
+  private List<CompletableFuture<?>> blockAllThreadsButOne(Runnable afterwards) {
+    List<CompletableFuture<?>> stages = new ArrayList<>();
+    for (int i = 1; i < THREADS; i++) {
+      CountDownLatch begun = new CountDownLatch(1);
+      stages.add(placeWithStage(ActorId.of("a" + i), () -> {
+        begun.countDown();
+        Await.latch(released);
+        afterwards.run();
+      }));
+      Await.latch(begun);
+    }
+    return stages;
+  }
+
+  /** The strategy waits until the stage is attached, so that the stage runs on a request thread. */
+  private CompletableFuture<?> placeWithStage(ActorId actor, Runnable stage) {
+    synchronized (attaching) {
+      return actors.place(actor).handle((placed, failure) -> {
+        stage.run();
+        return null;
+      });
+    }
+  }
+
+  private boolean reportsHeldFailure() {
+    return gated.member().health().complaints().stream()
+        .anyMatch(issue -> issue.code() == Code.EXECUTOR_STALLED && issue.text().contains("failed placements"));
+  }
+
+  private <T> CompletableFuture<T> onServer(Supplier<CompletableFuture<T>> request) {
+    return CompletableFuture.supplyAsync(request, server).thenCompose(result -> result);
+  }
+
+  /** Waits in a way that the member cannot see. */
+  private static void awaitCombined(CompletableFuture<?> future) {
+    CompletableFuture.allOf(future).exceptionally(failure -> null).join();
+  }
+
+  private ClusterMember.Builder onPool(ClusterMember.Builder builder) {
+    return builder.workers(task -> gated.suspendable(pool).execute(task));
+  }
+
+  private void join(UnaryOperator<ClusterMember.Builder> threads) throws Exception {
+    start(threads);
+    Await.result(gated.member().join());
+  }
+
+  private void start(UnaryOperator<ClusterMember.Builder> threads) {
+    gated = new GatedMember(threads.apply(ClusterMember.builder("batches", NodeId.of("n1"), link))
+        .config(TestMembers.LONG_LEASE).warmUp(false).actorFactory((actor, fence) -> () -> {})
+        .settings(MemberSettings.of(TestMembers.LONG_LEASE).withPollInterval(Duration.ofMillis(300)))
+        .placement((candidates, loads) -> strategy.choose(candidates, loads)));
+    actors = gated.member().actors();
+  }
+}
