@@ -54,10 +54,6 @@ class FailedBatchTest {
     STRATEGY_THROWS, NOT_JOINED, OUTAGE, ACCESS_DENIED
   }
 
-  enum Threads {
-    OF_MEMBER, OF_APPLICATION
-  }
-
   @AfterEach
   void close() {
     released.countDown();
@@ -97,19 +93,23 @@ class FailedBatchTest {
     });
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void a_stage_may_wait_for_a_retry_that_another_thread_makes_and_that_fails_too(Threads threads) throws Exception {
-    join(threads == Threads.OF_MEMBER ? UnaryOperator.identity() : this::onPool);
+  @Test
+  void a_stage_on_the_applications_executor_may_wait_for_a_combined_retry_that_fails_too() throws Exception {
+    join(this::onPool);
+
+    onEachFailure(REQUESTS, actor -> awaitCombined(actors.locate(actor).thenCompose(found -> actors.place(actor))));
+  }
+
+  @Test
+  void a_stage_on_a_thread_of_the_member_may_wait_for_a_retry_that_another_thread_makes() throws Exception {
+    join(UnaryOperator.identity());
 
     onEachFailure(REQUESTS, actor -> awaitCombined(onServer(() -> actors.place(actor))));
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void failures_that_overtake_slow_stages_leave_one_thread_free_and_health_reports_those_that_cannot(Threads threads)
-      throws Exception {
-    join(threads == Threads.OF_MEMBER ? UnaryOperator.identity() : this::onPool);
+  @Test
+  void failures_that_overtake_leave_one_thread_free_and_health_reports_those_that_must_wait() throws Exception {
+    join(UnaryOperator.identity());
     List<CompletableFuture<?>> stages = blockAllThreadsButOne(() -> {});
 
     CountDownLatch begun = new CountDownLatch(1);
@@ -212,7 +212,7 @@ class FailedBatchTest {
 
   private boolean reportsHeldFailure() {
     return gated.member().health().complaints().stream()
-        .anyMatch(issue -> issue.code() == Code.EXECUTOR_STALLED && issue.text().contains("failed placements"));
+        .anyMatch(issue -> issue.code() == Code.EXECUTOR_STALLED && issue.text().contains("failed placement"));
   }
 
   private <T> CompletableFuture<T> onServer(Supplier<CompletableFuture<T>> request) {

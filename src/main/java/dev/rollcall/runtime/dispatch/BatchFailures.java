@@ -15,50 +15,59 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
- * Delivers failures that one cause, such as an outage, gives many requests at once. Their stages run one at a time, so
- * that they cannot occupy all {@link RequestThreads} while they wait for further requests.
+ * Delivers failures that one cause, such as an outage, gives many requests at once. Their stages run in turn on one
+ * thread, so that they cannot occupy all {@link RequestThreads} while they wait for further requests.
  *
  * <p>A stage may also wait for a failure in this queue, in a way that the member cannot see. So a slow stage is
- * overtaken by the failures of requests that were made after it began, as long as that leaves a request thread free.
- * Thread-safe.
+ * overtaken by the failures of requests that were made after it began, as long as that leaves a request thread free. The
+ * application's executor has no extra thread to fall back on, and may have other work. There, only one thread overtakes,
+ * and only for the requests that stages have made. Thread-safe.
  */
 final class BatchFailures {
   /** The generation of a failure that may overtake any slow stage. */
   static final long NEWEST = Long.MAX_VALUE;
 
+  /** The generation of a failure that never overtakes. */
+  private static final long OLDEST = 0;
   private static final Duration SLOW = Duration.ofMillis(50);
 
   private final MemberBasics member;
   private final Owner owner;
   private final RequestThreads threads;
   /** Each stage begins a new generation. */
-  private final AtomicLong generation = new AtomicLong();
+  private final AtomicLong generation = new AtomicLong(OLDEST);
   /** The deliveries, by the generation in which their requests were made. */
   @UnderOwner
   private final NavigableMap<Long, Queue<Runnable>> queued = new TreeMap<>();
   /** The generations that the running stages began. */
   @UnderOwner
   private final NavigableSet<Long> running = new TreeSet<>();
-  @UnderOwner
-  private boolean isWatching;
-  /** Set while a failure may overtake, but finds no thread. */
+  /** Due when the latest stage began a poll interval ago. */
   @UnderOwner
   private final Deadline stall;
+  /** Whether a thread is running the stages in turn. */
+  @UnderOwner
+  private boolean isBusy;
+  @UnderOwner
+  private int overtakers;
+  @UnderOwner
+  private boolean isWatching;
 
   private record Stage(long generation, Runnable delivery) {}
 
   BatchFailures(MemberBasics member, Owner owner, RequestThreads threads) {
     this.member = member;
-    this.stall = member.clock.deadline();
     this.owner = owner;
     this.threads = threads;
+    this.stall = member.clock.deadline();
   }
 
-  /** Returns the generation of a request that is made now. */
+  /** Returns the generation of a request that the calling thread makes now. */
   long generation() {
-    return generation.get();
+    return threads.areOwn() || threads.isInStage() ? generation.get() : OLDEST;
   }
 
   /** @param delivery must do nothing when it runs again */
@@ -67,43 +76,54 @@ final class BatchFailures {
       queued.computeIfAbsent(generationOfRequest, any -> new ArrayDeque<>()).add(delivery);
       watch();
     });
-    threads.deliver(() -> runFrom(owner.decide(() -> running.isEmpty() ? beginNext() : Optional.empty())));
+    threads.deliver(() -> runAll(owner.decide(() -> isBusy ? Optional.empty() : nextInTurn()), this::nextInTurn));
   }
 
-  /** Runs the stage, and then further ones while any may begin. */
-  private void runFrom(Optional<Stage> first) {
+  private void runAll(Optional<Stage> first, @UnderOwner Supplier<Optional<Stage>> following) {
     for (Optional<Stage> next = first; next.isPresent();) {
       Stage stage = next.get();
       threads.runDelivery(stage.delivery);
       next = owner.decide(() -> {
         running.remove(stage.generation);
-        return beginNext();
+        return following.get();
       });
     }
   }
 
-  /** Takes the oldest failure that a running stage may be waiting for, or the oldest of all if none is running. */
   @UnderOwner
-  private Optional<Stage> beginNext() {
-    stall.off();
-    Map.Entry<Long, Queue<Runnable>> oldest = queued.ceilingEntry(running.isEmpty() ? 0 : running.first());
-    if (oldest == null) {
-      return Optional.empty();
-    }
-    Stage stage = new Stage(generation.incrementAndGet(), oldest.getValue().remove());
-    if (oldest.getValue().isEmpty()) {
-      queued.remove(oldest.getKey());
-    }
-    running.add(stage.generation);
-    watch();
-    return Optional.of(stage);
+  private Optional<Stage> nextInTurn() {
+    isBusy = !queued.isEmpty();
+    return isBusy ? Optional.of(begin(queued.firstEntry())) : Optional.empty();
   }
 
+  @UnderOwner
+  private Optional<Stage> nextToOvertake() {
+    if (!mayBeAwaited()) {
+      overtakers--;
+      return Optional.empty();
+    }
+    return Optional.of(begin(queued.ceilingEntry(running.first())));
+  }
+
+  @UnderOwner
+  private Stage begin(Map.Entry<Long, Queue<Runnable>> ofGeneration) {
+    Stage stage = new Stage(generation.incrementAndGet(), ofGeneration.getValue().remove());
+    if (ofGeneration.getValue().isEmpty()) {
+      queued.remove(ofGeneration.getKey());
+    }
+    running.add(stage.generation);
+    stall.in(member.settings.pollInterval());
+    watch();
+    return stage;
+  }
+
+  /** Returns whether a running stage may be waiting for a queued failure. */
   @UnderOwner
   private boolean mayBeAwaited() {
     return !running.isEmpty() && queued.ceilingKey(running.first()) != null;
   }
 
+  /** Checks periodically for a slow stage, while a failure could overtake it. */
   @UnderOwner
   private void watch() {
     if (isWatching || !mayBeAwaited()) {
@@ -112,7 +132,7 @@ final class BatchFailures {
     isWatching = true;
     long before = generation.get();
     owner.after(SLOW, () -> {
-      if (generation.get() == before && mayBeAwaited()) {
+      if (generation.get() == before && mayBeAwaited() && (threads.areOwn() || overtakers == 0)) {
         owner.later(() -> threads.executor().add(this::overtake));
       } else {
         watchAgain();
@@ -128,26 +148,27 @@ final class BatchFailures {
 
   private void overtake() {
     if (threads.hasAnotherFreeThread()) {
-      threads.runStages(() -> runFrom(owner.decide(() -> {
-        Optional<Stage> next = beginNext();
-        watchAgain();
-        return next;
-      })));
+      threads.runStages(() -> runAll(owner.decide(this::firstToOvertake), this::nextToOvertake));
     } else {
       threads.deliverUrgentOnExtraThread();
-      owner.change(() -> {
-        if (!stall.isSet() && mayBeAwaited()) {
-          stall.in(member.settings.pollInterval());
-        }
-        watchAgain();
-      });
+      owner.change(this::watchAgain);
     }
   }
 
-  /** Returns a health issue if a failure has found no thread for a poll interval. */
+  @UnderOwner
+  private Optional<Stage> firstToOvertake() {
+    overtakers++;
+    Optional<Stage> first = nextToOvertake();
+    watchAgain();
+    return first;
+  }
+
+  /** Returns a health issue if failures are queued behind stages that have been blocked for a poll interval. */
   Optional<Complaint> complaint() {
-    return !owner.read(() -> stall.isDue()) ? Optional.empty()
-        : Optional.of(new Complaint(Complaint.Code.EXECUTOR_STALLED, "stages of failed placements are blocked, and the "
-            + Purpose.ACTORS.label() + " has no thread to spare for later failures"));
+    if (!owner.read(() -> isBusy && !queued.isEmpty() && stall.isDue())) {
+      return Optional.empty();
+    }
+    return Optional.of(new Complaint(Complaint.Code.EXECUTOR_STALLED, "a stage of a failed placement has run for "
+        + "more than " + member.settings.pollInterval().toMillis() + " ms, and other failures wait for it"));
   }
 }

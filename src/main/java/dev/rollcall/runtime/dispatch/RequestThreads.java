@@ -90,6 +90,11 @@ public final class RequestThreads {
     executor.add(() -> runStages(delivery));
   }
 
+  /** Returns whether the threads are the member's own, rather than those of the application's executor. */
+  boolean areOwn() {
+    return size != UNKNOWN_SIZE;
+  }
+
   /** Returns whether the calling thread runs a stage of a request. */
   boolean isInStage() {
     return current.get() instanceof Delivering;
@@ -136,7 +141,7 @@ public final class RequestThreads {
 
   /** Delivers the results that stages may be waiting for, unless the executor is the application's. */
   void deliverUrgentOnExtraThread() {
-    if (size != UNKNOWN_SIZE && !urgent.isEmpty()) {
+    if (areOwn() && !urgent.isEmpty()) {
       extra.add(this::deliverUrgent);
     }
   }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +54,33 @@ class BatchFailuresTest {
     assertThat(log).containsExactly("+a", "-a", "+b", "-b", "+c", "-c");
   }
 
+  @Test
+  void only_one_thread_of_the_applications_executor_overtakes() {
+    place("a", () -> {
+      place("b", () -> {
+        place("c", () -> {});
+        pass(200);
+      });
+      pass(200);
+    });
+
+    runHeldTasks();
+
+    assertThat(log).containsExactly("+a", "+b", "-b", "+c", "-c", "-a");
+  }
+
+  @Test
+  void a_request_that_no_stage_has_made_does_not_overtake_on_the_applications_executor() {
+    place("slow", () -> {
+      CompletableFuture.runAsync(() -> place("unrelated", () -> {})).join();
+      pass(200);
+    });
+
+    runHeldTasks();
+
+    assertThat(log).containsExactly("+slow", "-slow", "+unrelated", "-unrelated");
+  }
+
   private void place(String actor, Runnable stage) {
     member.driver().actors().place(ActorId.of(actor)).whenComplete((placed, failure) -> {
       log.add("+" + actor);
@@ -63,7 +91,8 @@ class BatchFailuresTest {
   }
 
   private void pass(int millis) {
-    member.advance(Duration.ofMillis(millis));
+    member.pauseFor(Duration.ofMillis(millis));
+    member.driver().runTimers();
   }
 
   private void runHeldTasks() {
