@@ -268,12 +268,18 @@ final class RandomSpec {
         },
         () -> "Test(" + relation(depth) + ", " + of(Kind.NUMBER, depth) + ", " + of(Kind.NUMBER, depth) + ")",
         () -> "Test(" + one("\\subseteq", "=", "#") + ", " + of(Kind.NODES, depth) + ", " + of(Kind.NODES, depth) + ")",
-        () -> binding(one("\\A", "\\E") + " %s \\in " + escaped(Kind.NODES, depth) + " : %s", Kind.NODE,
-            p -> of(Kind.BOOL, depth)),
-        () -> binding(one("\\A", "\\E") + " %s \\in SUBSET " + escaped(Kind.NODES, depth) + " : %s", Kind.NODES,
-            subset -> of(Kind.BOOL, depth)),
-        () -> binding(one("\\A", "\\E") + " %s \\in {1, " + escaped(Kind.NUMBER, depth) + "} : %s", Kind.NUMBER,
-            i -> of(Kind.BOOL, depth)));
+        () -> quantified(one("\\A", "\\E"), escaped(Kind.NODES, depth), Kind.NODE, depth),
+        () -> quantified(one("\\A", "\\E"), "SUBSET " + escaped(Kind.NODES, depth), Kind.NODES, depth),
+        () -> quantified(one("\\A", "\\E"), "{1, " + escaped(Kind.NUMBER, depth) + "}", Kind.NUMBER, depth));
+  }
+
+  /**
+   * In a guard, TLC lists a successor for each way to satisfy the formula. A universal quantifier multiplies those ways
+   * for all elements, which can exceed TLC's limit of a million. The comparison makes TLC evaluate its body only once.
+   */
+  private String quantified(String quantifier, String set, Kind element, int depth) {
+    String body = quantifier.equals("\\A") ? "(%s) = TRUE" : "%s";
+    return binding(quantifier + " %s \\in " + set + " : " + body, element, bound -> of(Kind.BOOL, depth));
   }
 
   private String number(int depth) {
