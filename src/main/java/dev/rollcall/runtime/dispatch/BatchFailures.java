@@ -22,9 +22,9 @@ import java.util.function.Supplier;
  * thread, so that they cannot occupy all {@link RequestThreads} while they wait for further requests.
  *
  * <p>A stage may also wait for a failure in this queue, in a way that the member cannot see. So a slow stage is
- * overtaken by the failures of requests that were made after it began, as long as that leaves a request thread free. The
- * application's executor has no extra thread to fall back on, and may have other work. There, only one thread overtakes,
- * and only for the requests that stages have made. Thread-safe.
+ * overtaken by the failures of requests that were made after it began, as long as that leaves a request thread free.
+ * The application's executor has no extra thread to fall back on, and may have other work. There, only one thread
+ * overtakes, and only for the requests that stages have made. Thread-safe.
  */
 final class BatchFailures {
   /** The generation of a failure that may overtake any slow stage. */

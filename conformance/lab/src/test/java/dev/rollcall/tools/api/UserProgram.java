@@ -8,6 +8,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.PlacementStrategy;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -195,14 +196,14 @@ public abstract class UserProgram implements Callable<String> {
     @Override
     String run() throws Exception {
       CompletableFuture<Void> available = new CompletableFuture<>();
-      UnaryOperator<ClusterMember.Builder> host = builder -> builder.hostsActors(true).placement((candidates, loads) -> {
+      PlacementStrategy strategy = (candidates, loads) -> {
         if (!available.isDone()) {
           throw new IllegalStateException("the scheduler is unavailable");
         }
         return new LeastLoaded().choose(candidates, loads);
-      });
-      ClusterMember leaving = join(host);
-      ClusterMember staying = join(host);
+      };
+      ClusterMember leaving = join(builder -> builder.hostsActors(true).placement(strategy));
+      ClusterMember staying = join(builder -> builder.hostsActors(true).placement(strategy));
       leaving.actors().activate(SHARD).join();
       available.completeOnTimeout(null, 2 * LEASE.toMillis(), TimeUnit.MILLISECONDS);
       await(leaving.leave()::isDone);
