@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -39,9 +40,9 @@ final class BatchFailures {
   private final RequestThreads threads;
   /** Each stage begins a new generation. */
   private final AtomicLong generation = new AtomicLong(OLDEST);
-  /** The deliveries, by the generation in which their requests were made. */
+  /** The failures, by the generation in which their requests were made. */
   @UnderOwner
-  private final NavigableMap<Long, Queue<Runnable>> queued = new TreeMap<>();
+  private final NavigableMap<Long, Queue<Failure>> queued = new TreeMap<>();
   /** The generations that the running stages began. */
   @UnderOwner
   private final NavigableSet<Long> running = new TreeSet<>();
@@ -55,6 +56,12 @@ final class BatchFailures {
   private int overtakers;
   @UnderOwner
   private boolean isWatching;
+
+  /**
+   * @param delivery must do nothing when it runs again
+   * @param isPending false once the request was cancelled, or the failure was delivered in another way
+   */
+  record Failure(Runnable delivery, BooleanSupplier isPending) {}
 
   private record Stage(long generation, Runnable delivery) {}
 
@@ -70,10 +77,9 @@ final class BatchFailures {
     return threads.areOwn() || threads.isInStage() ? generation.get() : OLDEST;
   }
 
-  /** @param delivery must do nothing when it runs again */
-  void add(long generationOfRequest, Runnable delivery) {
+  void add(long generationOfRequest, Failure failure) {
     owner.change(() -> {
-      queued.computeIfAbsent(generationOfRequest, any -> new ArrayDeque<>()).add(delivery);
+      queued.computeIfAbsent(generationOfRequest, any -> new ArrayDeque<>()).add(failure);
       watch();
     });
     threads.deliver(() -> runAll(owner.decide(() -> isBusy ? Optional.empty() : nextInTurn()), this::nextInTurn));
@@ -106,8 +112,8 @@ final class BatchFailures {
   }
 
   @UnderOwner
-  private Stage begin(Map.Entry<Long, Queue<Runnable>> ofGeneration) {
-    Stage stage = new Stage(generation.incrementAndGet(), ofGeneration.getValue().remove());
+  private Stage begin(Map.Entry<Long, Queue<Failure>> ofGeneration) {
+    Stage stage = new Stage(generation.incrementAndGet(), ofGeneration.getValue().remove().delivery);
     if (ofGeneration.getValue().isEmpty()) {
       queued.remove(ofGeneration.getKey());
     }
@@ -165,10 +171,15 @@ final class BatchFailures {
 
   /** Returns a health issue if failures are queued behind stages that have been blocked for a poll interval. */
   Optional<Complaint> complaint() {
-    if (!owner.read(() -> isBusy && !queued.isEmpty() && stall.isDue())) {
+    if (!owner.read(() -> isBusy && stall.isDue() && hasPendingFailure())) {
       return Optional.empty();
     }
     return Optional.of(new Complaint(Complaint.Code.EXECUTOR_STALLED, "a stage of a failed placement has run for "
         + "more than " + member.settings.pollInterval().toMillis() + " ms, and other failures wait for it"));
+  }
+
+  @UnderOwner
+  private boolean hasPendingFailure() {
+    return queued.values().stream().flatMap(Queue::stream).anyMatch(failure -> failure.isPending.getAsBoolean());
   }
 }

@@ -3,6 +3,7 @@ package dev.rollcall.runtime.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
@@ -79,6 +80,28 @@ class BatchFailuresTest {
     runHeldTasks();
 
     assertThat(log).containsExactly("+slow", "-slow", "+unrelated", "-unrelated");
+  }
+
+  @Test
+  void health_reports_a_blocked_stage_only_while_a_failure_waits_for_it() {
+    List<Boolean> stalled = new ArrayList<>();
+    place("blocked", () -> {
+      CompletableFuture<?> waiting =
+          CompletableFuture.supplyAsync(() -> member.driver().actors().place(ActorId.of("waiting"))).join();
+      pass(60_000);
+      stalled.add(isStalled());
+      waiting.cancel(false);
+      stalled.add(isStalled());
+    });
+
+    runHeldTasks();
+
+    assertThat(stalled).containsExactly(true, false);
+  }
+
+  private boolean isStalled() {
+    return member.driver().health().complaints().stream()
+        .anyMatch(issue -> issue.code() == Complaint.Code.EXECUTOR_STALLED && issue.text().contains("placement"));
   }
 
   private void place(String actor, Runnable stage) {
