@@ -163,6 +163,8 @@ jobs:
           - {step: seeded-tests}
           - {step: seeded-slow}
           - {step: seeded-specs}
+          - {step: seeded-class}
+          - {step: seeded-exec}
           - {step: endurance}
           - {step: coverage}
     env:

@@ -38,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,8 +64,11 @@ class GeneratedFaultsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int MANY_SPECS = 100;
   private static final int LOGS_PER_FAULT = 5;
-  private static final List<String> ROUTES = List.of("class with copies", "class without copies",
-      "child with snapshots", "child without snapshots", "trace replay");
+  private static final String WITH_COPIES = "class with copies";
+  private static final String WITHOUT_COPIES = "class without copies";
+  private static final String TRACE_REPLAY = "trace replay";
+  private static final String WITH_SNAPSHOTS = "child with snapshots";
+  private static final String WITHOUT_SNAPSHOTS = "child without snapshots";
 
   @TempDir
   Path directory;
@@ -76,9 +80,15 @@ class GeneratedFaultsTest {
   private String context = "";
 
   @Test
-  void a_generated_program_passes_every_kind_of_check_unless_it_has_a_fault(TestInfo test) {
-    forEachModel(test, 2, this::checkPrograms,
-        ROUTES.stream().flatMap(route -> cases(route, Program.Fault.values())));
+  void a_generated_class_passes_exploration_and_replay_unless_it_has_a_fault(TestInfo test) {
+    forEachModel(test, 2, this::checkClasses,
+        Stream.of(WITH_COPIES, WITHOUT_COPIES, TRACE_REPLAY).flatMap(route -> cases(route, Program.Fault.values())));
+  }
+
+  @Test
+  void a_generated_process_passes_exploration_unless_it_has_a_fault(TestInfo test) {
+    forEachModel(test, 2, this::checkProcesses,
+        Stream.of(WITH_SNAPSHOTS, WITHOUT_SNAPSHOTS).flatMap(route -> cases(route, Program.Fault.values())));
   }
 
   @Test
@@ -148,31 +158,46 @@ class GeneratedFaultsTest {
     }
   }
 
-  private void checkPrograms(Model model) throws IOException {
+  private void checkClasses(Model model) throws IOException {
     TlcRun run = model.write(directory, "", "");
     List<Value> messages = model.valuesOf(Expr.MSGS, model.states());
     List<Trace> traces = coveringTraces(run, model);
-    Program faithful = new Program(model, Program.Fault.NONE, 0);
-    Path id = Files.writeString(directory.resolve("program"), faithful.id());
+    programs(model).forEach((fault, program) -> {
+      ExplorableSystem.Factory copied = AnnotatedSystem.of(() -> new Copied(program, messages));
+      expect(WITH_COPIES, fault, program.toString(), () -> explore(run, copied));
+      expect(WITHOUT_COPIES, fault, program.toString(),
+          () -> explore(run, AnnotatedSystem.of(() -> new AnnotatedProgram(program, messages))));
+      expect(TRACE_REPLAY, fault, program.toString(), () -> replay(traces, copied));
+    });
+  }
+
+  private void checkProcesses(Model model) throws IOException {
+    TlcRun run = model.write(directory, "", "");
+    Map<Program.Fault, Program> programs = programs(model);
+    Path id = Files.writeString(directory.resolve("program"), programs.get(Program.Fault.NONE).id());
     ChildProcess.Options options = ChildProcess.Options.forModel(run);
     try (ChildProcess restored = ChildProcess.factory(ChildProgram.command(model, id, true), options);
         ChildProcess replayed = ChildProcess.factory(ChildProgram.command(model, id, false), options)) {
-      for (Program.Fault fault : Program.Fault.values()) {
-        Optional<Program> found =
-            fault == Program.Fault.NONE ? Optional.of(faithful) : Program.withObservable(fault, model);
-        if (found.isPresent()) {
-          Program program = found.get();
-          Files.writeString(id, program.id());
-          ExplorableSystem.Factory copied = AnnotatedSystem.of(() -> new Copied(program, messages));
-          List<Supplier<Optional<String>>> routes = List.of(() -> explore(run, copied),
-              () -> explore(run, AnnotatedSystem.of(() -> new AnnotatedProgram(program, messages))),
-              () -> explore(run, restored), () -> explore(run, replayed), () -> replay(traces, copied));
-          for (int i = 0; i < routes.size(); i++) {
-            expect(ROUTES.get(i), fault, program.toString(), routes.get(i));
-          }
-        }
+      for (Program.Fault fault : programs.keySet()) {
+        Program program = programs.get(fault);
+        Files.writeString(id, program.id());
+        expect(WITH_SNAPSHOTS, fault, program.toString(), () -> explore(run, restored));
+        expect(WITHOUT_SNAPSHOTS, fault, program.toString(), () -> explore(run, replayed));
       }
     }
+  }
+
+  /** Returns the faithful program, and one for each fault that can change the behaviour of the model. */
+  private static Map<Program.Fault, Program> programs(Model model) {
+    Map<Program.Fault, Program> programs = new EnumMap<>(Program.Fault.class);
+    for (Program.Fault fault : Program.Fault.values()) {
+      if (fault == Program.Fault.NONE) {
+        programs.put(fault, new Program(model, fault, 0));
+      } else {
+        Program.withObservable(fault, model).ifPresent(program -> programs.put(fault, program));
+      }
+    }
+    return programs;
   }
 
   private static Optional<String> explore(TlcRun run, ExplorableSystem.Factory factory) {
