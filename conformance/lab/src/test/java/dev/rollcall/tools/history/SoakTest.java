@@ -40,6 +40,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Members with real threads, under random calls and store faults. Callbacks block, throw, wait for futures and close
@@ -52,7 +53,7 @@ import org.junit.jupiter.api.Test;
 class SoakTest {
   private static final long SEED = Long.getLong("rollcall.soak.seed", 1);
   private static final Duration LASTS = Duration.ofSeconds(Long.getLong("rollcall.soak.seconds", 4));
-  private static final Duration QUIESCENCE_TIMEOUT = Duration.ofSeconds(90);
+  private static final long WAIT_SECONDS = 90;
   private static final MembershipConfig CONFIG =
       MembershipConfig.builder().leaseDuration(Duration.ofMillis(600)).build();
   private static final MemberSettings SETTINGS =
@@ -92,21 +93,22 @@ class SoakTest {
   }
 
   @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS) // The caller chooses the duration, and each wait has its own limit.
   void random_api_calls_on_real_threads_violate_no_property() throws Exception {
     NODES.forEach(node -> processes.put(node, new Participant(node)));
-    processes.values().forEach(process -> process.join().join());
+    processes.values().forEach(process -> process.join().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join());
     List<Future<?>> users = NODES.stream().<Future<?>>map(node -> threads.submit(() -> use(node))).toList();
     watch(LASTS, () -> !history.violations().isEmpty());
     isHealed = true;
     for (Future<?> user : users) {
-      user.get();
+      user.get(WAIT_SECONDS, TimeUnit.SECONDS);
     }
     closedLate.forEach(Application::closed);
     List<CompletableFuture<?>> joins =
         processes.values().stream().<CompletableFuture<?>>map(Participant::join).toList();
 
     AtomicReference<Map<Property, String>> violations = new AtomicReference<>();
-    watch(QUIESCENCE_TIMEOUT, () -> {
+    watch(Duration.ofSeconds(WAIT_SECONDS), () -> {
       boolean haveJoined = joins.stream().allMatch(CompletableFuture::isDone);
       violations.set(history.violationsAtRest());
       return (haveJoined && violations.get().isEmpty()) || !history.violations().isEmpty();
