@@ -80,33 +80,40 @@ final class FencedClients {
   private void write(Store store, String register, Fence fence) {
     long value = ++written;
     long called = fleet.time().nowNanos();
+    // Others can read the value before the commit returns, and the run may end in between.
+    Call undecided = new Call(true, fence.token(), value, called, Long.MAX_VALUE);
+    history(register).add(undecided);
     try (Transaction transaction = store.begin()) {
       fence.check(transaction);
       transaction.set(key(register), Bytes.bigEndian(value));
       CommitOutcome outcome = transaction.tryCommit();
-      if (!(outcome instanceof CommitOutcome.Conflict)) {
-        add(register, new Call(true, fence.token(), value, called,
-            outcome instanceof CommitOutcome.Unknown ? Long.MAX_VALUE : fleet.time().nowNanos()));
+      if (outcome instanceof CommitOutcome.Unknown) {
+        return;
+      }
+      if (outcome instanceof CommitOutcome.Committed) {
+        history(register).add(new Call(true, fence.token(), value, called, fleet.time().nowNanos()));
       }
     } catch (StaleFenceException e) {
       refused++;
     } catch (StoreUnavailableException e) {
       // The write was not applied, so the history omits it.
     }
+    history(register).remove(undecided);
   }
 
   private void read(Store store, String register) {
     long called = fleet.time().nowNanos();
     try (Transaction transaction = store.begin()) {
       Bytes value = transaction.get(key(register));
-      add(register, new Call(false, 0, value == null ? 0 : value.bigEndianLong(0), called, fleet.time().nowNanos()));
+      history(register)
+          .add(new Call(false, 0, value == null ? 0 : value.bigEndianLong(0), called, fleet.time().nowNanos()));
     } catch (StoreUnavailableException e) {
       // The read returned no value, so the history omits it.
     }
   }
 
-  private void add(String register, Call call) {
-    histories.computeIfAbsent(register, name -> new RegisterHistory()).add(call);
+  private RegisterHistory history(String register) {
+    return histories.computeIfAbsent(register, name -> new RegisterHistory());
   }
 
   private static Bytes key(String register) {

@@ -46,6 +46,10 @@ final class RegisterHistory {
     calls.add(call);
   }
 
+  void remove(Call call) {
+    calls.remove(calls.lastIndexOf(call));
+  }
+
   boolean isLinearizable() {
     calls.sort(Comparator.comparingLong(Call::called));
     Set<Prefix> tried = new HashSet<>();
