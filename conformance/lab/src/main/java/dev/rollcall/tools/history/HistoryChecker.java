@@ -77,6 +77,7 @@ public final class HistoryChecker {
     int askedToLeaveAt;
     boolean isAskedToClose;
     boolean isClosed;
+    boolean isKilled;
     int waits;
 
     boolean hasLeaseSince(int position) {
@@ -85,6 +86,14 @@ public final class HistoryChecker {
 
     boolean isActive() {
       return hasLease && !isLeaving && !isAskedToClose && !isClosed;
+    }
+
+    /**
+     * Returns whether a simulated process was killed, but its member has not noticed yet, because its loop is in a
+     * store call. A real process would do nothing in this time, so its callbacks and answers prove nothing.
+     */
+    boolean isDying() {
+      return isKilled && !isClosed;
     }
   }
 
@@ -136,6 +145,7 @@ public final class HistoryChecker {
       case LEASE_EXPIRED, LEASE_BROKEN -> {
         member.hasLease = false;
         member.expiredAt = position;
+        member.isKilled |= event.fact() == Fact.LEASE_BROKEN && event.source().isExact();
         // A leaving member gives up its lease deliberately, so it need not report the loss.
         member.isLossReportDue |= event.fact() == Fact.LEASE_EXPIRED && !member.isLossReported && !member.isLeaving;
       }
@@ -191,7 +201,7 @@ public final class HistoryChecker {
 
   private void seen(Member member, Seen seen) {
     member.runs.put(seen.name(), seen.runs());
-    if (seen.runs() > 0) {
+    if (seen.runs() > 0 && !member.isDying()) {
       findings.require(isPlaced(seen.source(), seen.runs(), seen.stored()), Property.RUNS_ONLY_WHILE_PLACED,
           seen::toString);
       findings.require(member.hasLease || !seen.source().isExact(), Property.RUNS_ONLY_WHILE_PLACED,
@@ -225,12 +235,12 @@ public final class HistoryChecker {
 
   /**
    * Returns whether the application is allowed to keep running after its placement has ended. That requires a lease
-   * expiry, a drain timeout or a timed-out start callback.
+   * expiry, a kill, a drain timeout or a timed-out start callback.
    */
   private boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
     Member member = member(source);
     boolean hasExpired = source.isExact() ? member.expiredAt > since : !member.hasLeaseSince(since);
-    return hasExpired || member.leaveOverdueAt > since || drained.contains(new Drained(source, name, epoch))
+    return hasExpired || member.isKilled || member.leaveOverdueAt > since || isOverdue(source, name, epoch)
         || isGivenUp(source, name, epoch);
   }
 
@@ -238,6 +248,11 @@ public final class HistoryChecker {
   boolean mayHaveLost(Source source, Name name, long epoch, int since) {
     Member member = member(source);
     return !member.hasLeaseSince(since) || member.isAskedToClose || mayOutlastPlacement(source, name, epoch, since);
+  }
+
+  /** Returns whether the drain of this epoch has timed out. */
+  boolean isOverdue(Source source, Name name, long epoch) {
+    return drained.contains(new Drained(source, name, epoch));
   }
 
   boolean isGivenUp(Source source, Name name, long epoch) {
@@ -253,9 +268,10 @@ public final class HistoryChecker {
       case HANDOVER -> !hasFailed && member.hasLease && isPlaced(worker.source, work.epoch, event.stored());
       case LOST -> !hasFailed && mayHaveLost(worker.source, worker.name, work.epoch, work.since);
     };
-    findings.require(isTrue, Property.CLOSE_REASON_IS_TRUE, () -> worker.source + " closes its "
-        + (hasFailed ? "failed " : "") + "worker of " + worker.name + " as " + event.reason()
-        + (member.hasLease ? " with" : " without") + " a lease; the actor is " + Event.describe(event.stored()));
+    findings.require(isTrue || member.isDying(), Property.CLOSE_REASON_IS_TRUE,
+        () -> worker.source + " closes its " + (hasFailed ? "failed " : "") + "worker of " + worker.name + " as "
+            + event.reason() + (member.hasLease ? " with" : " without") + " a lease; the actor is "
+            + Event.describe(event.stored()));
   }
 
   private void callback(Member member, Event.Callback event) {
@@ -286,7 +302,8 @@ public final class HistoryChecker {
   private void starts(Member member, Worker worker, Event.Callback event) {
     Source source = event.source();
     findings.require(!member.isClosed, Property.NOTHING_STARTS_AFTER_CLOSE, event::toString);
-    findings.require(!source.isExact() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
+    findings.require(
+        !source.isExact() || member.isDying() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
         Property.STARTS_ONLY_UNDER_LEASE,
         () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
     findings.require(!member.isLossReported || !source.isSerial() || event.name().isElection() || member.waits > 0,

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The part of the {@link HistoryChecker} that checks API calls and their futures. Not thread-safe. */
 final class RequestChecker {
@@ -38,6 +39,11 @@ final class RequestChecker {
      * but is still running. Until it returns, that member cannot start the actor again.
      */
     boolean meetsHungStart;
+    /**
+     * Whether a callback of an earlier epoch outlasted its drain on the calling member after this call. The next start
+     * waits for it, so that epoch can end without ever starting.
+     */
+    boolean meetsOverdueCallback;
 
     Request(Called call, int calledAt, boolean wasMemberActive) {
       this.call = call;
@@ -88,11 +94,17 @@ final class RequestChecker {
     } else if (event instanceof Event.WorkerFailed failure) {
       failedAt.put(failure.name(), position);
     } else if (event instanceof Event.Callback late && history.isGivenUp(late.source(), late.name(), late.epoch())) {
-      byName.getOrDefault(late.name(), List.of()).stream().filter(request -> request.isOf(late.source()))
-          .forEach(request -> request.meetsHungStart = true);
+      requestsAffectedBy(late).forEach(request -> request.meetsHungStart = true);
     } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
+    if (event instanceof Event.Callback late && history.isOverdue(late.source(), late.name(), late.epoch())) {
+      requestsAffectedBy(late).forEach(request -> request.meetsOverdueCallback = true);
+    }
+  }
+
+  private Stream<Request> requestsAffectedBy(Event.Callback callback) {
+    return byName.getOrDefault(callback.name(), List.of()).stream().filter(request -> request.isOf(callback.source()));
   }
 
   private boolean wasActiveThroughout(Request request) {
@@ -141,8 +153,10 @@ final class RequestChecker {
           () -> request + ", which never completes");
       if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED) && !request.meetsHungStart) {
         long epoch = request.answer.epoch();
+        PlacementRecord stored = history.stored(name);
+        boolean hasEnded = stored.epoch() > epoch || !source.hosts(stored);
         findings.require(
-            history.hasStarted(source, name, epoch)
+            history.hasStarted(source, name, epoch) || (request.meetsOverdueCallback && hasEnded)
                 || history.mayHaveLost(source, name, epoch, request.calledAt),
             Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }

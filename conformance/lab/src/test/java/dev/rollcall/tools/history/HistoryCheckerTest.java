@@ -223,6 +223,44 @@ class HistoryCheckerTest {
   }
 
   @Test
+  void what_a_killed_process_does_counts_only_once_its_member_is_closed() {
+    happens(Fact.HAS_FACTORY, Fact.LEASE_BROKEN);
+    start(N1);
+    checker.accept(new Event.Closing(N1, name, CloseReason.HANDOVER, stored));
+    start(N2);
+    violatesAtOnce();
+    happens(Fact.CLOSED);
+    name = Name.actor("b");
+    start(N1);
+    violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE, RUNS_ONLY_WHILE_PLACED, STARTS_ONLY_UNDER_LEASE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, false", "false, true, true", "true, false, true"})
+  void an_activation_may_never_start_only_if_its_epoch_ends_and_an_overdue_callback_held_it_up(
+      boolean isHeldUp, boolean ends, boolean isViolation) {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    checker.accept(new Drained(N1, name, 1));
+    vacate();
+    callbacks(N1, 1, Stage.STARTED, Stage.STOPS);
+    if (!isHeldUp) {
+      callbacks(N1, 1, Stage.STOPPED);
+    }
+    call(Method.ACTIVATE, 0);
+    placeAt(N1);
+    see(N1, 0);
+    answer(Outcome.GRANTED, 2);
+    if (ends) {
+      vacate();
+    }
+    if (isHeldUp) {
+      callbacks(N1, 1, Stage.STOPPED);
+    }
+    assertThat(checker.violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(isViolation);
+  }
+
+  @Test
   void an_actor_may_not_outlive_its_placement_if_the_lease_expiry_or_drain_timeout_preceded_its_start() {
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
     placeAt(N1);

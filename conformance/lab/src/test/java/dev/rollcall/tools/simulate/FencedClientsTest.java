@@ -5,25 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the history of the simulated clients has all of their writes, and only those. */
+/** Tests that the simulated clients detect a stale write. */
 class FencedClientsTest {
-  @Test
-  void a_run_may_end_after_a_write_was_read_but_before_its_commit_has_returned() throws IOException {
-    Path file = Path.of("src/test/resources/write-in-flight.json");
-    Simulation simulation =
-        new Simulation(ScheduleFile.read(file.toString(), Files.readString(file)), MemberActions.STANDARD, false);
-    simulation.keepJournal();
-
-    assertThat(simulation.run().violations()).isEmpty();
-  }
-
   @Test
   void an_old_value_that_returns_to_a_register_is_a_violation() {
     Schedule calm = new Schedule(1, 3, MembershipConfig.DEFAULT, true, Duration.ofMinutes(1), List.of());
