@@ -39,11 +39,8 @@ final class RequestChecker {
      * but is still running. Until it returns, that member cannot start the actor again.
      */
     boolean meetsHungStart;
-    /**
-     * Whether a callback of an earlier epoch outlasted its drain on the calling member after this call. The next start
-     * waits for it, so that epoch can end without ever starting.
-     */
-    boolean meetsOverdueCallback;
+    /** The actor's callbacks on the calling member, after this call, whose start or drain had timed out. */
+    final List<Event.Callback> lateCallbacks = new ArrayList<>();
 
     Request(Called call, int calledAt, boolean wasMemberActive) {
       this.call = call;
@@ -61,6 +58,16 @@ final class RequestChecker {
 
     boolean isOf(Source source) {
       return call.source().equals(source);
+    }
+
+    /** Returns whether the granted epoch ended while its start had to wait for a late callback of an earlier one. */
+    boolean endedBehindLateCallback() {
+      long granted = answer.epoch();
+      return lateCallbacks.stream().anyMatch(late -> late.epoch() < granted && hasEnded(granted, late.stored()));
+    }
+
+    private boolean hasEnded(long epoch, PlacementRecord stored) {
+      return stored.epoch() > epoch || (stored.epoch() == epoch && !call.source().hosts(stored));
     }
 
     @Override
@@ -98,9 +105,14 @@ final class RequestChecker {
     } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
-    if (event instanceof Event.Callback late && history.isOverdue(late.source(), late.name(), late.epoch())) {
-      requestsAffectedBy(late).forEach(request -> request.meetsOverdueCallback = true);
+    if (event instanceof Event.Callback callback && isLate(callback)) {
+      requestsAffectedBy(callback).forEach(request -> request.lateCallbacks.add(callback));
     }
+  }
+
+  private boolean isLate(Event.Callback callback) {
+    return history.isGivenUp(callback.source(), callback.name(), callback.epoch())
+        || history.isOverdue(callback.source(), callback.name(), callback.epoch());
   }
 
   private Stream<Request> requestsAffectedBy(Event.Callback callback) {
@@ -151,12 +163,10 @@ final class RequestChecker {
           || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
       findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
           () -> request + ", which never completes");
-      if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED) && !request.meetsHungStart) {
+      if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
         long epoch = request.answer.epoch();
-        PlacementRecord stored = history.stored(name);
-        boolean hasEnded = stored.epoch() > epoch || !source.hosts(stored);
         findings.require(
-            history.hasStarted(source, name, epoch) || (request.meetsOverdueCallback && hasEnded)
+            history.hasStarted(source, name, epoch) || request.endedBehindLateCallback()
                 || history.mayHaveLost(source, name, epoch, request.calledAt),
             Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each rule of the history checker, and each exception to a rule, with hand-written histories. */
 class HistoryCheckerTest {
@@ -258,6 +259,41 @@ class HistoryCheckerTest {
       callbacks(N1, 1, Stage.STOPPED);
     }
     assertThat(checker.violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(isViolation);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_late_callback_of_a_later_epoch_does_not_excuse_an_activation_that_never_starts(boolean isStartTimeout) {
+    call(Method.ACTIVATE, 0);
+    placeAt(N1);
+    answer(Outcome.GRANTED, 1);
+    vacate();
+    placeAt(N1);
+    callbacks(N1, 2, Stage.STARTS);
+    timesOut(2, isStartTimeout);
+    vacate();
+    callbacks(N1, 2, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
+    assertThat(checker.violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_late_callback_that_returns_before_the_placement_does_not_excuse_an_activation_that_never_starts(
+      boolean isStartTimeout) {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    timesOut(1, isStartTimeout);
+    vacate();
+    call(Method.ACTIVATE, 0);
+    callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
+    placeAt(N1);
+    answer(Outcome.GRANTED, 2);
+    vacate();
+    assertThat(checker.violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
+  }
+
+  private void timesOut(long epoch, boolean isStartTimeout) {
+    checker.accept(isStartTimeout ? new Event.StartGivenUp(N1, name, epoch) : new Drained(N1, name, epoch));
   }
 
   @Test
