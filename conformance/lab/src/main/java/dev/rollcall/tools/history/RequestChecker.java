@@ -27,6 +27,13 @@ final class RequestChecker {
   /** The event index of each actor's latest failure, whether in its start callback or in its worker. */
   private final Map<Name, Integer> failedAt = new HashMap<>();
 
+  /**
+   * A callback whose start or drain had timed out.
+   *
+   * @param placement the latest known placement at that time; the store may already have forgotten a vacant one
+   */
+  private record LateCallback(long epoch, PlacementRecord placement) {}
+
   private static final class Request {
     final Called call;
     final int calledAt;
@@ -39,8 +46,8 @@ final class RequestChecker {
      * but is still running. Until it returns, that member cannot start the actor again.
      */
     boolean meetsHungStart;
-    /** The actor's callbacks on the calling member, after this call, whose start or drain had timed out. */
-    final List<Event.Callback> lateCallbacks = new ArrayList<>();
+    /** The actor's late callbacks on the calling member after this call. */
+    final List<LateCallback> lateCallbacks = new ArrayList<>();
 
     Request(Called call, int calledAt, boolean wasMemberActive) {
       this.call = call;
@@ -63,7 +70,7 @@ final class RequestChecker {
     /** Returns whether the granted epoch ended while its start had to wait for a late callback of an earlier one. */
     boolean endedBehindLateCallback() {
       long granted = answer.epoch();
-      return lateCallbacks.stream().anyMatch(late -> late.epoch() < granted && hasEnded(granted, late.stored()));
+      return lateCallbacks.stream().anyMatch(late -> late.epoch() < granted && hasEnded(granted, late.placement()));
     }
 
     private boolean hasEnded(long epoch, PlacementRecord stored) {
@@ -106,7 +113,8 @@ final class RequestChecker {
       failedAt.put(callback.name(), position);
     }
     if (event instanceof Event.Callback callback && isLate(callback)) {
-      requestsAffectedBy(callback).forEach(request -> request.lateCallbacks.add(callback));
+      LateCallback late = new LateCallback(callback.epoch(), history.stored(callback.name()));
+      requestsAffectedBy(callback).forEach(request -> request.lateCallbacks.add(late));
     }
   }
 

@@ -5,6 +5,7 @@ import static dev.rollcall.tools.history.Property.FUTURES_TELL_THE_TRUTH;
 import static dev.rollcall.tools.history.Property.LAST_REQUEST_WINS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
 import dev.rollcall.tools.history.Event.Method;
@@ -49,6 +50,24 @@ class RequestCheckerTest extends HistoryFixture {
       callbacks(N1, 1, Stage.STOPPED);
     }
     assertThat(checker.violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(isViolation);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_late_callback_excuses_a_missing_start_even_if_the_ended_placement_is_forgotten(boolean isStartTimeout) {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    timesOut(1, isStartTimeout);
+    vacate();
+    call(Method.ACTIVATE, 0);
+    placeAt(N1);
+    see(N1, 0);
+    answer(Outcome.GRANTED, 2);
+    vacate();
+    stored = PlacementRecord.NONE;
+    see(N1, 0);
+    callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
+    assertThat(checker.violationsAtRest()).doesNotContainKey(FUTURES_TELL_THE_TRUTH);
   }
 
   @ParameterizedTest
