@@ -86,7 +86,7 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
     boolean quick;
 
-    @Option(names = "--full", description = "Also check the models that combine all faults. Takes about two hours.")
+    @Option(names = "--full", description = "Also check the models that combine all faults. Takes many hours.")
     boolean full;
 
     @Option(names = "--deep",
