@@ -207,9 +207,15 @@ public final class HistoryChecker {
       findings.require(member.hasLease || !seen.source().isExact(), Property.RUNS_ONLY_WHILE_PLACED,
           () -> seen + "; but it has no lease");
     }
-    // In virtual time no read is stale, so a record that is missing has been vacated and forgotten.
-    boolean isForgotten = seen.source().isExact() && seen.stored().epoch() == 0 && !stored(seen.name()).isVacant();
-    learn(seen.name(), isForgotten ? stored(seen.name()).vacated() : seen.stored());
+    learn(seen.name(), withForgottenEpoch(seen.source(), seen.name(), seen.stored()));
+  }
+
+  /**
+   * Returns a record that has just been read, or the vacant record that it stands for if it is missing. In virtual time
+   * no read is stale, so a known record that is missing has been vacated and forgotten.
+   */
+  PlacementRecord withForgottenEpoch(Source source, Name name, PlacementRecord read) {
+    return source.isExact() && read.epoch() == 0 ? stored(name).vacated() : read;
   }
 
   private static boolean isPlaced(Source source, long epoch, PlacementRecord placement) {

@@ -38,6 +38,8 @@ final class RequestChecker {
     final Called call;
     final int calledAt;
     final boolean wasMemberActive;
+    /** The placement at the time of the call. */
+    final PlacementRecord before;
     /** The call's result, or null until its future completes. */
     Answered answer;
     int answeredAt = NEVER;
@@ -49,10 +51,11 @@ final class RequestChecker {
     /** The actor's late callbacks on the calling member after this call. */
     final List<LateCallback> lateCallbacks = new ArrayList<>();
 
-    Request(Called call, int calledAt, boolean wasMemberActive) {
+    Request(Called call, int calledAt, boolean wasMemberActive, PlacementRecord before) {
       this.call = call;
       this.calledAt = calledAt;
       this.wasMemberActive = wasMemberActive;
+      this.before = before;
     }
 
     boolean is(Method method) {
@@ -89,7 +92,8 @@ final class RequestChecker {
 
   void accept(Event event, int position, Findings findings) {
     if (event instanceof Called call) {
-      Request request = new Request(call, position, history.member(call.source()).isActive());
+      Request request = new Request(call, position, history.member(call.source()).isActive(),
+          history.withForgottenEpoch(call.source(), call.name(), call.stored()));
       byNumber.put(call.number(), request);
       if (!request.is(Method.LOCATE) && !request.is(Method.LEADER)) {
         byName.computeIfAbsent(call.name(), any -> new ArrayList<>()).add(request);
@@ -141,16 +145,16 @@ final class RequestChecker {
     Called call = request.call;
     Answered answer = request.answer;
     Member member = history.member(call.source());
-    PlacementRecord now = answer.stored();
+    PlacementRecord now = history.withForgottenEpoch(call.source(), call.name(), answer.stored());
     boolean wasStored = now.epoch() > answer.epoch() || (now.epoch() == answer.epoch()
         && now.host().map(host -> host.node().equals(answer.host())).orElse(true));
-    boolean isNoOlder = answer.epoch() >= call.stored().epoch();
-    boolean isStillHere = now.epoch() == call.stored().epoch() && call.source().hosts(now);
-    boolean mayBeEmpty = !now.equals(call.stored())
+    boolean isNoOlder = answer.epoch() >= request.before.epoch();
+    boolean isStillHere = now.epoch() == request.before.epoch() && call.source().hosts(now);
+    boolean mayBeEmpty = !now.equals(request.before)
         || now.host().map(host -> host.isReleased() && request.is(Method.LEADER)).orElse(true);
     return switch (call.method()) {
       case ACTIVATE, PLACE -> wasStored && isNoOlder;
-      case MOVE -> wasStored && answer.epoch() > call.stored().epoch() && !answer.host().equals(call.source().node());
+      case MOVE -> wasStored && answer.epoch() > request.before.epoch() && !answer.host().equals(call.source().node());
       case LOCATE, LEADER -> answer.epoch() == 0 ? mayBeEmpty : wasStored && isNoOlder;
       case DEACTIVATE -> !isStillHere;
       case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)

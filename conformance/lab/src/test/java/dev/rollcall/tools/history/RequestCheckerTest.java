@@ -115,6 +115,42 @@ class RequestCheckerTest extends HistoryFixture {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"ACTIVATE", "PLACE", "LOCATE"})
+  void an_api_call_may_return_a_placement_that_the_store_has_forgotten_since(Method method) {
+    call(method, 0);
+    placeAndForget();
+    answer(Outcome.GRANTED, 1);
+    violatesAtOnce();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACTIVATE", "PLACE", "LOCATE"})
+  void it_is_a_violation_if_an_api_call_returns_a_later_epoch_than_the_forgotten_one(Method method) {
+    call(method, 0);
+    placeAndForget();
+    answer(Outcome.GRANTED, 2);
+    violatesAtOnce(FUTURES_TELL_THE_TRUTH);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACTIVATE", "PLACE", "LOCATE"})
+  void it_is_a_violation_if_an_api_call_returns_an_older_epoch_than_one_forgotten_before_the_call(Method method) {
+    placeAt(N1);
+    vacate();
+    placeAndForget();
+    call(method, 0);
+    answer(Outcome.GRANTED, 1);
+    violatesAtOnce(FUTURES_TELL_THE_TRUTH);
+  }
+
+  private void placeAndForget() {
+    placeAt(N1);
+    see(N1, 0);
+    stored = PlacementRecord.NONE;
+    see(N1, 0);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"DEACTIVATE", "RESIGN", "LOCATE", "LEADER"})
   void it_is_a_violation_if_an_api_call_returns_no_host_for_a_placed_actor(Method method) {
     start(N1);
