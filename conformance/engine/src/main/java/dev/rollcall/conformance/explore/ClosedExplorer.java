@@ -154,18 +154,24 @@ public final class ClosedExplorer implements AutoCloseable {
     List<Future<?>> running = new ArrayList<>();
     for (ClosedWorker worker : workers) {
       running.add(pool.submit(() -> {
-        for (int from = next.getAndAdd(BATCH); from < level.length; from = next.getAndAdd(BATCH)) {
-          checkLimits(level.length - from, depth).ifPresent(outcome::set);
-          if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
-            return;
+        try {
+          for (int from = next.getAndAdd(BATCH); from < level.length; from = next.getAndAdd(BATCH)) {
+            checkLimits(level.length - from, depth).ifPresent(outcome::set);
+            if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
+              return;
+            }
+            for (int i = from; i < Math.min(level.length, from + BATCH); i++) {
+              worker.expand(level[i]).ifPresent(found -> finding.compareAndSet(null, found));
+            }
           }
-          for (int i = from; i < Math.min(level.length, from + BATCH); i++) {
-            worker.expand(level[i]).ifPresent(found -> finding.compareAndSet(null, found));
-          }
+        } finally {
+          // If this worker has failed, the others must not finish the level.
+          next.set(level.length);
         }
       }));
     }
-    running.forEach(TaskFailures::await);
+    // Even after a failure, the caller uses the workers' systems and counts, which are not thread-safe.
+    TaskFailures.awaitAll(running);
     return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
   }
 
