@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -135,7 +134,7 @@ public final class ClosedExplorer implements AutoCloseable {
     StateHandle initial = workers.get(0).begin();
     for (long[] level = {initial.fingerprint()}; level.length > 0 && outcome instanceof Outcome.Passed;) {
       depth++;
-      outcome = expand(level, depth);
+      outcome = new Level(level, depth).expand();
       level = workers.stream().flatMapToLong(ClosedWorker::takeFound).toArray();
     }
     return result(outcome, depth, initial);
@@ -147,32 +146,46 @@ public final class ClosedExplorer implements AutoCloseable {
     workers.forEach(ClosedWorker::close);
   }
 
-  /** Expands all states of one breadth-first level in parallel. */
-  private Outcome expand(long[] level, int depth) {
-    AtomicInteger next = new AtomicInteger();
-    AtomicReference<Outcome> outcome = new AtomicReference<>(new Outcome.Passed());
-    List<Future<?>> running = new ArrayList<>();
-    for (ClosedWorker worker : workers) {
-      running.add(pool.submit(() -> {
-        try {
-          for (int from = next.getAndAdd(BATCH); from < level.length; from = next.getAndAdd(BATCH)) {
-            checkLimits(level.length - from, depth).ifPresent(outcome::set);
-            if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
-              return;
-            }
-            for (int i = from; i < Math.min(level.length, from + BATCH); i++) {
-              worker.expand(level[i]).ifPresent(found -> finding.compareAndSet(null, found));
-            }
-          }
-        } finally {
-          // If this worker has failed, the others must not finish the level.
-          next.set(level.length);
-        }
-      }));
+  /** One breadth-first level, whose states the workers expand in parallel. */
+  private final class Level {
+    private final long[] states;
+    private final int depth;
+    private final AtomicInteger next = new AtomicInteger();
+    private final AtomicReference<Outcome> outcome = new AtomicReference<>(new Outcome.Passed());
+
+    Level(long[] states, int depth) {
+      this.states = states;
+      this.depth = depth;
     }
-    // Even after a failure, the caller uses the workers' systems and counts, which are not thread-safe.
-    TaskFailures.awaitAll(running);
-    return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
+
+    Outcome expand() {
+      try {
+        // Waits for all workers even if one fails: the caller then uses their systems, which are not thread-safe.
+        pool.invokeAll(workers.stream().map(worker -> Executors.callable(() -> expandWith(worker))).toList())
+            .forEach(TaskFailures::await);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("interrupted while exploring", e);
+      }
+      return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
+    }
+
+    private void expandWith(ClosedWorker worker) {
+      try {
+        for (int from = next.getAndAdd(BATCH); from < states.length; from = next.getAndAdd(BATCH)) {
+          checkLimits(states.length - from, depth).ifPresent(outcome::set);
+          if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
+            return;
+          }
+          for (int i = from; i < Math.min(states.length, from + BATCH); i++) {
+            worker.expand(states[i]).ifPresent(found -> finding.compareAndSet(null, found));
+          }
+        }
+      } finally {
+        // If this worker has failed, the others must not finish the level.
+        next.set(states.length);
+      }
+    }
   }
 
   /** Reports progress, and returns an outcome if a limit is reached. Synchronized to serialize the callbacks. */

@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.replay;
 
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
@@ -18,18 +17,6 @@ public final class TaskFailures {
     } catch (ExecutionException e) {
       throw unchecked(e.getCause());
     }
-  }
-
-  /** Waits until all tasks have ended, and only then throws the first one's failure, as {@link #await} does. */
-  public static void awaitAll(List<? extends Future<?>> tasks) {
-    for (Future<?> task : tasks) {
-      try {
-        await(task);
-      } catch (RuntimeException | Error e) {
-        // The failure is thrown below. After an interrupt, no further wait blocks.
-      }
-    }
-    tasks.forEach(TaskFailures::await);
   }
 
   /** Returns a task's failure as an unchecked exception for the caller to throw. Throws an {@link Error} directly. */

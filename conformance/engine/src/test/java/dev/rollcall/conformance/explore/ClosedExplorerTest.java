@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.explore.Door.Flaw;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
@@ -103,6 +104,15 @@ class ClosedExplorerTest {
     assertThat(explore(ExploreOptions.ALL).digest()).contains(ofSpec);
     Exploration found = explore(ExploreOptions.ALL.withChecks(EnumSet.of(check)), flaw);
     assertThat(found.divergence()).map(Divergence::check).contains(check);
+  }
+
+  @Test
+  void the_failure_of_one_of_several_threads_reaches_the_caller() {
+    RuntimeException failure = new IllegalStateException("thrown on a worker's thread");
+    ClosedExplorer.Options failing = ClosedExplorer.Options.DEFAULT.withThreads(3).withCancellation(() -> {
+      throw failure;
+    });
+    assertThatThrownBy(() -> ClosedExplorer.run(model, Door.factory(), STEPS, failing)).isSameAs(failure);
   }
 
   @Test
