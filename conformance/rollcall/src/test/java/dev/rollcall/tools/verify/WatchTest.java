@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class WatchTest {
+  private static final Path SCRIPT = Path.of("../../scripts/verify");
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 
   @TempDir
@@ -39,12 +41,28 @@ class WatchTest {
         "conformance/lab/src/main"}) {
       Files.createDirectories(home.resolve(directory));
     }
-    Path script = Files.copy(Path.of("../../scripts/verify"), home.resolve("scripts/verify"));
+    Path script = Files.copy(SCRIPT, home.resolve("scripts/verify"));
     Path rollcall = Files.writeString(home.resolve("scripts/rollcall"),
         "#!/usr/bin/env bash\necho \"$*\" >>\"${0%/*}/../asked\"\nexec bash \"${0%/*}/../tla/Source.tla\"\n");
     assertThat(rollcall.toFile().setExecutable(true)).isTrue();
-    return TestProcesses.builder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small")
-        .redirectErrorStream(true).start();
+    ProcessBuilder builder =
+        TestProcesses.builder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small");
+    builder.environment().put("TMPDIR", Files.createDirectory(home.resolve("tmp")).toString());
+    return builder.redirectErrorStream(true).start();
+  }
+
+  private void awaitRounds(int count) throws IOException, InterruptedException {
+    Path asked = home.resolve("asked");
+    while (!Files.exists(asked) || Files.readAllLines(asked).size() < count) {
+      Thread.sleep(20);
+    }
+  }
+
+  private void stop(Process process) throws InterruptedException {
+    process.toHandle().destroy(); // Process.destroy would also close the output, and lose an error message.
+    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).as("exit code after %s", process.inputReader().lines().toList()).isZero();
+    assertThat(home.resolve("tmp")).isEmptyDirectory();
   }
 
   @Test
@@ -70,21 +88,40 @@ class WatchTest {
       save("echo 'no memory' >&2", "exit 137");
       assertThat(lines.readLine()).matches(TIME + "CANNOT BE VERIFIED");
       assertThat(lines.readLine()).isEqualTo("no memory");
-      save("sleep 1000");
-      while (Files.readAllLines(home.resolve("asked")).size() < 5) {
-        Thread.sleep(20);
-      }
+      save("exec sleep 1000");
+      awaitRounds(5);
       save("echo 'VERIFIED (quick) in 0.1 s: the endless round was ended.'");
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
       Files.delete(other);
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
-      process.destroy();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-      assertThat(process.exitValue()).isZero();
+      stop(process);
     } finally {
       process.destroyForcibly();
     }
     assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(7)
         .containsOnly("verify --quick --fail-fast --seed 7 Small");
+  }
+
+  @Test
+  void stopping_watch_mode_ends_the_running_verification() throws IOException, InterruptedException {
+    Files.createDirectories(home.resolve("tla"));
+    save("exec sleep 1000");
+    Process process = watch();
+    try {
+      awaitRounds(1);
+      List<ProcessHandle> children = process.children().toList();
+      stop(process);
+      assertThat(children).isNotEmpty().noneMatch(ProcessHandle::isAlive);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** A signal during a substitution ends Bash 5.2 with a syntax error, but too rarely for a test to provoke it. */
+  @Test
+  void the_shell_that_traps_signals_leaves_command_substitutions_to_subshells() throws IOException {
+    String withoutSubshells = Files.readString(SCRIPT).replaceAll("(?ms)^\\w+\\(\\) \\(.*?^\\)$", "");
+    String fromFirstFunction = withoutSubshells.substring(withoutSubshells.indexOf("() {"));
+    assertThat(fromFirstFunction).contains("while true").doesNotContain("$(");
   }
 }
