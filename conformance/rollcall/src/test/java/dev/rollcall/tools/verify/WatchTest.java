@@ -32,7 +32,7 @@ class WatchTest {
     Path saved = Files.writeString(home.resolve("saved"), String.join("\n", source));
     // Use an old modification time, as when a file is restored from a backup.
     Files.setLastModifiedTime(saved, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
-    Files.move(saved, home.resolve("tla/Source.tla"), StandardCopyOption.REPLACE_EXISTING);
+    Files.move(saved, home.resolve("tla/Source.tla"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private Process watch() throws IOException {
@@ -51,9 +51,9 @@ class WatchTest {
     return builder.redirectErrorStream(true).start();
   }
 
-  private void awaitRounds(int count) throws IOException, InterruptedException {
-    Path asked = home.resolve("asked");
-    while (!Files.exists(asked) || Files.readAllLines(asked).size() < count) {
+  private void awaitLines(String name, int count) throws IOException, InterruptedException {
+    Path file = home.resolve(name);
+    while (!Files.exists(file) || Files.readAllLines(file).size() < count) {
       Thread.sleep(20);
     }
   }
@@ -89,13 +89,14 @@ class WatchTest {
       assertThat(lines.readLine()).matches(TIME + "CANNOT BE VERIFIED");
       assertThat(lines.readLine()).isEqualTo("no memory");
       save("exec sleep 1000");
-      awaitRounds(5);
+      awaitLines("asked", 5);
       save("echo 'VERIFIED (quick) in 0.1 s: the endless round was ended.'");
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
       Files.delete(other);
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
       stop(process);
     } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }
     assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(7)
@@ -103,16 +104,21 @@ class WatchTest {
   }
 
   @Test
-  void stopping_watch_mode_ends_the_running_verification() throws IOException, InterruptedException {
+  void stopping_watch_mode_twice_still_ends_a_round_that_misses_signals() throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
-    save("exec sleep 1000");
+    save("cd \"${0%/*}/..\"", "trap 'echo >>signals' TERM", "echo >ready",
+        "while [ -e ready ]; do sleep 0.1; done", "exec sleep 1000");
     Process process = watch();
     try {
-      awaitRounds(1);
+      awaitLines("ready", 1);
       List<ProcessHandle> children = process.children().toList();
+      process.toHandle().destroy();
+      awaitLines("signals", 1);
+      Files.delete(home.resolve("ready"));
       stop(process);
       assertThat(children).isNotEmpty().noneMatch(ProcessHandle::isAlive);
     } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }
   }
