@@ -18,7 +18,7 @@ class ProofSensitivityTest {
   private static final Path SPEC = Path.of("../../tla");
   private static final Set<String> SOME = Set.of("NodeJoin.settings", "SendHeartbeat.alive", "MarkNodeFailed.votes",
       "ElectPrimary.vacant", "ElectPrimary.quorum", "ActivateActor.placed", "MigrateActors.membership",
-      "NodeLeave.stops");
+      "NodeLeave.stops", "Living.doomed");
 
   @TempDir
   private Path temp;
