@@ -83,7 +83,7 @@ class ConfigurationsTest {
     assertThat(all.incompleteBase("Less.cfg")).isEqualTo(Map.of(door.file("Base.cfg"), whole));
 
     door.replacing("Base.cfg", base, whole);
-    assertThat(all.incompleteBase("Less.cfg")).isEmpty();
+    assertThat(Configurations.in(door.directory()).incompleteBase("Less.cfg")).isEmpty();
   }
 
   @Test
