@@ -8,9 +8,14 @@ import static dev.rollcall.NodeState.LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +23,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class NodeStateTest {
+  private static final Path SPECIFICATION = Path.of("../tla/ClusterMembership.tla");
+
   /** The legal state transitions, transcribed from the design documentation independently of the code. */
   private static final Map<NodeState, Set<NodeState>> ALLOWED = Map.of(
       LEFT, Set.of(JOINING, ACTIVE),
@@ -62,9 +69,12 @@ class NodeStateTest {
   }
 
   @Test
-  void state_names_match_the_specification() {
+  void state_names_match_the_specification() throws IOException {
+    Matcher states = Pattern.compile("(?m)^States\\s*==\\s*\\{([^}]*)}").matcher(Files.readString(SPECIFICATION));
+    assertThat(states.find()).as("%s defines the set States", SPECIFICATION).isTrue();
+
     assertThat(Arrays.stream(NodeState.values()).map(NodeState::specName))
-        .containsExactly("Left", "Joining", "Active", "Leaving", "Failed");
+        .containsExactlyInAnyOrder(states.group(1).replaceAll("[\"\\s]", "").split(","));
   }
 
   @Test

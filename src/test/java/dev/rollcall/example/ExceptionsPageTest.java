@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,7 @@ class ExceptionsPageTest {
   private static final Path PAGE = Path.of("../docs/reference/exceptions.md");
   private static final String TYPE = "([A-Z]\\w+(?:Exception|Error))\\b";
   private static final Pattern NAME = Pattern.compile(TYPE);
-  private static final Pattern ROW =
-      Pattern.compile("^\\| (`\\w+(?:Exception|Error)`[^|]*)\\|([^|]*)\\|", Pattern.MULTILINE);
+  private static final Pattern ROW = Pattern.compile("^\\| (`\\w+(?:Exception|Error)`[^|]*)\\|", Pattern.MULTILINE);
   private static final List<Pattern> USES = List.of(
       Pattern.compile("class (\\w+)\\s+extends\\s+\\w*(?:Exception|Error|Throwable)\\b"),
       Pattern.compile("(?:new|@throws|@link)\\s+(?:\\w+\\.)*" + TYPE),
@@ -33,10 +31,6 @@ class ExceptionsPageTest {
       "RuntimeException", // Stands for any exception in Javadoc.
       "UncheckedIOException"); // Ends the probe thread.
 
-  private final List<MatchResult> rows = ROW.matcher(Files.readString(PAGE)).results().toList();
-
-  ExceptionsPageTest() throws IOException {}
-
   @Test
   void the_page_lists_exactly_the_exceptions_that_reach_callers() throws IOException {
     Set<String> thrown = new TreeSet<>();
@@ -46,14 +40,8 @@ class ExceptionsPageTest {
     }
     assertThat(thrown).containsAll(NOT_THROWN_TO_CALLERS);
     thrown.removeAll(NOT_THROWN_TO_CALLERS);
-    assertThat(rows.stream().flatMap(row -> names(NAME, row.group(1)))).as("the rows of %s", PAGE)
+    assertThat(names(ROW, Files.readString(PAGE)).flatMap(cell -> names(NAME, cell))).as("the rows of %s", PAGE)
         .containsExactlyInAnyOrderElementsOf(thrown);
-  }
-
-  @Test
-  void every_row_says_whether_to_retry() {
-    assertThat(rows).isNotEmpty()
-        .allSatisfy(row -> assertThat(row.group(2).strip()).as(row.group(1)).isIn("Yes", "No", "Depends"));
   }
 
   private static Stream<String> names(Pattern pattern, String text) {

@@ -60,6 +60,14 @@ class LinksTest {
         "b.md: none.md", "b.md: a.md#no-heading-and-no-link", "b.md: #again", "b.md: a.md#again-2");
   }
 
+  /** Anyone could register an unowned domain or GitHub account, and so control what users clone and build. */
+  @Test
+  void no_file_links_to_a_rollcall_domain_or_github_account_that_the_project_does_not_own() throws IOException {
+    assertThat(sources(ROOT)).filteredOn(file -> file.toString().matches(".*\\.(md|xml|ya?ml|json|html|txt)"))
+        .contains(ROOT.resolve("pom.xml"), ROOT.resolve("src/it/own-class/.github/workflows/conformance.yml"))
+        .allSatisfy(file -> assertThat(file).content().doesNotContain("github.com/rollcall/", "//rollcall.dev"));
+  }
+
   static List<Path> pages(Path root) throws IOException {
     return sources(root).stream().filter(file -> file.toString().endsWith(".md")).toList();
   }

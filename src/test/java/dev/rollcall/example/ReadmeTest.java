@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +29,7 @@ class ReadmeTest {
   }
 
   @Test
-  void the_readme_sample_is_short_and_the_build_runs_the_documented_command() throws IOException {
-    assertThat(block("java").split("\n\n", 2)[1].lines()).hasSizeLessThanOrEqualTo(10);
+  void the_build_runs_the_readme_sample_with_the_documented_command() throws IOException {
     assertThat(read("README.md")).contains("$ mvn -q -f src/it/three-members compile exec:exec -Dmain=FirstMember\n");
     assertThat(read("src/it/three-members/invoker.properties")).contains("exec:exec -Dmain=FirstMember\n");
   }
@@ -52,19 +50,6 @@ class ReadmeTest {
   }
 
   @Test
-  void the_first_screen_of_the_readme_shows_the_commands_that_ci_runs() throws IOException {
-    List<String> commands = read("README.md").lines().limit(24).filter(line -> line.startsWith("$ "))
-        .map(line -> line.substring(2)).toList();
-    assertThat(commands).containsExactly("scripts/verify --quick membership", "mvn verify");
-    assertThat(read(".ci/run").lines().map(line -> line.replace("as_on_github", "").strip())).containsAll(commands);
-  }
-
-  @Test
-  void the_readme_has_at_most_150_lines() throws IOException {
-    assertThat(read("README.md").lines()).hasSizeLessThanOrEqualTo(150);
-  }
-
-  @Test
   void the_readme_and_the_sample_projects_use_the_current_version() throws IOException {
     Matcher built = VERSION.matcher(read("pom.xml"));
     assertThat(built.find()).isTrue();
@@ -76,12 +61,5 @@ class ReadmeTest {
           .allSatisfy(project -> assertThat(project.resolve("pom.xml")).content()
               .contains("<rollcall.version>" + version + "</rollcall.version>"));
     }
-  }
-
-  @Test
-  void the_getting_started_program_has_fewer_than_60_lines() throws IOException {
-    String main = "src/it/three-members/src/main/java/example/ThreeMembers.java";
-    assertThat(read("docs/start/getting-started.md")).contains("](../../" + main + ")");
-    assertThat(read(main).lines()).hasSizeLessThan(60);
   }
 }

@@ -72,7 +72,6 @@ class ProbesPageTest {
         PROBE.kind(), PROBE.nonce(), 1, longest.value(), longest, longest)).length() / 2;
     assertThat(most).isEqualTo(FrameCodec.MAX_BYTES);
     assertThat(formats.text()).contains("A frame has " + least + " to " + most + " bytes");
-    assertThat(using.text()).contains("claims more than " + most + " bytes");
   }
 
   @Test

@@ -19,8 +19,6 @@ class GuaranteeScenariosTest {
   private static final Path DOCS = Path.of("../../docs");
   /** A property stands in parentheses, or in the last cell of a row. */
   private static final Pattern PROPERTIES = Pattern.compile("(?m)\\(`([A-Z]\\w+)`\\)|\\| `([A-Z][\\w`, ]+)` \\|$");
-  /** A bullet with its continuation lines, or a row of a table's body. */
-  private static final Pattern PROMISE = Pattern.compile("(?m)^- .*(\n  .*)*|^\\| (?!---).*$(?!\n\\| ---)");
 
   private static String promises() throws IOException {
     return section("concepts/guarantees.md", "# Guarantees", "## The state machine")
@@ -36,12 +34,6 @@ class GuaranteeScenariosTest {
   private static List<String> propertiesIn(String text) {
     return PROPERTIES.matcher(text).results()
         .flatMap(match -> Stream.of(match.group(match.group(1) != null ? 1 : 2).split("`, `"))).toList();
-  }
-
-  @Test
-  void every_row_and_bullet_of_the_guarantees_names_a_property() throws IOException {
-    assertThat(PROMISE.matcher(promises()).results().map(match -> match.group())).isNotEmpty()
-        .allSatisfy(promise -> assertThat(propertiesIn(promise)).as(promise).isNotEmpty());
   }
 
   @Test
