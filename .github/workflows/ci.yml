@@ -30,25 +30,19 @@ jobs:
           - {step: membership, jdk: 17, minutes: 15}
           - {step: port, jdk: 17, minutes: 20}
           - {step: quick, jdk: 17, minutes: 30}
-          - {step: standard, jdk: 17, minutes: 60}
-          - {step: newest-jdk, jdk: 17, minutes: 15}
           - {step: lint, jdk: 17, minutes: 30}
           - {step: examples, jdk: 17, minutes: 15}
           - {step: tests, jdk: 17, minutes: 30}
+          - {step: released, jdk: 17, minutes: 20}
+          - {step: standard, jdk: 17, minutes: 60}
+          - {step: newest-jdk, jdk: 17, minutes: 15}
           - {step: slow, jdk: 17, minutes: 60}
           - {step: realtime, jdk: 17, minutes: 40}
-          - {step: quick, jdk: 21, minutes: 30}
-          - {step: tests, jdk: 21, minutes: 30}
-          - {step: slow, jdk: 21, minutes: 60}
-          - {step: realtime, jdk: 21, minutes: 40}
-          - {step: quick, jdk: 25, minutes: 30}
           - {step: tests, jdk: 25, minutes: 30}
-          - {step: slow, jdk: 25, minutes: 60}
-          - {step: realtime, jdk: 25, minutes: 40}
-    steps:
+    steps: &run-step
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # The slow tier compiles earlier releases.
+          fetch-depth: 0 # The steps released and slow compile earlier releases.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -73,6 +67,24 @@ jobs:
             target/ci/*.log
             **/target/surefire-reports
           if-no-files-found: ignore
+
+  newer-jdks:
+    name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}, nightly
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {step: quick, jdk: 21, minutes: 30}
+          - {step: tests, jdk: 21, minutes: 30}
+          - {step: slow, jdk: 21, minutes: 60}
+          - {step: realtime, jdk: 21, minutes: 40}
+          - {step: quick, jdk: 25, minutes: 30}
+          - {step: slow, jdk: 25, minutes: 60}
+          - {step: realtime, jdk: 25, minutes: 40}
+    steps: *run-step
 
   foundationdb:
     name: ${{ matrix.step }} on FoundationDB
