@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class TlcInternalsTest {
   private static final Path LISTING = Specs.DIRECTORY.resolve("internals.txt");
-
-  private final List<String> used = linkWith(getClass().getClassLoader()).used();
+  private static final List<String> USED = linkWith(TlcInternalsTest.class.getClassLoader()).used();
 
   @Test
   void the_engine_uses_only_tlc_code_that_was_found_in_the_official_jars() throws IOException {
@@ -27,7 +26,7 @@ class TlcInternalsTest {
       rewriteListing(List.of(official.split(File.pathSeparator, -1)));
     }
     List<String> listed = Files.readAllLines(LISTING);
-    assertThat(used.stream().filter(item -> !listed.contains(item)))
+    assertThat(USED.stream().filter(item -> !listed.contains(item)))
         .as("TLC code that the official jars may lack. Avoid it, or run this test with -Dtlc.official=JAR%sJAR,"
             + " the absolute paths of releases 1.7.4 and 1.8.0", File.pathSeparator)
         .isEmpty();
@@ -35,13 +34,13 @@ class TlcInternalsTest {
 
   @Test
   void methods_fields_and_inherited_members_count_as_used() {
-    assertThat(used).contains("tlc2.util.FP64.Init(I)V", "tlc2.TLCGlobals.chkptDuration:J",
+    assertThat(USED).contains("tlc2.util.FP64.Init(I)V", "tlc2.TLCGlobals.chkptDuration:J",
         "tlc2.tool.ModelChecker.errState:Ltlc2/tool/TLCState;");
   }
 
   @Test
   void the_engine_uses_no_class_that_sends_usage_statistics() {
-    assertThat(used).contains("tlc2.TLCGlobals")
+    assertThat(USED).contains("tlc2.TLCGlobals")
         .doesNotContain("tlc2.TLC", "tlc2.REPL", "util.ExecutionStatisticsCollector");
   }
 
@@ -53,7 +52,7 @@ class TlcInternalsTest {
         assertThat(linkWith(tlc).missing()).as("missing from %s", jar).isEmpty();
       }
     }
-    Files.writeString(LISTING, String.join("\n", used) + "\n");
+    Files.writeString(LISTING, String.join("\n", USED) + "\n");
   }
 
   private static LinkCheck linkWith(ClassLoader tlc) {

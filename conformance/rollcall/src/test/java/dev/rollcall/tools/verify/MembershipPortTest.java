@@ -19,8 +19,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -123,15 +125,17 @@ class MembershipPortTest {
 
     try (ChildProcess child = ChildProcess.factory(List.of("python3", program.toString(), removed.toString()),
         ChildProcess.Options.forTraces(traces, header -> manifest.entry(header.model()).map(it -> it.runIn(SPEC))))) {
+      Set<TraceSource> killers = new LinkedHashSet<>();
       for (MatchResult guard : guards) {
         Files.writeString(removed, Integer.toString(guard.start()));
         Optional<TraceSource> killer = firstDiverging(child, traces);
         assertThat(killer).as("a trace that needs line %d", source.substring(0, guard.end()).lines().count())
             .isPresent();
 
-        Files.writeString(removed, "");
-        assertThat(firstDiverging(child, killer.stream().toList())).as("with all guards").isEmpty();
+        killers.add(killer.orElseThrow());
       }
+      Files.writeString(removed, "");
+      assertThat(firstDiverging(child, List.copyOf(killers))).as("with all guards").isEmpty();
     }
   }
 
