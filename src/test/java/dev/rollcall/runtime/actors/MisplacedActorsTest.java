@@ -27,6 +27,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that rebalancing reaches a deterministic strategy's placement, and comes to rest under other strategies. */
@@ -98,6 +99,7 @@ class MisplacedActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void disputed_actors_that_collect_on_two_of_many_hosts_come_to_rest() {
     cluster.strategy = (candidates, loads) -> strategy.choose(candidates, loads);
     IntStream.range(0, 8).forEach(i -> cluster.join("n" + i));
@@ -118,6 +120,7 @@ class MisplacedActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_strategy_that_all_members_switch_back_and_forth_is_followed_each_time() {
     twoHostsWith(20);
 

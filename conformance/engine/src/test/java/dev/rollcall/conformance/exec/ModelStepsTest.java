@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ModelStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_replay_in_a_large_model_tries_the_steps_of_its_traces_and_of_the_first_states() throws IOException {
     ModelSteps steps = stepsOfCounting("n < 2000", 1);
 

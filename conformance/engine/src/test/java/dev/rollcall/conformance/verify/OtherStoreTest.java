@@ -8,6 +8,7 @@ import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the replay of traces on a second store during a verification. */
@@ -22,6 +23,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_store_that_is_not_enabled_is_reported_as_skipped_without_failing_the_run() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.empty()));
     assertThat(verdict.problems()).isEmpty();
@@ -46,6 +48,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void every_transition_is_replayed_on_a_second_store_even_if_the_model_uses_symmetry_reduction() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
@@ -61,6 +64,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void exporting_traces_for_every_transition_fails_if_the_model_has_a_tlc_view() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
         .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
@@ -77,6 +81,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_second_store_is_enabled_but_no_model_exports_traces_for_it() throws IOException {
     door.replacing("models.json", "\"covering\": true", "\"covering\": false");
     assertOnlyProblem(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ",

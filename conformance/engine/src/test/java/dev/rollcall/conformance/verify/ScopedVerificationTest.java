@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a verification that is limited to some systems or models. The system "gate" extends the system "door". */
@@ -108,6 +109,7 @@ class ScopedVerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_part_and_the_whole_share_cached_jobs_but_not_a_simulation() throws Exception {
     clearCache();
     Verdict part = only("door").simulating(new Stage("all")).run();
@@ -121,6 +123,7 @@ class ScopedVerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void accepting_a_part_records_nothing_for_the_rest() throws Exception {
     assertThat(only().accept().problems()).isEmpty();
     Pin pin = door.small().pin();

@@ -230,6 +230,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_seed_determines_the_random_walks_byte_for_byte() throws IOException {
     keepOneSpecMutant();
     List<Map<String, String>> walks = new ArrayList<>();
@@ -260,6 +261,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void only_jobs_whose_inputs_changed_run_again() throws IOException {
     clearCache();
     keepOneSpecMutant();
@@ -291,6 +293,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_fail_fast_run_reports_the_first_divergence_and_skips_the_remaining_stages()
       throws IOException, InterruptedException {
     clearCache();

@@ -7,6 +7,7 @@ import dev.rollcall.tools.operate.CommandFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void on_a_terminal_the_demo_is_paced_and_coloured() {
     world.interactive = true;
     assertThat(demo("").out()).contains("\u001b[");
@@ -42,6 +44,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_seed_determines_the_random_fault_schedule() {
     CommandRun run = demo("--storm --minutes 5 --seed 7");
     assertThat(run.exit()).isZero();
@@ -51,6 +54,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void if_a_necessary_guard_is_removed_the_demo_reports_a_violation_and_how_to_reproduce_it() {
     CommandRun run = demo("--without NodeJoin.first --seed 3");
     assertThat(run.exit()).isEqualTo(1);
@@ -61,6 +65,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_demo_suggests_the_mutants_command_if_removing_a_guard_causes_no_violation() {
     CommandRun run = demo("--without SyncViews.owns");
     assertThat(run.exit()).isZero();

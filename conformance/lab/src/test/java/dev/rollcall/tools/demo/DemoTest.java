@@ -62,8 +62,18 @@ class DemoTest {
     assertThat(story(1, Theme.PLAIN)).isEqualTo(Files.readString(GOLDEN));
   }
 
+  @Property(tries = 2)
+  void the_scripted_demo_passes_and_is_deterministic(@ForAll long seed) {
+    assertRepeatablePass(seed);
+  }
+
   @Property(tries = 10)
-  void the_scripted_demo_passes_and_is_deterministic_for_any_seed(@ForAll long seed) {
+  @Tag("slow")
+  void the_scripted_demo_passes_and_is_deterministic_for_many_seeds(@ForAll long seed) {
+    assertRepeatablePass(seed);
+  }
+
+  private void assertRepeatablePass(long seed) {
     assertThat(story(seed, Theme.PLAIN)).isEqualTo(story(seed, Theme.PLAIN)).doesNotContain("FAIL",
         "not observed");
   }
@@ -85,6 +95,7 @@ class DemoTest {
   }
 
   @Example
+  @Tag("slow")
   void coloured_output_differs_from_plain_output_only_in_escape_codes() {
     String plain = story(1, Theme.PLAIN);
     String coloured = story(1, Theme.COLOURED);
@@ -101,6 +112,7 @@ class DemoTest {
   }
 
   @Example
+  @Tag("slow")
   void a_narrow_terminal_gets_a_narrow_timeline() {
     demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST, 65).playScript();
     String shown = shown();
@@ -108,6 +120,7 @@ class DemoTest {
   }
 
   @Example
+  @Tag("slow")
   void the_demo_shows_the_violations_caused_by_a_removed_guard() {
     assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).playScript()).isFalse();
     assertThat(shown()).containsPattern("(?m)^00:43!.*\\*v.*\\*v").contains("SPLIT BRAIN: n1, n2")
@@ -126,6 +139,7 @@ class DemoTest {
   }
 
   @Example
+  @Tag("slow")
   void the_playback_speed_sets_the_duration_without_changing_the_output() {
     List<Duration> waits = new ArrayList<>();
     CommandClock clock = new CommandClock() {

@@ -9,6 +9,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a dead node with enough failure votes is marked as failed, although no node monitors it any more. */
@@ -16,7 +17,6 @@ class FailureVotesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   private static final int NODES = 5;
-  private static final int SEEDS = 20;
 
   private final Set<String> refusals = new TreeSet<>();
 
@@ -38,8 +38,19 @@ class FailureVotesTest {
   }
 
   @Test
+  void the_majority_marks_a_dead_node_as_failed_while_another_node_is_isolated() {
+    assertMarkedAsFailed(2);
+  }
+
+  @Test
+  @Tag("slow")
   void the_majority_marks_a_dead_node_as_failed_even_if_an_isolated_node_suspected_it_first() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    assertMarkedAsFailed(20);
+    assertThat(refusals).as("the isolated node tried first for some seed").contains("no_quorum");
+  }
+
+  private void assertMarkedAsFailed(int seeds) {
+    for (long seed = 1; seed <= seeds; seed++) {
       Fleet fleet = started(seed);
       FleetMember alone = fleet.members().get(NODES - 2);
       FleetMember dead = fleet.members().get(NODES - 1);
@@ -50,7 +61,6 @@ class FailureVotesTest {
       assertThat(fleet.passUntil(() -> !fleet.primary().orElseThrow().process().view().contains(dead.node()), bound))
           .as("seed %d: %s", seed, fleet).isPresent();
     }
-    assertThat(refusals).as("the isolated node tried first for some seed").contains("no_quorum");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rejoin backoff of a node that crashes soon after each start. */
@@ -44,6 +45,7 @@ class FlappingTest {
   }
 
   @Test
+  @Tag("slow")
   void rejoin_backoff_limits_the_view_changes_caused_by_a_crash_loop() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
     long undamped = viewsWhileOneCrashes(cluster(settings.withRejoinDelay(Duration.ZERO)), HOUR);

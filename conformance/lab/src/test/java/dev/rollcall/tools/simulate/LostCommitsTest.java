@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -112,8 +113,19 @@ class LostCommitsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @ValueSource(longs = {1, 2})
   void the_cluster_converges_after_a_loss_among_other_faults(long seed) {
+    assertConvergence(seed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @Tag("slow")
+  void the_cluster_converges_for_many_seeds(long seed) {
+    assertConvergence(seed);
+  }
+
+  private static void assertConvergence(long seed) {
     Schedule random =
         new ScheduleGenerator(4, Duration.ofMinutes(1), ScheduleGenerator.WITH_APPLICATIONS).generate(seed);
     List<Entry> entries = new ArrayList<>(random.entries());

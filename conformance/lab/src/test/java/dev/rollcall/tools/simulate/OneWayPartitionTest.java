@@ -9,6 +9,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,8 +45,18 @@ class OneWayPartitionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 9, 40})
+  @ValueSource(ints = {3, 9})
   void a_primary_is_replaced_within_three_polls_if_all_its_incoming_connections_fail(int count) {
+    assertReplacedWithoutIncoming(count);
+  }
+
+  @Test
+  @Tag("slow")
+  void the_primary_of_a_large_cluster_is_replaced_if_its_incoming_connections_fail() {
+    assertReplacedWithoutIncoming(40);
+  }
+
+  private void assertReplacedWithoutIncoming(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -55,8 +66,18 @@ class OneWayPartitionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 9, 40})
+  @ValueSource(ints = {3, 9})
   void a_primary_is_replaced_within_three_polls_if_all_its_outgoing_connections_fail(int count) {
+    assertReplacedWithoutOutgoing(count);
+  }
+
+  @Test
+  @Tag("slow")
+  void the_primary_of_a_large_cluster_is_replaced_if_its_outgoing_connections_fail() {
+    assertReplacedWithoutOutgoing(40);
+  }
+
+  private void assertReplacedWithoutOutgoing(int count) {
     FleetMember primary = started(count);
     others(primary).forEach(other -> fleet.partitionOneWay(primary, other));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
@@ -66,8 +87,18 @@ class OneWayPartitionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 9, 40})
+  @ValueSource(ints = {3, 9})
   void a_primary_keeps_its_role_while_a_majority_can_connect_to_it(int count) {
+    assertKeptWithMajority(count);
+  }
+
+  @Test
+  @Tag("slow")
+  void the_primary_of_a_large_cluster_keeps_its_role_while_a_majority_can_connect_to_it() {
+    assertKeptWithMajority(40);
+  }
+
+  private void assertKeptWithMajority(int count) {
     FleetMember primary = started(count);
     others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.partitionOneWay(other, primary));
     fleet.time().pass(MINUTE.multipliedBy(10));

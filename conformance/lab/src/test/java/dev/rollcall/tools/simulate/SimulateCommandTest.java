@@ -21,6 +21,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_summary_counts_the_injected_faults() {
     CommandRun run = simulate("--seeds 5");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
@@ -54,6 +55,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_rate_of_each_fault_can_be_chosen() {
     assertThat(simulate("--seeds 3 --faults NodeCrash=3,SlowStore=0").out()).contains("NodeCrash")
         .doesNotContain("SlowStore");
@@ -80,6 +82,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void a_time_limited_search_reports_the_number_of_visited_states() {
     CommandRun run = simulate("--minutes 0.05 --lasts 1m");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);

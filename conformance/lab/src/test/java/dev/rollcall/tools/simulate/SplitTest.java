@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,8 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SplitTest {
 
   @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
-  @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2", "9, 11, 1", "9, 11, 2", "9, 11, 3", "3, 17, 1", "19, 21, 1"})
+  @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2"})
   void only_the_majority_side_of_a_partition_elects_a_primary_and_it_does_so_once(int smaller, int larger, long seed) {
+    assertOneElection(smaller, larger, seed);
+  }
+
+  @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
+  @CsvSource({"9, 11, 1", "9, 11, 2", "9, 11, 3", "3, 17, 1", "19, 21, 1"})
+  @Tag("slow")
+  void the_majority_side_of_a_large_cluster_elects_a_primary_once(int smaller, int larger, long seed) {
+    assertOneElection(smaller, larger, seed);
+  }
+
+  private static void assertOneElection(int smaller, int larger, long seed) {
     VirtualCluster cluster = VirtualCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
     List<FleetMember> others = new ArrayList<>(cluster.members());
     others.remove(cluster.primary());

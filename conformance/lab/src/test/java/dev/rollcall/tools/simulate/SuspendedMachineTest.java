@@ -6,19 +6,30 @@ import dev.rollcall.MembershipConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests suspending the primary's machine, which stops its monotonic clock but not its wall clock. */
 class SuspendedMachineTest {
-  private static final int SEEDS = 40;
   private static final Duration SUSPENDED = Duration.ofMinutes(1);
   private static final Duration INSTANT = Duration.ofMillis(10);
 
   @ParameterizedTest(name = "cut off from the store when it wakes up: {0}")
   @ValueSource(booleans = {false, true})
   void resuming_a_suspended_primary_never_results_in_two_primaries(boolean cut) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    assertOnePrimary(cut, 2);
+  }
+
+  @ParameterizedTest(name = "cut off from the store when it wakes up: {0}")
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void there_is_one_primary_for_many_seeds(boolean cut) {
+    assertOnePrimary(cut, 40);
+  }
+
+  private static void assertOnePrimary(boolean cut, int seeds) {
+    for (long seed = 1; seed <= seeds; seed++) {
       VirtualCluster cluster = VirtualCluster.of(3, true, MembershipConfig.DEFAULT, seed);
       cluster.pass(Duration.ofMillis(new SplittableRandom(seed).nextInt(20_000)));
       FleetMember primary = cluster.primary();

@@ -6,6 +6,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a cluster in which one node has a much longer lease than the others. */
@@ -13,7 +14,6 @@ class UnequalLeasesTest {
   private static final MembershipConfig SHORT = new MembershipConfig(
       Duration.ofMillis(400), Duration.ofMillis(600), 0.01, Duration.ofMillis(400), 1, 4);
   private static final MembershipConfig LONG = MembershipConfig.DEFAULT;
-  private static final int CLUSTERS = 20;
   private static final int SAMPLES = 25;
 
   /** Returns a cluster of three nodes, of which the first is primary and has the long lease. */
@@ -31,8 +31,18 @@ class UnequalLeasesTest {
 
   @Test
   void nodes_with_short_leases_do_not_replace_a_primary_whose_long_lease_is_valid() {
+    assertLongLeaseIsRespected(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_long_lease_is_respected_for_many_seeds() {
+    assertLongLeaseIsRespected(20);
+  }
+
+  private static void assertLongLeaseIsRespected(int seeds) {
     int both = 0;
-    for (long seed = 1; seed <= CLUSTERS; seed++) {
+    for (long seed = 1; seed <= seeds; seed++) {
       VirtualCluster cluster = cluster(seed);
       SplittableRandom random = new SplittableRandom(seed);
       cluster.node(1).cut();

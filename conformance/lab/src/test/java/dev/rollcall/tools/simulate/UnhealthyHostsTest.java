@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulates random mixes of healthy, flaky, broken and hung hosts, with up to three actors that fail to start on every
@@ -43,8 +45,19 @@ class UnhealthyHostsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @ValueSource(longs = {1, 2})
   void all_startable_actors_run_and_are_spread_evenly_over_the_healthy_and_flaky_hosts(long seed) {
+    assertEvenSpread(seed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @Tag("slow")
+  void actors_are_spread_evenly_for_many_seeds(long seed) {
+    assertEvenSpread(seed);
+  }
+
+  private static void assertEvenSpread(long seed) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Kind> kinds = new ArrayList<>(List.of(Kind.HEALTHY));
     List<Kind> options = List.of(Kind.HEALTHY, Kind.FLAKY, Kind.BROKEN, Kind.HUNG);
@@ -71,6 +84,7 @@ class UnhealthyHostsTest {
   /** Each ejection doubles the trial, so the flow of actors ends once a trial outlasts the workers. */
   @ParameterizedTest
   @CsvSource({"0.1, 30", "0.9, 30", "1.1, 30", "1.5, 30", "2.2, 30", "3, 30", "7, 60", "12, 120"})
+  @Tag("slow")
   void a_host_whose_workers_die_late_soon_gets_only_trials_and_gets_its_share_after_a_repair(
       double leasesOfLife, int leasesToLearn) {
     try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnaryOperator.identity())) {
@@ -89,8 +103,19 @@ class UnhealthyHostsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 20", "2, 20", "3, 20", "1, 40", "2, 40", "1, 100"})
+  @CsvSource({"1, 20", "2, 40"})
   void hosts_whose_workers_all_die_now_and_then_keep_their_share(long seed, int meanLeasesOfLife) {
+    assertShareIsKept(seed, meanLeasesOfLife);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 20", "3, 20", "1, 40", "1, 100"})
+  @Tag("slow")
+  void hosts_keep_their_share_for_more_seeds_and_lifetimes(long seed, int meanLeasesOfLife) {
+    assertShareIsKept(seed, meanLeasesOfLife);
+  }
+
+  private static void assertShareIsKept(long seed, int meanLeasesOfLife) {
     try (UnhealthyHosts cluster = new UnhealthyHosts(seed, 0, UnaryOperator.identity())) {
       cluster.lifetime = MembershipConfig.DEFAULT.leaseDuration().multipliedBy(meanLeasesOfLife);
       cluster.diesAtRandom = true;

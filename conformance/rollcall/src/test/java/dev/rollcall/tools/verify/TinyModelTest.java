@@ -58,6 +58,7 @@ class TinyModelTest {
   }
 
   @Test
+  @Tag("slow")
   void deep_verification_explores_the_implementation_and_lists_unchecked_properties() throws IOException {
     CommandRun none = run("verify", "--deep", "--minutes", "1");
     assertThat(none.exit()).isEqualTo(Rollcall.BAD_INPUT);
