@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the relative links of all Markdown pages, with GitHub's rules for anchors. */
+/** Checks the project's links. Those between Markdown pages follow GitHub's rules for anchors. */
 class LinksTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 

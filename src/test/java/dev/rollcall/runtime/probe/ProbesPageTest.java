@@ -72,6 +72,7 @@ class ProbesPageTest {
         PROBE.kind(), PROBE.nonce(), 1, longest.value(), longest, longest)).length() / 2;
     assertThat(most).isEqualTo(FrameCodec.MAX_BYTES);
     assertThat(formats.text()).contains("A frame has " + least + " to " + most + " bytes");
+    assertThat(using.text()).contains(most + " bytes");
   }
 
   @Test
