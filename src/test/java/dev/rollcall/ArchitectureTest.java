@@ -25,6 +25,7 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture.LayerDependencySpecification;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.rollcall.example.LinksTest;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.runtime.MemberActivity;
@@ -42,7 +43,6 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the package dependencies of production code and the maximum file length. */
@@ -233,11 +233,7 @@ class ArchitectureTest {
   @Test
   void no_file_is_longer_than_500_lines() throws IOException {
     Path root = Path.of("").toAbsolutePath().getParent();
-    List<Path> files;
-    try (Stream<Path> src = Files.walk(root.resolve("src"));
-        Stream<Path> conformance = Files.walk(root.resolve("conformance"))) {
-      files = Stream.concat(src, conformance).filter(file -> file.toString().endsWith(".java")).toList();
-    }
+    List<Path> files = LinksTest.sources(root).stream().filter(file -> file.toString().endsWith(".java")).toList();
     assertThat(files).hasSizeGreaterThan(100);
     for (Path file : files) {
       assertThat(Files.readAllLines(file).size()).as("lines of %s", root.relativize(file)).isLessThanOrEqualTo(500);

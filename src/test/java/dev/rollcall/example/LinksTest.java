@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the project's links. Those between Markdown pages follow GitHub's rules for anchors. */
-class LinksTest {
+public class LinksTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
   private static final Pattern CODE_BLOCK =
@@ -73,7 +73,7 @@ class LinksTest {
   }
 
   /** Lists files recursively. Skips {@code target}, which changes while other modules are built. */
-  static List<Path> sources(Path directory) throws IOException {
+  public static List<Path> sources(Path directory) throws IOException {
     List<Path> sources = new ArrayList<>();
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path entry : entries.filter(path -> !path.endsWith("target") && !path.endsWith(".git")).sorted().toList()) {
