@@ -2,20 +2,22 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Pins which witnesses a {@link SimulationStage} does not reach, so that it must keep reaching all others. The file
- * lies beside the traces, with one name per line. Without it, nothing is compared.
+ * Requires a {@link SimulationStage} to reach every witness, unless a file beside the traces has the line
+ * {@code NAME: REASON}. Accepting a run removes lines, but never adds one: a miss can be the only sign of a bug.
+ *
+ * <p>Earlier releases needed no file, and wrote only names. Both still pass, and the verdict notes it.
  */
 final class MissedWitnesses {
   /** The subject of all problems. No entry of a manifest has this name. */
@@ -25,7 +27,22 @@ final class MissedWitnesses {
   private final Scope scope;
   private final Map<String, String> missed;
   private final Path file;
-  private final SortedSet<String> pinned = new TreeSet<>();
+  private final List<Exemption> exemptions;
+
+  private record Exemption(String witness, String reason) {
+    static Exemption parse(String line) {
+      String[] parts = line.split(":", 2);
+      return new Exemption(parts[0].strip(), parts.length == 2 ? parts[1].strip() : "");
+    }
+
+    boolean hasReason() {
+      return !reason.isEmpty();
+    }
+
+    String line() {
+      return witness + (hasReason() ? ": " + reason : "") + "\n";
+    }
+  }
 
   /** @param missed the first step that was not taken, by witness */
   MissedWitnesses(Path tracesDir, String stage, Scope scope, Map<String, String> missed) throws IOException {
@@ -33,32 +50,52 @@ final class MissedWitnesses {
     this.scope = scope;
     this.missed = missed;
     this.file = tracesDir.resolve("missed-by-" + stage + ".txt");
-    if (Files.exists(file)) {
-      TextFile.lines(file).stream().map(String::strip).filter(line -> !line.isEmpty()).forEach(pinned::add);
-    }
+    this.exemptions = !Files.exists(file) ? List.of()
+        : TextFile.lines(file).stream().filter(line -> !line.isBlank()).map(Exemption::parse).toList();
   }
 
-  List<Problem> differences() {
+  /** Returns a failure for each missed witness that lacks a reason. */
+  List<Problem> unexplained() {
     if (!Files.exists(file)) {
       return List.of();
     }
-    List<String> texts = new ArrayList<>();
-    for (Manifest.Witness witness : scope.selected().witnesses()) {
-      String name = witness.name();
-      if (missed.containsKey(name) && !pinned.contains(name)) {
-        texts.add(stage + ": the witness " + name + " is not reached; it stops at " + missed.get(name));
-      } else if (!missed.containsKey(name) && pinned.contains(name)) {
-        texts.add(stage + ": the witness " + name + " is now reached");
-      }
-    }
-    return Problem.Kind.OUTDATED.of(SUBJECT, texts);
+    return witnesses().filter(name -> missed.containsKey(name) && !isExempt(name))
+        .map(name -> Problem.Kind.UNTESTED.of(SUBJECT,
+            stage + ": the witness " + name + " is not reached; it stops at " + missed.get(name)
+                + "\nIf it was reached before, look for a bug in the implementation. If correct code cannot take its"
+                + " steps in this order, add the line \"WITNESS: REASON\" to " + file))
+        .toList();
   }
 
-  /** Rewrites the file if it is outdated, and then returns it. Witnesses outside the scope keep their lines. */
+  /** Returns a problem for each exemption that is no longer needed. */
+  List<Problem> outdated() {
+    return witnesses().filter(name -> !missed.containsKey(name) && isExempt(name))
+        .map(name -> Problem.Kind.OUTDATED.of(SUBJECT, stage + ": the witness " + name + " is now reached")).toList();
+  }
+
+  /** Returns the verdict's note if witnesses are missed, and the file is absent or has only names. */
+  Optional<Verdict.NotRun> notCompared() {
+    return missed.isEmpty() || hasReasons() ? Optional.empty()
+        : Optional.of(new Verdict.NotRun("the check of missed witnesses", "it needs their reasons in " + file));
+  }
+
+  /** Removes the exemptions that are no longer needed, and returns the file if there were any. */
   List<Path> accept() throws IOException {
-    SortedSet<String> names = new TreeSet<>(missed.keySet());
-    pinned.stream().filter(scope::excludes).forEach(names::add);
-    return names.equals(pinned) ? List.of()
-        : List.of(Files.writeString(file, names.stream().map(name -> name + "\n").collect(Collectors.joining())));
+    List<Exemption> needed =
+        exemptions.stream().filter(each -> missed.containsKey(each.witness) || scope.excludes(each.witness)).toList();
+    return needed.equals(exemptions) ? List.of()
+        : List.of(Files.writeString(file, needed.stream().map(Exemption::line).collect(Collectors.joining())));
+  }
+
+  private Stream<String> witnesses() {
+    return scope.selected().witnesses().stream().map(Manifest.Witness::name);
+  }
+
+  private boolean isExempt(String witness) {
+    return exemptions.stream().anyMatch(each -> each.witness.equals(witness) && (each.hasReason() || !hasReasons()));
+  }
+
+  private boolean hasReasons() {
+    return exemptions.stream().anyMatch(Exemption::hasReason);
   }
 }

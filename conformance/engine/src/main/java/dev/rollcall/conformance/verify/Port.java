@@ -35,8 +35,9 @@ public final class Port implements ExplorableSystem.Factory {
    * What a port may leave out. Everything else is mandatory.
    *
    * @param environment the only actions that it need not refuse where they are disabled
+   * @param assumptions see {@link ExplorableSystem.Factory#assumptions}; they are never checked on a port
    */
-  public record Contract(Set<String> environment, List<OptionalPart> optionalParts) {}
+  public record Contract(Set<String> environment, List<OptionalPart> optionalParts, Map<String, String> assumptions) {}
 
   /**
    * A part of the specification that is checked only if the port declares it.
@@ -82,6 +83,11 @@ public final class Port implements ExplorableSystem.Factory {
   @Override
   public Set<String> variables() {
     return program.variables();
+  }
+
+  @Override
+  public Map<String, String> assumptions() {
+    return contract.assumptions();
   }
 
   @Override

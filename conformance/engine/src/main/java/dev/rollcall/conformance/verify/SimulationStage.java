@@ -44,8 +44,8 @@ public interface SimulationStage {
 
   /**
    * @param failure a one-line summary, followed by details; empty if the stage passed
-   * @param missed for each witness that was not reached, the first step that was not taken. Accepting a run pins these
-   *     witnesses, and later runs must miss the same ones
+   * @param missed for each witness that was not reached, the first step that was not taken. Each needs the line
+   *     {@code WITNESS: REASON} in {@code missed-by-STAGE.txt} beside the traces, if that file exists
    */
   record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed) {
     public Result {

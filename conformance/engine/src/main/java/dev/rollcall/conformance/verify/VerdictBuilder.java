@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 final class VerdictBuilder {
   private final long startNanos = System.nanoTime();
   private final VerifyOptions options;
+  /** The systems and models that were asked for. The scope may have more. */
+  private final List<String> names;
   private final Verification.Advice advice;
   private final Problems problems;
   private final Optional<Port> port;
@@ -33,9 +35,10 @@ final class VerdictBuilder {
   private final List<Verdict.NotRun> skippedStages = new ArrayList<>();
 
   /** Records the start time and the Git commit, and so must be called before the first stage. */
-  VerdictBuilder(VerifyOptions options, Verification.Advice advice, Problems problems, Optional<Port> port)
-      throws InterruptedException {
+  VerdictBuilder(VerifyOptions options, List<String> names, Verification.Advice advice, Problems problems,
+      Optional<Port> port) throws InterruptedException {
     this.options = options;
+    this.names = names;
     this.advice = advice;
     this.problems = problems;
     this.port = port;
@@ -66,7 +69,7 @@ final class VerdictBuilder {
     Meanings meanings = new Meanings(options);
     if (!problems.hasAnyUpTo(Kind.UNTESTED)) {
       problems.add(generated.compareClaims(meanings, this::skip));
-      missedWitnesses.forEach(missed -> problems.add(missed.differences()));
+      missedWitnesses.forEach(missed -> problems.add(missed.outdated()));
     }
     if (!problems.hasAnyUpTo(Kind.MISCONFIGURED)) {
       matchTheorems(scope, meanings, jobs.findings());
@@ -107,7 +110,7 @@ final class VerdictBuilder {
         all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer)
         .withEvidence(exports(manifest, jobs), new Verdict.ClaimResults(isPinned, List.copyOf(theorems)))
         .withSimulations(simulations).withMessages(MessageRow.of(found.messages()))
-        .withScope(new Verdict.ScopeRow(scope.names(), scope.leftOut(), port.map(Port::name).orElse("")));
+        .withScope(new Verdict.ScopeRow(names, scope.leftOut(), port.map(Port::name).orElse("")));
   }
 
   private Stream<Verdict.NotRun> notPlanned(Manifest manifest) {

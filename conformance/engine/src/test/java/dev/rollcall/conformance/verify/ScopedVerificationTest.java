@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.Pin;
@@ -13,6 +14,8 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.report.VerdictSchema;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -82,6 +85,35 @@ class ScopedVerificationTest extends DoorVerification {
     assertThat(verdict.productionMutants()).hasSize(1);
     assertThat(only("gate").run().answer().kind()).isEqualTo("implementation");
     assertThat(only("Wide").run().answer().kind()).isEqualTo("implementation");
+  }
+
+  @Test
+  void a_system_brings_the_one_that_checks_its_assumption_and_a_model_only_names_it() throws Exception {
+    gate = new Implementation(new ExplorableSystem.Factory() {
+      @Override
+      public ExplorableSystem start(TraceHeader header, TraceState first) {
+        return CORRECT.factory().start(header, first);
+      }
+
+      @Override
+      public Set<String> variables() {
+        return CORRECT.factory().variables();
+      }
+
+      @Override
+      public Map<String, String> assumptions() {
+        return Map.of("door", "doors lock");
+      }
+    }, CORRECT.mutants());
+    Verdict.NotRun assumed = new Verdict.NotRun("door", "this verdict assumes that doors lock");
+
+    Verdict verdict = only("gate").run();
+
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.explorations()).extracting(Verdict.ExplorationRow::name).containsOnly("Wide", "Small");
+    assertThat(verdict.scope().names()).containsExactly("gate");
+    assertThat(verdict.notRun()).doesNotContain(assumed);
+    assertThat(only("Wide").run().notRun()).contains(assumed);
   }
 
   @Test

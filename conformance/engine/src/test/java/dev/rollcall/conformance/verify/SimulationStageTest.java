@@ -76,19 +76,53 @@ class SimulationStageTest extends DoorVerification {
     assertThat(verdict.answer().kind()).isEqualTo("specification");
   }
 
-  @Test
-  void a_witness_that_is_no_longer_reached_fails_until_it_is_accepted() throws IOException, InterruptedException {
-    String lost = door.manifest().witnesses().get(0).name();
-    String gained = door.manifest().witnesses().get(1).name();
-    Path pins = Files.writeString(temp.resolve("traces/missed-by-pinned.txt"), gained + "\nDeleted\n");
-    missed = Map.of(lost, "step 2");
+  private String witness(int index) {
+    return door.manifest().witnesses().get(index).name();
+  }
 
-    assertThat(simulate("pinned", Optional.empty()).answer().text())
-        .contains(lost + " is not reached; it stops at step 2", gained + " is now reached", "To accept it");
-    assertThat(simulate("pinned", Optional.empty()).verified()).as("from the cache").isFalse();
-    assertThat(verification("pinned", Optional::empty).accept().answer().text()).contains(pins.toString());
-    assertThat(pins).hasContent(lost);
-    assertThat(simulate("pinned", Optional.empty()).verified()).isTrue();
+  @Test
+  void a_missed_witness_fails_until_somebody_writes_its_reason() throws IOException, InterruptedException {
+    String explained = witness(1) + ": too slow\n";
+    Path file = Files.writeString(temp.resolve("traces/missed-by-lost.txt"), explained);
+    missed = Map.of(witness(0), "step 2", witness(1), "step 1");
+
+    Verdict verdict = verification("lost", Optional::empty).accept();
+
+    assertOnlyProblem(verdict, witness(0) + " is not reached; it stops at step 2");
+    assertThat(verdict.answer().text()).contains(file.toString()).doesNotContain("Everything holds", "--accept");
+    assertThat(file).hasContent(explained);
+    Files.writeString(file, explained + witness(0) + ":\n");
+    assertThat(simulate("lost", Optional.empty()).verified()).as("with an empty reason, from the cache").isFalse();
+    Files.writeString(file, explained + witness(0) + ": needs a clone\n");
+    assertThat(simulate("lost", Optional.empty()).verified()).isTrue();
+  }
+
+  @Test
+  void accepting_removes_the_reason_of_a_witness_that_is_now_reached() throws IOException, InterruptedException {
+    String needed = witness(0) + ": needs a clone\n";
+    Path file = Files.writeString(temp.resolve("traces/missed-by-gained.txt"),
+        needed + witness(1) + ": too slow\nDeleted: too slow\n");
+    missed = Map.of(witness(0), "step 2");
+
+    assertOnlyProblem(simulate("gained", Optional.empty()), witness(1) + " is now reached");
+    assertThat(verification("gained", Optional::empty).accept().answer().text()).contains(file.toString());
+    assertThat(file).hasContent(needed);
+  }
+
+  @Test
+  void the_traces_of_an_earlier_release_pass_with_a_note() throws IOException, InterruptedException {
+    Path file = temp.resolve("traces/missed-by-earlier.txt");
+    missed = Map.of(witness(0), "step 2");
+
+    Verdict withoutFile = verification("earlier", Optional::empty).accept();
+    assertThat(file).doesNotExist();
+    Files.writeString(file, witness(0));
+    Verdict withNames = simulate("earlier", Optional.empty());
+
+    assertThat(List.of(withoutFile, withNames)).allSatisfy(verdict -> {
+      assertThat(verdict.problems()).isEmpty();
+      assertThat(verdict.notRun()).extracting(Verdict.NotRun::name).contains("the check of missed witnesses");
+    });
   }
 
   @Test

@@ -78,7 +78,7 @@ class MembersStageTest {
     assertThat(result.failure()).isEmpty();
     assertThat(result.row().note()).startsWith("0 of 1 witness reached");
     assertThat(result.missed().get("FormerPrimaryStepsDownWhileCut")).contains("PrimaryStepDown");
-    assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("FormerPrimaryStepsDownWhileCut");
+    assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("FormerPrimaryStepsDownWhileCut: ");
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.rollcall.conformance.verify.Port.OptionalPart;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.WitnessFiles;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.nio.file.Files;
@@ -74,7 +75,8 @@ final class MembershipPort implements AutoCloseable {
     return new Port.Contract(ENVIRONMENT, List.of(
         new OptionalPart("twins", uses("MCTwins.tla", specDir)),
         new OptionalPart("clones", uses("ClonedMachines.tla", specDir)),
-        new OptionalPart("mixed-clusters", uses("MCSettings.tla", specDir))));
+        new OptionalPart("mixed-clusters", uses("MCSettings.tla", specDir))),
+        new MembershipFactory().assumptions());
   }
 
   private static Predicate<Manifest.Configured> uses(String module, Path specDir) {
