@@ -38,6 +38,15 @@ public interface ClosedSystem extends ExplorableSystem {
     return Set.of();
   }
 
+  /**
+   * Returns the invariants that were violated between the latest step's commit and its reply. The spec has no such
+   * state, and it depends on the step, so it is checked even if the step leads to a known state.
+   * {@link #violatedInvariants} must not be empty if this is not.
+   */
+  default List<InvariantViolation> violatedInFlight() {
+    return List.of();
+  }
+
   /** Returns the action properties that the latest step violated, given the spec's variables before that step. */
   default List<InvariantViolation> violatedByStep(Map<String, Value> before) {
     return List.of();

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.BiConsumer;
 
 /**
  * Asserts the invariants of {@code MembershipProperties.tla}, such as {@link #noSplitBrain NoSplitBrain}, on the
@@ -73,35 +72,70 @@ public final class ProductionInvariants {
 
   /** Returns the invariant violations in the cluster's current state. */
   static List<InvariantViolation> violatedBy(SimulatedCluster cluster, Registry registry) {
-    List<InvariantViolation> violations = new ArrayList<>();
-    BiConsumer<String, Optional<String>> check = (invariant, violation) -> {
+    Checks checks = new Checks(cluster, registry);
+    checks.ofAllProcesses();
+    checks.ofStore();
+    for (ObservedProcess process : checks.processes) {
+      checks.ofProcess(process);
+      checks.check("JoinAtomicity", memberHasView(process, registry));
+    }
+    return checks.violations;
+  }
+
+  /**
+   * Returns the violations while a process awaits the reply to its commit. The store and the other processes are as
+   * after the step, so only the invariants that read this process are evaluated.
+   */
+  static List<InvariantViolation> violatedInFlight(SimulatedCluster cluster, int process) {
+    Checks checks = new Checks(cluster, cluster.registry());
+    checks.ofAllProcesses();
+    checks.ofProcess(checks.processes.get(process));
+    return checks.violations;
+  }
+
+  /** The invariants, grouped by what they read. */
+  private static final class Checks {
+    private final SimulatedCluster cluster;
+    private final Registry registry;
+    private final List<ObservedProcess> processes;
+    private final List<InvariantViolation> violations = new ArrayList<>();
+
+    Checks(SimulatedCluster cluster, Registry registry) {
+      this.cluster = cluster;
+      this.registry = registry;
+      this.processes = cluster.observe();
+    }
+
+    void ofAllProcesses() {
+      check("NoSplitBrain", noSplitBrain(processes));
+      Map<Long, SortedSet<NodeId>> membersByView = new HashMap<>();
+      for (ObservedProcess process : processes) {
+        check("MembershipConsistency", membershipConsistency(process.name, process.state.view(), membersByView));
+      }
+    }
+
+    void ofStore() {
+      check("PrimaryIsActive", primaryIsActive(registry));
+      check("VotersMayVote", votersMayVote(cluster.nodes(), registry));
+      check("OneSetting", oneSetting(registry));
+    }
+
+    void ofProcess(ObservedProcess process) {
+      check(CHANGES, changesLeadToView(process.state.view(), registry));
+      check("JoinAtomicity", joinAtomicity(process, registry));
+      check("LeaveDetection", leaveDetection(process, registry));
+      check("PrimaryClaimIsCurrent", primaryClaimIsCurrent(process, registry));
+      check("FailedMeansLeaseOver", failedMeansLeaseOver(process, registry));
+      check("LiveLeaseNotSuspected",
+          liveLeaseNotSuspected(process, registry).or(() -> liveLeaseNotSilent(process, registry, cluster)));
+      check(FENCE, fenceFollowsPrimary(process, registry.primary(), cluster));
+    }
+
+    void check(String invariant, Optional<String> violation) {
       if (violation.isPresent() && !(cluster.constants().clones() && WAIVED_FOR_CLONES.contains(invariant))) {
         violations.add(new InvariantViolation(invariant, violation.get()));
       }
-    };
-    List<ObservedProcess> processes = cluster.observe();
-    Map<Long, SortedSet<NodeId>> membersByView = new HashMap<>();
-
-    check.accept("NoSplitBrain", noSplitBrain(processes));
-    for (ObservedProcess process : processes) {
-      check.accept("MembershipConsistency", membershipConsistency(process.name, process.state.view(), membersByView));
     }
-    check.accept("PrimaryIsActive", primaryIsActive(registry));
-    check.accept("VotersMayVote", votersMayVote(cluster.nodes(), registry));
-    check.accept("OneSetting", oneSetting(registry));
-    for (ObservedProcess process : processes) {
-      check.accept(CHANGES, changesLeadToView(process.state.view(), registry));
-    }
-    for (ObservedProcess process : processes) {
-      check.accept("JoinAtomicity", joinAtomicity(process, registry));
-      check.accept("LeaveDetection", leaveDetection(process, registry));
-      check.accept("PrimaryClaimIsCurrent", primaryClaimIsCurrent(process, registry));
-      check.accept("FailedMeansLeaseOver", failedMeansLeaseOver(process, registry));
-      check.accept("LiveLeaseNotSuspected",
-          liveLeaseNotSuspected(process, registry).or(() -> liveLeaseNotSilent(process, registry, cluster)));
-      check.accept(FENCE, fenceFollowsPrimary(process, registry.primary(), cluster));
-    }
-    return violations;
   }
 
   /** At most one process claims to be the primary. */
@@ -196,11 +230,17 @@ public final class ProductionInvariants {
     boolean owns = process.ownsRecord(registry);
     boolean hasView = local.view().number() > 0;
     boolean holds = implies(hasView, local.view().contains(process.node))
-        && implies(owns && stored.isMember(), hasView)
         && implies(owns && stored == NodeState.JOINING, !hasView)
         && implies(!local.isRunning(), !hasView && !local.believesPrimary() && !local.lease().granted());
     return holds ? HOLDS
         : Optional.of(process.name + " sees " + local.view() + " while its node is " + stored.specName());
+  }
+
+  /** The conjunct of {@code JoinAtomicity} that cannot hold in flight: the first view arrives with the reply. */
+  private static Optional<String> memberHasView(ObservedProcess process, Registry registry) {
+    NodeState stored = registry.state(process.node);
+    return implies(process.ownsRecord(registry) && stored.isMember(), process.state.view().number() > 0) ? HOLDS
+        : Optional.of(process.name + " has no view while its node is " + stored.specName());
   }
 
   /** If a process's view has the current view number, the view contains exactly the current members. */
@@ -261,7 +301,8 @@ public final class ProductionInvariants {
     boolean passes = cluster.passes(fence);
     return passes == isCurrent && fence.token() == term ? HOLDS
         : Optional.of("the fence of " + process.name + " in term " + term + " has the token " + fence.token()
-            + " and " + (passes ? "passes" : "fails") + ", but the store has " + primary);
+            + " and " + (passes ? "passes" : "fails") + ", but the store has " + primary + "; see "
+            + PrimaryFence.class.getName());
   }
 
   private static boolean implies(boolean premise, boolean conclusion) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Mutants of the membership protocol. Each lacks one guard or has an incorrect condition. If a mutant survives,
@@ -99,7 +100,28 @@ public final class ProductionMutants {
     mutants.add(stale("ElectPrimary.stale-refusal", new MembershipFactory(), Check.TRANSITION));
     mutants.add(stale("SyncViews.stale-read", new MembershipFactory(), Check.REFUSAL));
     mutants.add(stale("NodeLeave.stale-settlement", new MembershipFactory(), Check.UNKNOWN_OUTCOME));
+    Protocol.standard().actions().stream().filter(ProductionMutants::overridesInFlight)
+        .forEach(action -> mutants.add(withoutInFlight(action.name() + ".in-flight", new MembershipFactory())));
     return mutants;
+  }
+
+  private static boolean overridesInFlight(ProtocolAction action) {
+    return Stream.of(action.getClass().getMethods())
+        .anyMatch(method -> method.getName().equals("inFlight") && method.getDeclaringClass() != ProtocolAction.class);
+  }
+
+  /**
+   * Returns a mutant that keeps its roles, its lease and its work until the store has confirmed an action. The name
+   * must start with that action. The specification has no matching mutant, because its steps are atomic.
+   */
+  public static Implementation.Mutant withoutInFlight(String name, MembershipFactory production) {
+    String action = actionOf(name);
+    return new Implementation.Mutant(
+        new Variant(name, production.withoutInFlight(action), Set.of(action), Set.of(Check.TRANSITION)), false);
+  }
+
+  private static String actionOf(String mutant) {
+    return mutant.substring(0, mutant.indexOf('.'));
   }
 
   /**
@@ -109,7 +131,7 @@ public final class ProductionMutants {
    */
   public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
     return new Implementation.Mutant(new Variant(name, production.withStoreWrapper(StaleReadStore::new),
-        Set.of(name.replaceAll("\\..*", "")), Set.of(check)), false);
+        Set.of(actionOf(name)), Set.of(check)), false);
   }
 
   /**
@@ -155,7 +177,7 @@ public final class ProductionMutants {
    */
   public static Implementation.Mutant inOneAction(
       String name, MembershipFactory factory, List<? extends GuardedAction<?>> standard) {
-    String action = name.replaceAll("\\..*", "");
+    String action = actionOf(name);
     Set<String> refusals = standard.stream().filter(known -> known.name().equals(action))
         .<Guard<?>>flatMap(known -> known.guards().stream()).filter(guard -> name.equals(action + "." + guard.name()))
         .map(guard -> guard.refusal().name()).collect(Collectors.toSet());

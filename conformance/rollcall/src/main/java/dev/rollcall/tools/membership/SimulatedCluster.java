@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The state of a cluster's processes and of their environment: clocks, network links, store connections and crashes. A
@@ -131,10 +132,25 @@ public final class SimulatedCluster {
   /** Records the state of a process after a step, and invalidates the cached store contents. */
   void put(int process, ProcessState state) {
     shared.invalidate();
+    replace(process, state);
+  }
+
+  private void replace(int process, ProcessState state) {
     if (processes.get(process) != state) {
       ProcessState[] changed = processes.toArray(new ProcessState[0]);
       changed[process] = state;
       processes = List.of(changed);
+    }
+  }
+
+  /** Evaluates a query as if the process had the given state. */
+  <T> T supposing(int process, ProcessState state, Supplier<T> query) {
+    List<ProcessState> actual = processes;
+    replace(process, state);
+    try {
+      return query.get();
+    } finally {
+      processes = actual;
     }
   }
 

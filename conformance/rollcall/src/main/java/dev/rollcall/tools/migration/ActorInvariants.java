@@ -11,6 +11,7 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.membership.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -41,6 +42,8 @@ final class ActorInvariants {
    * placement is current.
    */
   static final String FENCE = "FenceFollowsPlacement";
+  /** These require an actor to run. It starts only after the reply to a commit, and stops before the commit. */
+  static final Set<String> NEED_THE_REPLY = Set.of(ARRIVALS, RUNS);
 
   private final SimulatedCluster cluster;
   private final Keys keys;
@@ -109,7 +112,7 @@ final class ActorInvariants {
     long token = fence(actor, index).token();
     check(FENCE, token == epoch && passes == (placement.epoch() == epoch && placement.isAt(hosts.host(index))),
         () -> "the fence of " + actor + " at " + name + " in epoch " + epoch + " has the token " + token + " and "
-            + (passes ? "passes" : "fails") + ", the store has " + placement);
+            + (passes ? "passes" : "fails") + ", the store has " + placement + "; see " + ActorFence.class.getName());
   }
 
   private List<String> processes(IntPredicate which) {

@@ -2,6 +2,7 @@ package dev.rollcall.tools.migration;
 
 import static dev.rollcall.tools.membership.ProductionMutants.inOneAction;
 import static dev.rollcall.tools.membership.ProductionMutants.stale;
+import static dev.rollcall.tools.membership.ProductionMutants.withoutInFlight;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.verify.Implementation;
@@ -38,6 +39,9 @@ public final class MigrationMutants {
     actions().forEach((name, actions) -> mutants.add(
         inOneAction(name, new MigrationFactory(actions), ActorActions.STANDARD.all())));
     mutants.add(stale("ActivateActor.stale-read", new MigrationFactory(), Check.REFUSAL));
+    for (String action : List.of("DeactivateActor", "ReleaseActor", "HandOverActors")) {
+      mutants.add(withoutInFlight(action + ".in-flight", new MigrationFactory()));
+    }
     return mutants;
   }
 
@@ -59,6 +63,7 @@ public final class MigrationMutants {
           }
         }), standard, Journal.OFF), Set.of("SendHeartbeat"), Check.TRANSITION, Check.REFUSAL));
     mutants.add(stale("ActivateActor.stale-refusal", new MigrationFactory(standard), Check.TRANSITION));
+    mutants.add(withoutInFlight("DeactivateActor.leads-in-flight", new MigrationFactory(standard)));
     return mutants;
   }
 }

@@ -63,6 +63,8 @@ final class MigrationSystem extends MembershipSystem {
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
   private final GroupCheck groups;
+  /** What the processes believed they owned until the store replied to the last step. */
+  private List<SimulatedHosts.Claims> claimsInFlight = List.of();
 
   /** Performs an action by which a process acquires an actor. */
   private interface Acquisition {
@@ -198,6 +200,10 @@ final class MigrationSystem extends MembershipSystem {
     ActorOutcome outcome = take(action, process, stopped.get(first).held(), step, retry,
         unknown -> txn == Txn.MOVE && isApplied(unknown));
     if (outcome instanceof ActorOutcome.Performed) {
+      if (hasInFlight(action)) {
+        stopped.forEach((actor, entry) -> hosts.releasing(process, actor, entry));
+        claimsInFlight = hosts.snapshot();
+      }
       stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.RELEASED));
     }
     return result(action, process, outcome);
@@ -249,8 +255,11 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   private StepResult result(ActorAction action, int process, ActorOutcome outcome) {
-    return outcome instanceof ActorOutcome.Refused refused
-        ? driver.refused(action, process, refused.reason()) : StepResult.performed();
+    if (outcome instanceof ActorOutcome.Refused refused) {
+      return driver.refused(action, process, refused.reason());
+    }
+    committed(action, process, cluster().process(process));
+    return StepResult.performed();
   }
 
   /** Returns whether the step committed, that is, whether each actor has the expected placement or a newer one. */
@@ -281,6 +290,7 @@ final class MigrationSystem extends MembershipSystem {
    */
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
+    claimsInFlight = hosts.snapshot();
     StepResult result = super.perform(action, params);
     if (action.equals("NodeLeave") && result instanceof StepResult.Performed) {
       hosts.end(processes().values().get(params.get("p")));
@@ -333,9 +343,23 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  public List<InvariantViolation> violatedInvariants() {
-    List<InvariantViolation> violated = new ArrayList<>(super.violatedInvariants());
+  protected List<InvariantViolation> violatedAfterReply() {
+    List<InvariantViolation> violated = new ArrayList<>(super.violatedAfterReply());
     violated.addAll(ActorInvariants.violatedBy(cluster(), keys(), constants, stored(), hosts));
+    return violated;
+  }
+
+  @Override
+  protected List<InvariantViolation> violatedBeforeReply(int process) {
+    List<InvariantViolation> violated = super.violatedBeforeReply(process);
+    // A process that owns nothing cannot be wrong about an actor.
+    if (!claimsInFlight.get(process).byName().isEmpty()) {
+      List<SimulatedHosts.Claims> settled = hosts.snapshot();
+      hosts.restore(claimsInFlight);
+      ActorInvariants.violatedBy(cluster(), keys(), constants, stored(), hosts).stream()
+          .filter(violation -> !ActorInvariants.NEED_THE_REPLY.contains(violation.name())).forEach(violated::add);
+      hosts.restore(settled);
+    }
     return violated;
   }
 

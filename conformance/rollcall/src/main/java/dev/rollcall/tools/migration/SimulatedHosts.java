@@ -87,8 +87,8 @@ final class SimulatedHosts {
   }
 
   /**
-   * Returns the ownership state in which the actor has stopped but is not yet released. Records nothing until
-   * {@link #settled} is called, because the specification stops and releases an actor in one atomic step.
+   * Returns the ownership state in which the actor has stopped but is not yet released. Records nothing, because the
+   * specification stops and releases an actor in one atomic step, which may be refused.
    *
    * @throws IllegalStateException if the actor is still running; another process could start it as soon as the release
    *     commits
@@ -106,6 +106,11 @@ final class SimulatedHosts {
       throw new IllegalStateException(actor + " has not stopped for the transaction that gives it up: " + stopped);
     }
     return stopped;
+  }
+
+  /** Records that the transaction that releases a {@linkplain #stopped stopped} actor is in flight. */
+  void releasing(int process, ActorId actor, Entry stopped) {
+    put(process, actor, stopped);
   }
 
   /** Updates the ownership state with the result of the transaction that releases the actor or election. */

@@ -3,6 +3,7 @@ package dev.rollcall.tools.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the names that {@code verify} takes, on Rollcall's own manifest. */
 class ScopeOptionsTest {
@@ -46,6 +48,13 @@ class ScopeOptionsTest {
       "ThreeNodes, ClusterMembership"})
   void a_name_brings_its_proof(String name, String proof) {
     assertThat(selectedBy(name).proofs()).extracting(Manifest.Proof::name).containsExactly(proof);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"membership", "migration", "elections"})
+  void a_system_that_rests_on_leases_brings_their_timing(String system) {
+    assertThat(Production.systems().of(system).factory().assumptions()).containsOnlyKeys("timing");
+    assertThat(Scope.namesIn(MANIFEST, ModelSet.QUICK)).contains("timing");
   }
 
   @Test

@@ -205,7 +205,7 @@ public final class ClosedWorker {
   }
 
   private List<InvariantViolation> violated(boolean isNew) {
-    List<InvariantViolation> ofState = isNew ? system.violatedInvariants() : List.of();
+    List<InvariantViolation> ofState = isNew ? system.violatedInvariants() : system.violatedInFlight();
     return !ofState.isEmpty() || properties.isEmpty() ? ofState : system.violatedByStep(source.state.values).stream()
         .filter(violation -> properties.contains(violation.name())).toList();
   }
