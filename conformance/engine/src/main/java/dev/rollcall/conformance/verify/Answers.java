@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict.Answer;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
@@ -86,7 +87,7 @@ final class Answers {
     List<String> body = text.subList(1, text.size());
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
-      head.addAll(wrapped(verdict + trace.get().header().notes().getOrDefault("divergence", text.get(0))));
+      head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
       List<FalseConjunct> guards = brokenGuards(trace.get());
       body = steps(trace.get(), variablesAtFault(trace.get(), guards));
       head.addAll(changedDefinitions());
@@ -112,6 +113,18 @@ final class Answers {
     head.addAll(tail);
     return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
         String.join("\n", head), cause.trace());
+  }
+
+  private static String headline(Trace trace, String otherwise) {
+    Map<String, String> notes = trace.header().notes();
+    return violatesOnlyProperties(trace)
+        ? notes.get("violations").split(":", 2)[0] + " is violated, although all variables match the spec"
+        : notes.getOrDefault("divergence", otherwise);
+  }
+
+  /** The last step then had the specified effect, and may only have exposed a fault of other code, such as a fence. */
+  private static boolean violatesOnlyProperties(Trace trace) {
+    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(trace.header().notes().get("kind"));
   }
 
   /** Lists all missing evidence, however much, because each omission would cost another run. Groups it by remedy. */
@@ -195,7 +208,7 @@ final class Answers {
     if (shown.size() < lines.size()) {
       shown.add("    ...");
     }
-    if (isPort) {
+    if (isPort || violatesOnlyProperties(trace)) {
       return shown;
     }
     String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");

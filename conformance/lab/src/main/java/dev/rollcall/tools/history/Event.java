@@ -178,8 +178,8 @@ public sealed interface Event {
   }
 
   static String describe(PlacementRecord stored) {
-    return stored.host().map(host -> (host.isReleased() ? "released by " : "at ") + host.node()).orElse("vacant")
-        + " in epoch " + stored.epoch();
+    return stored.host().map(host -> (host.isReleased() ? "due to move from " : "at ") + host.node())
+        .orElse("vacant") + " in epoch " + stored.epoch();
   }
 
   private static String words(Enum<?> constant) {

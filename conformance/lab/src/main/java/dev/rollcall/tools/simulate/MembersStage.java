@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -260,19 +262,33 @@ public final class MembersStage implements SimulationStage {
 
   /** Lists the schedule's entries, and the calls that its applications made up to the violation. */
   private List<String> describe(Run run, String property) {
-    Duration end = run.result().violations().stream().filter(each -> each.promise().equals(property))
-        .map(Violation::at).findFirst().orElse(run.result().simulated());
+    Optional<Violation> violation =
+        run.result().violations().stream().filter(each -> each.promise().equals(property)).findFirst();
+    Duration end = violation.map(Violation::at).orElse(run.result().simulated());
     List<ApiCall> calls = callsOf(run).stream().filter(call -> call.at().compareTo(end) <= 0).toList();
-    int omitted = Math.max(0, calls.size() - MAX_PRINTED_CALLS);
+    List<ApiCall> relevant = violation.map(found -> concerning(found, calls)).orElse(calls);
+    List<ApiCall> shown = relevant.subList(Math.max(0, relevant.size() - MAX_PRINTED_CALLS), relevant.size());
+    int omitted = calls.size() - shown.size();
     List<Map.Entry<Duration, String>> lines = new ArrayList<>();
     run.schedule().entries().forEach(entry -> lines.add(Map.entry(entry.at(), entry.toString())));
     lines.add(Map.entry(run.schedule().lasts(), "all faults end"));
     if (omitted > 0) {
-      lines.add(Map.entry(calls.get(0).at(), "  " + count(omitted, "call") + ", which the command below lists"));
+      lines.add(Map.entry(calls.get(0).at(), "  " + count(omitted, "other call") + ", which the command below lists"));
     }
-    calls.stream().skip(omitted).forEach(call -> lines.add(Map.entry(call.at(), "  " + call.text())));
+    shown.forEach(call -> lines.add(Map.entry(call.at(), "  " + call.text())));
     return lines.stream().sorted(Map.Entry.comparingByKey())
         .map(line -> "%8s s  %s".formatted(VirtualTime.seconds(line.getKey()), line.getValue())).toList();
+  }
+
+  /** Returns the calls on the actors and elections that a violation names, or all if it names none. */
+  private static List<ApiCall> concerning(Violation violation, List<ApiCall> calls) {
+    Set<String> names = namesIn(violation.toString());
+    return calls.stream().filter(call -> names.isEmpty() || !Collections.disjoint(names, namesIn(call.text())))
+        .toList();
+  }
+
+  private static Set<String> namesIn(String text) {
+    return FleetApplications.NAMES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
   private List<ApiCall> callsOf(Run run) {
