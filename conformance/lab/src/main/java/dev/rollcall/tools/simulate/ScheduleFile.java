@@ -40,7 +40,7 @@ public final class ScheduleFile {
   public static String write(Schedule schedule) {
     ObjectNode head = JSON.createObjectNode().put("seed", schedule.seed()).put("nodes", schedule.nodes())
         .put("votes", schedule.votes()).put("probes", schedule.probes());
-    if (!schedule.config().equals(MembershipConfig.DEFAULT.withVotes(schedule.votes()))) {
+    if (!schedule.config().equals(MembershipConfig.builder().votes(schedule.votes()).build())) {
       head.put("lease", schedule.config().leaseDuration().toString())
           .put("failureTimeout", schedule.config().failureTimeout().toString());
     }

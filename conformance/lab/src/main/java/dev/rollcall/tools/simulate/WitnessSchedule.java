@@ -73,7 +73,7 @@ final class WitnessSchedule {
     Entry allNodes = new Entry(Duration.ZERO, ScheduledAction.NODE_RESUME, List.of(NodeId.of("n" + size)), null);
     this.states = trace.states();
     Duration forgetAfter = contains(states, FORGETTING) ? SHORT_RETENTION : Schedule.Members.DEFAULT.forgetAfter();
-    Schedule empty = new Schedule(seed, votes, MembershipConfig.DEFAULT.withVotes(votes), true, Duration.ZERO,
+    Schedule empty = new Schedule(seed, votes, MembershipConfig.builder().votes(votes).build(), true, Duration.ZERO,
         List.of(calls, allNodes), LINKS, new Schedule.Members(forgetAfter, true));
     this.trial = new Simulation(empty, build, false);
     this.fleet = trial.fleet();
@@ -85,6 +85,8 @@ final class WitnessSchedule {
     trial.keepJournal();
     trial.begin();
     try {
+      // A schedule starts one process for each vote, but the trace decides when they join.
+      fleet.members().subList(1, votes).forEach(member -> take(ScheduledAction.NODE_CRASH, member.node(), null));
       followAll();
       entries.add(new Entry(fleet.time().now().plus(TICK), CALL_API, List.of(), CALLS));
       fleet.shutDown();

@@ -22,12 +22,13 @@ import java.util.Set;
  * satisfy the invariants, and refuse every step that TLC finds disabled. Not thread-safe.
  */
 final class CheckedCluster {
-  private final UnboundedModel model;
+  private final SystemUnderTest.Factory factory;
   private final List<Value> nodes = new ArrayList<>();
-  private final SystemUnderTest system;
-  private final StepCheck check;
   private final List<TraceState> states = new ArrayList<>();
   private final RefusalCounts refusals = new RefusalCounts();
+  private UnboundedModel model;
+  private SystemUnderTest system;
+  private StepCheck check;
   private List<ActionInstance> steps = List.of();
   private List<Transition> enabled = List.of();
 
@@ -47,16 +48,20 @@ final class CheckedCluster {
     }
   }
 
-  CheckedCluster(UnboundedModel model, SystemUnderTest.Factory factory) {
-    this.model = model;
+  CheckedCluster(SystemUnderTest.Factory factory) {
+    this.factory = factory;
+  }
+
+  /** Joins this many nodes, unless the cluster has already started. The model's other nodes never start. */
+  void start(UnboundedModel chosen, int size) {
+    if (model != null) {
+      return;
+    }
+    model = chosen;
     TraceState first = advanceSpec(TraceState.INIT, Map.of(), model.initial());
     system = factory.start(model.header(), first);
     check = new StepCheck(system);
     check.compare(first.vars()).ifPresent(mismatch -> fail(Diverged.at(first, mismatch)));
-  }
-
-  /** Joins further nodes until this many take part. The model's other nodes never start. */
-  void growTo(int size) {
     while (nodes.size() < size) {
       Value node = Value.of("n" + (nodes.size() + 1));
       nodes.add(node);

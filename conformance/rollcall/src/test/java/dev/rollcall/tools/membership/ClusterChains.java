@@ -3,7 +3,9 @@ package dev.rollcall.tools.membership;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Value;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -20,31 +22,44 @@ import net.jqwik.api.state.Transformer;
  */
 final class ClusterChains {
   static final List<Integer> SIZES = List.of(4, 5, 6, 7);
+  static final List<Integer> VOTES = List.of(1, 2, 3, 4);
 
   private static final int LENGTH = 30;
   private static final int MAX_NODES = 7;
-  private static final UnboundedModel MODEL = new UnboundedModel("SevenNodes");
+  private static final Map<Constants, UnboundedModel> MODELS = new HashMap<>();
+
+  /** @param pauses whether a process may act on a lease that has expired since it was checked */
+  record Constants(int votes, boolean pauses) {
+    UnboundedModel model() {
+      return MODELS.computeIfAbsent(this, any -> new UnboundedModel(votes, pauses));
+    }
+  }
 
   private ClusterChains() {}
 
+  static Arbitrary<Constants> constants() {
+    return Combinators.combine(Arbitraries.of(VOTES), Arbitraries.of(false, true)).as(Constants::new);
+  }
+
   static Arbitrary<ActionChain<CheckedCluster>> of(SystemUnderTest.Factory factory) {
-    return ActionChain.startWith(() -> new CheckedCluster(MODEL, factory))
-        .withAction(12, stepOf(MODEL.actions()))
+    return ActionChain.startWith(() -> new CheckedCluster(factory))
+        .withAction(12, stepOf(new Constants(1, false).model().actions()))
         .withAction(4, stepOf(List.of("ElectPrimary")))
         .withAction(2, stepOf(List.of("MarkNodeFailed", "PrimaryStepDown")))
         .withAction(2, primaryTimesOut())
         .withAction(1, nodeTimesOut())
+        .withAction(2, observerPauses())
         .withAction(2, partition())
         .withAction(3, rejoin())
         .withMaxTransformations(LENGTH);
   }
 
   /**
-   * Runs a chain after the given number of nodes have joined. The size is generated separately, because jqwik does not
-   * shrink a chain inside {@code flatMap}.
+   * Runs a chain after the given number of nodes have joined. The size and the constants are generated separately,
+   * because jqwik does not shrink a chain inside {@code flatMap}.
    */
-  static CheckedCluster run(ActionChain<CheckedCluster> chain, int size) {
-    return chain.peek(cluster -> cluster.growTo(size)).run();
+  static CheckedCluster run(ActionChain<CheckedCluster> chain, int size, Constants constants) {
+    return chain.peek(cluster -> cluster.start(constants.model(), size)).run();
   }
 
   private static Action.Independent<CheckedCluster> stepOf(List<String> actions) {
@@ -73,6 +88,20 @@ final class ClusterChains {
       cluster.attempt("FindSilent", voter, node);
       cluster.attempt("DetectFailure", voter, node);
     }
+  }
+
+  /** An observer's lease expires after it has found a node silent. Only a paused one may still act on that. */
+  private static Action.Independent<CheckedCluster> observerPauses() {
+    return () -> Combinators.combine(nodes(), nodes())
+        .as((observer, node) -> Transformer.mutate(observer + " pauses after observing " + node, cluster -> {
+          cluster.attempt("LeaseEnds", node);
+          cluster.attempt("FindSilent", observer, node);
+          cluster.attempt("LeaseEnds", observer);
+          cluster.attempt("DetectFailure", observer, node);
+          cluster.attempt("MarkNodeFailed", observer, node);
+          cluster.attempt("SendHeartbeat", observer);
+          cluster.attempt("SendHeartbeat", node);
+        }));
   }
 
   private static Action.Independent<CheckedCluster> partition() {

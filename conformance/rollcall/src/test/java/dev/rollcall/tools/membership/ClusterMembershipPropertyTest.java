@@ -31,9 +31,9 @@ class ClusterMembershipPropertyTest {
       afterFailure = AfterFailureMode.RANDOM_SEED)
   @AddLifecycleHook(SaveShrunkTrace.class)
   @StatisticsReport(onFailureOnly = true)
-  void large_clusters_conform_to_the_specification(
-      @ForAll("sizes") int size, @ForAll("chains") ActionChain<CheckedCluster> chain) {
-    CheckedCluster cluster = ClusterChains.run(chain, size);
+  void large_clusters_conform_to_the_specification(@ForAll("sizes") int size,
+      @ForAll("constants") ClusterChains.Constants constants, @ForAll("chains") ActionChain<CheckedCluster> chain) {
+    CheckedCluster cluster = ClusterChains.run(chain, size, constants);
 
     List<TraceState> states = cluster.trace().states();
     require("an election", takes(states, "ElectPrimary"));
@@ -41,8 +41,14 @@ class ClusterMembershipPropertyTest {
     require("an eviction", takes(states, "MarkNodeFailed"));
     require("a candidate without a quorum",
         cluster.refusals().counts().get("ElectPrimary").containsKey(Refusal.NO_QUORUM.name()));
-    Statistics.label("nodes").collect(size)
-        .coverage(seen -> ClusterChains.SIZES.forEach(each -> seen.check(each).count(count -> count > 0)));
+    requireEach("nodes", size, ClusterChains.SIZES);
+    requireEach("votes", constants.votes(), ClusterChains.VOTES);
+    requireEach("a vote after a pause", votesAfterPause(states), List.of(true));
+  }
+
+  @Provide
+  Arbitrary<ClusterChains.Constants> constants() {
+    return ClusterChains.constants();
   }
 
   @Provide
@@ -59,6 +65,19 @@ class ClusterMembershipPropertyTest {
   private static void require(String event, boolean occurs) {
     Statistics.label("chains with " + event).collect(occurs)
         .coverage(seen -> seen.check(true).percentage(percent -> percent >= MIN_PERCENT));
+  }
+
+  /** Fails the property unless each of the values occurs in some chain. */
+  private static <T> void requireEach(String label, T value, List<T> values) {
+    Statistics.label(label).collect(value)
+        .coverage(seen -> values.forEach(each -> seen.check(each).count(count -> count > 0)));
+  }
+
+  private static boolean votesAfterPause(List<TraceState> states) {
+    return states.stream().filter(state -> state.action().equals("DetectFailure")).anyMatch(state -> {
+      TraceState previous = states.get(state.index() - 1);
+      return previous.action().equals("LeaseEnds") && previous.params().get("p").equals(state.params().get("d"));
+    });
   }
 
   private static boolean takes(List<TraceState> states, String action) {

@@ -10,6 +10,9 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
 import dev.rollcall.conformance.trace.TraceHeader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +26,10 @@ final class UnboundedModel {
   private final StateHandle initial;
   private final Map<Long, List<Transition>> steps = new HashMap<>();
 
-  /** @param name a configuration in the test resources */
-  UnboundedModel(String name) {
-    TlcRun run = TlcRun.of(Path.of("../../tla/MCClusterMembership.tla"), Path.of("src/test/resources", name + ".cfg"));
+  /** Loads a model of seven nodes. */
+  UnboundedModel(int votes, boolean pauses) {
+    String name = "SevenNodes";
+    TlcRun run = TlcRun.of(Path.of("../../tla/MCClusterMembership.tla"), configuration(votes, pauses));
     List<StateHandle> states = new CopyOnWriteArrayList<>();
     // The empty route ends TLC's search at the initial state.
     CheckResult result = Tlc.check(run.withWorkers(1).along(List.of()).withTransitions(new TransitionListener() {
@@ -43,6 +47,21 @@ final class UnboundedModel {
     header = TraceHeader.of(run.rootModule(), name, "jqwik", spec.variables()).withConstants(spec.constants());
     actions = spec.actions().stream().map(SpecInfo.ActionInfo::name).distinct().toList();
     initial = states.get(0);
+  }
+
+  /** There is no CONSTRAINT, so the two maxima are unused. */
+  private static Path configuration(int votes, boolean pauses) {
+    List<String> lines = List.of("SPECIFICATION Spec", "CONSTANTS",
+        "Nodes = {n1, n2, n3, n4, n5, n6, n7}",
+        "Processes = {n1, n2, n3, n4, n5, n6, n7}",
+        "NodeOf <- Self  None = None  MaxViewNumber = 0  MaxTerm = 0",
+        "Votes = " + votes,
+        "Faults = {\"crash\", \"cut\", \"partition\", \"resign\"" + (pauses ? ", \"pause\"}" : "}"));
+    try {
+      return Files.write(Files.createTempFile(Path.of("target"), "SevenNodes", ".cfg"), lines);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   TraceHeader header() {

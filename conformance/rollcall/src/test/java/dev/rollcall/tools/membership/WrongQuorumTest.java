@@ -15,7 +15,6 @@ import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
-import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
@@ -67,10 +66,9 @@ class WrongQuorumTest {
   }
 
   @Example
-  void the_witnesses_miss_the_wrong_quorum() throws IOException {
-    for (Path witness : CommittedTraces.of("membership")) {
-      assertThat(replayOnMutant(witness)).as("%s", witness).isInstanceOf(ReplayResult.Conforms.class);
-    }
+  void a_witness_of_seven_nodes_finds_the_wrong_quorum() throws IOException {
+    assertThat(replayOnMutant(Path.of("../traces/ThreeOfSevenAreNoQuorum.itf.json")))
+        .isInstanceOf(ReplayResult.Diverged.class);
   }
 
   @Property(tries = ClusterMembershipPropertyTest.TRIES, shrinking = ShrinkingMode.FULL, edgeCases = EdgeCasesMode.NONE,
@@ -78,7 +76,7 @@ class WrongQuorumTest {
   @AddLifecycleHook(ExpectShrunkTrace.class)
   void a_chain_finds_the_wrong_quorum_and_shrinks_to_a_replayable_trace(
       @ForAll("sizes") int size, @ForAll("chains") ActionChain<CheckedCluster> chain) {
-    ClusterChains.run(chain, size);
+    ClusterChains.run(chain, size, new ClusterChains.Constants(2, false));
   }
 
   @Provide

@@ -71,6 +71,7 @@ class MembershipPortTest {
   void the_verdict_names_the_port_and_is_not_reused_after_an_edit() throws IOException {
     assertThat(verify(0, example, "QuickBystanders --details"))
         .contains("\nVERIFIED (port python3 ", "clones not run: optional", "ok   PrimaryResign")
+        .contains("timing not run: this verdict assumes that a silent node's lease has expired")
         .doesNotContain("production");
     assertThat(temp.resolve("verdict.json")).content().contains("\"port\" : \"python3 ");
 
@@ -136,6 +137,24 @@ class MembershipPortTest {
       }
       Files.writeString(removed, "");
       assertThat(firstDiverging(child, List.copyOf(killers))).as("with all guards").isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      min(self.votes,                     | min(3, self.votes,                      | FourVotesFailANode
+      - len(council)                      | - min(5, len(council))                  | ThreeOfSevenAreNoQuorum
+      self.require_lease(d)               | require(self.s.heartbeatReceived[d], 0) | PausedVoterFailsANode
+      if not self.s.heartbeatReceived[p]: | if False:                               | JoinAfterPauseDiscardsObservations
+      """)
+  void a_bug_beyond_the_explored_models_fails_a_witness(String text, String bug, String witness) throws IOException {
+    Path program = Files.writeString(temp.resolve("port.py"), edited(text, bug));
+    Manifest manifest = Manifest.read(SPEC);
+    List<TraceSource> traces = List.of(TraceSource.file(TRACES.resolve(witness + ".itf.json")));
+
+    try (ChildProcess child = ChildProcess.factory(List.of("python3", program.toString()),
+        ChildProcess.Options.forTraces(traces, header -> manifest.entry(header.model()).map(it -> it.runIn(SPEC))))) {
+      assertThat(firstDiverging(child, traces)).isPresent();
     }
   }
 
