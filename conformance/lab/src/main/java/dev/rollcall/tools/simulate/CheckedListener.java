@@ -76,7 +76,7 @@ final class CheckedListener implements MembershipListener {
   }
 
   private MembershipView stored(MembershipView of) {
-    return MembershipView.NONE.after(run.changes().stream().limit(of.number()).toList());
+    return run.view(of.number());
   }
 
   @Override

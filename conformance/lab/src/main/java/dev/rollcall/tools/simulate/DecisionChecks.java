@@ -4,11 +4,18 @@ import dev.rollcall.Electorate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.Bytes;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 
 /**
  * Checks two rules: a node needs a reachable quorum to make membership decisions, and it needs enough votes to mark a
@@ -20,14 +27,10 @@ final class DecisionChecks {
   private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
 
   private final Fleet fleet;
-  private final boolean probes;
-  private final int votes;
-  private final Map<String, Violation> violations = new LinkedHashMap<>();
+  private final Map<Guarantee, Violation> violations = new LinkedHashMap<>();
 
-  DecisionChecks(Fleet fleet, boolean probes, int votes) {
+  DecisionChecks(Fleet fleet) {
     this.fleet = fleet;
-    this.probes = probes;
-    this.votes = votes;
     fleet.afterEachCommit(this::check);
   }
 
@@ -40,12 +43,16 @@ final class DecisionChecks {
     if (member.storeFaults().any()) {
       return;
     }
-    Registry before = new Registry(change.before(), fleet.keys());
-    Registry after = new Registry(change.after(), fleet.keys());
-    if (before.viewNumber() == after.viewNumber() && before.primary().term() == after.primary().term()) {
+    if (!changes(change, fleet.keys().viewNumber()) && !changes(change, fleet.keys().primary())) {
       return;
     }
+    Registry before = new Registry(change.before(), fleet.keys());
+    Registry after = new Registry(change.after(), fleet.keys());
     decision(member.node(), before, after).ifPresent(action -> check(member, action, before, after));
+  }
+
+  private static boolean changes(FaultyStore.Change change, Bytes key) {
+    return !Objects.equals(change.before().get(key), change.after().get(key));
   }
 
   /** Names the decision that a commit of the node has made, judging by its effect alone. */
@@ -62,27 +69,42 @@ final class DecisionChecks {
   }
 
   private void check(FleetMember member, String action, Registry before, Registry after) {
-    Electorate electorate = before.electorate(votes);
-    // Only a candidate for primary probes all nodes. Other members probe those that they monitor.
-    boolean mustProbe = action.equals("ElectPrimary");
-    if (probes && !electorate.isQuorum(member.node(), other -> reaches(member, other, mustProbe))) {
-      violated("MinorityDecidesNothing", member.node() + " performed " + action + " although it reaches too few of "
-          + electorate.council(member.node()));
+    // The thresholds are computed here, so that a bug in Electorate's arithmetic cannot excuse itself.
+    Electorate stored = before.electorate(member.config().votes());
+    int needed = Math.min(member.config().votes(), (stored.active().size() + stored.joining().size() + 1) / 2);
+    ToIntFunction<NodeId> votes = node -> stored.suspicions().getOrDefault(node, Collections.emptySortedSet()).size();
+    if (fleet.hasProbes(member)) {
+      Set<NodeId> council = new TreeSet<>(stored.active());
+      council.removeIf(node -> votes.applyAsInt(node) >= needed);
+      council.add(member.node());
+      List<NodeId> reached = council.stream().filter(other -> reaches(member, other, action)).toList();
+      if (2 * reached.size() <= council.size()) {
+        violated(Guarantee.MINORITY_DECIDES_NOTHING,
+            member.node() + " performed " + action + " although it reaches only " + reached + " of " + council);
+      }
     }
-    for (NodeId node : electorate.active()) {
-      if (action.equals("MarkNodeFailed") && after.state(node) == NodeState.FAILED && !electorate.isDoomed(node)) {
-        violated("VotesFailNodes", member.node() + " failed " + node + " with too few votes: "
-            + electorate.suspicions().get(node));
+    for (NodeId node : stored.active()) {
+      if (after.state(node) == NodeState.FAILED && votes.applyAsInt(node) < needed) {
+        violated(Guarantee.VOTES_FAIL_NODES,
+            member.node() + " failed " + node + " with " + votes.applyAsInt(node) + " of " + needed + " votes");
       }
     }
   }
 
-  /** A peer counts as reachable while its partition is recent, or until a probe to it has failed. */
-  private boolean reaches(FleetMember member, NodeId other, boolean mustProbe) {
-    return !fleet.isCutFor(member.node(), other, DETECTION_TIME) || !fleet.isUnanswered(member, other, mustProbe);
+  /**
+   * A candidate needs an answer from each peer that it counts, so its links alone decide. Other decisions count a peer
+   * until a probe has failed, and so does a candidate whose link is cut only in the other direction.
+   */
+  private boolean reaches(FleetMember member, NodeId other, String action) {
+    boolean isCut = fleet.isCutFor(member.node(), other, DETECTION_TIME);
+    if (isCut && action.equals("ElectPrimary")) {
+      return false;
+    }
+    boolean isCutEitherWay = isCut || fleet.isCutFor(other, member.node(), DETECTION_TIME);
+    return !isCutEitherWay || !fleet.hasProbeFailed(member, other);
   }
 
-  private void violated(String property, String why) {
-    violations.putIfAbsent(property, new Violation(fleet.time().now(), property, why));
+  private void violated(Guarantee property, String why) {
+    violations.putIfAbsent(property, new Violation(fleet.time().now(), property.toString(), why));
   }
 }

@@ -4,11 +4,13 @@ import static dev.rollcall.tools.simulate.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.simulate.Guarantee.CHANGE_MATCHES_THE_STORE;
 import static dev.rollcall.tools.simulate.Guarantee.DROPPED_EVENTS_ARE_COUNTED;
 import static dev.rollcall.tools.simulate.Guarantee.HEALTH_ISSUES_ARE_REPORTED;
+import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.simulate.Guarantee.OBSERVER_GETS_EACH_CHANGE;
 import static dev.rollcall.tools.simulate.Guarantee.PRIMARY_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.simulate.Guarantee.SLOW_LISTENER_KEEPS_LEASE;
 import static dev.rollcall.tools.simulate.Guarantee.SUSPICION_IS_REPORTED;
 import static dev.rollcall.tools.simulate.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
+import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_PAUSE;
@@ -103,6 +105,38 @@ final class EventScenarios extends Script {
     await(n2.saw("observer: primaryLost n1", "observer: primaryElected n2"), LEASE);
     n1.heal();
     await(n1.saw("primaryLost n1"), LEASE);
+  }
+
+  @Checks(PRIMARY_EVENTS_ALTERNATE)
+  void a_former_primary_learns_of_its_successor_once() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    either(n1::pause, n1::suspend, n1::cut);
+    await(n2.saw("primaryElected n2"), FAILOVER);
+
+    n1.heal();
+    // If its heartbeats conflict, the member reads the new primary before it has stepped down.
+    either(() -> {}, () -> n1.inject(CONFLICT_COMMITS));
+    either(() -> {}, () -> n1.call("resign()", ClusterMember::resign));
+    pass(MOMENT);
+    n1.heal();
+    await(n1.saw("primaryLost n1", "primaryElected n2").and(n1.saw("leaseRegained")), LEASE);
+    // A member that was marked as failed starts over without a primary.
+    keep(not(n1.saw("primaryLost n2").and(not(n1.saw("failed n1")))), SOON);
+  }
+
+  @Checks(LEASE_EVENTS_ALTERNATE)
+  void lease_events_alternate_across_a_leave_without_a_lease() {
+    member();
+    ScriptedMember n2 = member();
+    either(n2::cut, () -> n2.inject(CONFLICT_COMMITS));
+    await(oneOf(n2.saw("leaseLost"), not(n2.isInView())), RECOVERY);
+
+    Call<?> leave = n2.leave();
+    n2.heal();
+    await(leave.succeeds(), LEASE);
+    await(n2.join().succeeds(), RECOVERY);
+    await(n2.saw("leaseLost", "leaseRegained"));
   }
 
   @Checks(SLOW_LISTENER_KEEPS_LEASE)

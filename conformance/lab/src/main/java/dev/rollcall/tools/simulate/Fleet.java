@@ -123,8 +123,11 @@ public final class Fleet {
 
   /** Adds a node like {@link #add()}, but with its own settings. */
   public FleetMember add(MembershipConfig config, MemberSettings settings) {
-    FleetMember member =
-        new FleetMember(this, NodeId.of("n" + (members.size() + 1)), config, settings, random.split());
+    return add(NodeId.of("n" + (members.size() + 1)), config, settings);
+  }
+
+  FleetMember add(NodeId node, MembershipConfig config, MemberSettings settings) {
+    FleetMember member = new FleetMember(this, node, config, settings, random.split());
     members.add(member);
     byNode.put(member.node(), member);
     return member;
@@ -135,10 +138,8 @@ public final class Fleet {
    * then returns the new machine, and {@link #members} contains both.
    */
   FleetMember replace(FleetMember earlier) {
-    FleetMember member = new FleetMember(this, earlier.node(), config, settings, random.split());
+    FleetMember member = add(earlier.node(), config, settings);
     member.latency(earlier.latency);
-    members.add(member);
-    byNode.put(member.node(), member);
     return member;
   }
 
@@ -212,11 +213,10 @@ public final class Fleet {
     return cut.containsKey(new Link(a.node(), b.node())) || cut.containsKey(new Link(b.node(), a.node()));
   }
 
-  /** Returns whether the link between two nodes has been cut, in either direction, for at least the given time. */
-  boolean isCutFor(NodeId a, NodeId b, Duration atLeast) {
-    long since = Math.min(cut.getOrDefault(new Link(a, b), Long.MAX_VALUE),
-        cut.getOrDefault(new Link(b, a), Long.MAX_VALUE));
-    return since != Long.MAX_VALUE && time.nowNanos() - since >= atLeast.toNanos();
+  /** Returns whether the link from one node to another has been cut for at least the given time. */
+  boolean isCutFor(NodeId from, NodeId to, Duration atLeast) {
+    Long since = cut.get(new Link(from, to));
+    return since != null && time.nowNanos() - since >= atLeast.toNanos();
   }
 
   /**
@@ -392,6 +392,14 @@ public final class Fleet {
     probing = false;
   }
 
+  void enableProbes() {
+    probing = true;
+  }
+
+  boolean hasProbes(FleetMember member) {
+    return probes.containsKey(member);
+  }
+
   PeerProbes probes(FleetMember member) {
     if (!probing) {
       probes.remove(member);
@@ -412,14 +420,9 @@ public final class Fleet {
     return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
   }
 
-  /**
-   * Returns whether a process has learned from its probes that the node is unreachable.
-   *
-   * @param mustProbe whether a probe that the process has omitted counts as if it had been sent
-   */
-  boolean isUnanswered(FleetMember from, NodeId to, boolean mustProbe) {
-    SimulatedProbes own = probes.get(from);
-    return own != null && (own.isProbed(to) ? !own.answered(to).orElse(true) : mustProbe && !answers(from.node(), to));
+  /** Returns whether a process has learned from its probes that the node is unreachable. */
+  boolean hasProbeFailed(FleetMember from, NodeId to) {
+    return hasProbes(from) && !probes.get(from).answered(to).orElse(true);
   }
 
   /** Returns whether one node's probes of another have timed out. */

@@ -6,6 +6,22 @@ import java.util.stream.Stream;
 
 /** What the manual promises to applications. Each guarantee has at least one {@link GuaranteeScenario}. */
 enum Guarantee {
+  // Membership
+  NO_SPLIT_BRAIN,
+  MINORITY_DECIDES_NOTHING,
+  PRIMARY_NEEDS_HALF,
+  FAILURES_ARE_DETECTED_IN_TIME,
+  VOTES_FAIL_NODES,
+  PARTITION_EVICTS_NOBODY,
+  NODES_FOLLOW_LIFECYCLE,
+  MEMBERS_ARE_DETERMINISTIC,
+  SETTINGS_TAKE_EFFECT,
+  SIZE_CHANGES_NOTHING,
+
+  // Migration
+  SINGLE_ACTIVATION,
+  PLACEMENT_FOLLOWS_STRATEGY,
+
   // Actors and elections
   WORKS_ONLY_WHILE_PLACED,
   RUNS_ONLY_WHILE_PLACED,

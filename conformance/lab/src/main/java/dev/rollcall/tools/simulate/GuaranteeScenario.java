@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 
 /** One scenario of a {@link Script}. A seed determines its choices, the latency of the store and all jitter. */
 final class GuaranteeScenario {
-  private static final List<Supplier<Script>> SCRIPTS = List.of(HandoverScenarios::new, CallbackScenarios::new,
-      LeaseScenarios::new, RequestScenarios::new, LockScenarios::new, EventScenarios::new,
+  private static final List<Supplier<Script>> OF_MEMBERSHIP =
+      List.of(MembershipScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new);
+  private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
+      HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new);
 
   private final Supplier<Script> script;
@@ -41,7 +43,8 @@ final class GuaranteeScenario {
   }
 
   static List<GuaranteeScenario> all() {
-    return SCRIPTS.stream().flatMap(script -> of(script).stream()).toList();
+    return Stream.concat(OF_MEMBERSHIP.stream(), OF_UPPER_LAYERS.stream()).flatMap(script -> of(script).stream())
+        .toList();
   }
 
   static List<GuaranteeScenario> of(Supplier<Script> script) {
@@ -56,9 +59,9 @@ final class GuaranteeScenario {
         || scenario.guarantees().stream().anyMatch(guarantee -> guarantee.toString().equals(name))).toList();
   }
 
-  /** Returns whether the scenario is about the events of membership, the lowest layer. */
+  /** Returns whether the scenario is about membership, the lowest layer. */
   boolean isOfMembership() {
-    return method.getDeclaringClass() == EventScenarios.class;
+    return OF_MEMBERSHIP.contains(script);
   }
 
   String name() {

@@ -3,12 +3,20 @@ package dev.rollcall.tools.simulate;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
+import dev.rollcall.protocol.schema.ChangeLog;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -36,6 +44,7 @@ final class ScenarioRun {
   private final VirtualTime time;
   private final ScheduleSteps steps;
   private final FleetInvariants invariants;
+  private final DecisionChecks decisions;
   private final WorkChecks works;
   private final List<ScriptedMember> members = new ArrayList<>();
   private final List<Call<?>> calls = new ArrayList<>();
@@ -44,6 +53,8 @@ final class ScenarioRun {
   private Optional<Violation> violation = Optional.empty();
   /** What the script is waiting for, or null while it runs. */
   private Wait wait;
+  /** The empty view that the first member finds in the store. */
+  private MembershipView firstView = MembershipView.NONE;
   private long droppedChanges;
   private long variants = 1;
   private int work;
@@ -66,6 +77,7 @@ final class ScenarioRun {
     this.time = fleet.time();
     this.steps = new ScheduleSteps(fleet);
     this.invariants = new FleetInvariants(fleet);
+    this.decisions = new DecisionChecks(fleet);
     this.works = new WorkChecks(fleet, this::violated);
     fleet.useBuilds((node, at) -> build);
   }
@@ -139,6 +151,7 @@ final class ScenarioRun {
       // Between events, ask only stopped members. A query would wake the timer of a running one, and hide its delay.
       members.stream().filter(member -> member.machine().isStopped()).forEach(works::checkQueries);
       invariants.violations().forEach(this::violated);
+      decisions.violations().forEach(this::violated);
       poll();
     }
   }
@@ -238,21 +251,44 @@ final class ScenarioRun {
     return member;
   }
 
-  /** Returns every membership change that the store has ever had. The first one leads to view 1. */
+  /** Returns every membership change that the store has ever had. */
   List<MembershipChange> changes() {
-    changes.addAll(registry().changesSince(changes.size()));
+    changes.addAll(registry().changesSince(firstView.number() + changes.size()));
     return changes;
+  }
+
+  /** Returns the view that the store had under this number. */
+  MembershipView view(long number) {
+    return number == 0 ? MembershipView.NONE
+        : firstView.after(changes().stream().takeWhile(change -> change.viewNumber() <= number).toList());
+  }
+
+  /** Makes views, terms, incarnations and epochs continue after this number. No member may have started yet. */
+  void countFrom(long number) {
+    log("* all counters start at " + number);
+    firstView = new MembershipView(number, List.of());
+    Keys keys = fleet.keys();
+    fleet.store().run(transaction -> {
+      WritableRegistry registry = Registry.writable(transaction, keys);
+      registry.requireFormat();
+      registry.putPrimary(new PrimaryRecord(number, Optional.empty()));
+      Kinds.INCARNATION.put(registry, number);
+      // The other two counters have the same encoding, and can otherwise only be incremented.
+      Bytes encoded = Objects.requireNonNull(transaction.get(keys.key(Kinds.INCARNATION)));
+      transaction.set(keys.viewNumber(), encoded);
+      transaction.set(keys.actors().epochFloor(), encoded);
+    });
   }
 
   void dropChangeLog() {
     log("* the change log is dropped");
-    droppedChanges = changes().size();
+    droppedChanges = firstView.number() + changes().size();
     fleet.store().run(transaction -> transaction.clearRange(fleet.keys().changes()));
   }
 
   /** Returns the number of the last view whose change is missing from the store. */
   long droppedChanges() {
-    return droppedChanges;
+    return Math.max(droppedChanges, firstView.number() + changes().size() - ChangeLog.MAX_ENTRIES);
   }
 
   Registry registry() {

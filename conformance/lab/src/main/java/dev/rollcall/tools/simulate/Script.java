@@ -16,8 +16,8 @@ import java.util.function.Function;
 
 /**
  * The vocabulary of scenarios. A scenario is a method of a subclass with {@link Checks}. It runs in virtual time, once
- * for each combination of its choices. Besides its own expectations, {@link WorkChecks}, {@link CheckedListener} and
- * {@link FleetInvariants} apply after every event.
+ * for each combination of its choices. Besides its own expectations, {@link WorkChecks}, {@link CheckedListener},
+ * {@link FleetInvariants} and {@link DecisionChecks} apply after every event.
  */
 abstract class Script {
   /** Enough for a timer or a callback. */
@@ -47,6 +47,10 @@ abstract class Script {
     run = current;
   }
 
+  final ScenarioRun run() {
+    return run;
+  }
+
   /** Returns this run's option. Other runs of the scenario get the others. */
   @SafeVarargs
   final <T> T oneOf(T... options) {
@@ -68,7 +72,10 @@ abstract class Script {
 
   /** Starts the next of n1, n2 and so on, and waits until it has joined. The first one becomes primary. */
   final ScriptedMember member(WorkKind kind, Consumer<MemberBuilder> options) {
-    ScriptedMember member = run.start(run.fleet().add(), kind, options);
+    return joined(run.start(run.fleet().add(), kind, options));
+  }
+
+  final ScriptedMember joined(ScriptedMember member) {
     await(member.join().succeeds());
     pass(MOMENT);
     return member;
@@ -79,9 +86,10 @@ abstract class Script {
     return run.start(run.fleet().add(), WorkKind.LISTENER, builder -> {});
   }
 
-  /** Starts a process with the same node id on another machine, and asks it to join. */
+  /** Starts a process with the same node id and settings on another machine, and asks it to join. */
   final ScriptedMember secondProcessOf(ScriptedMember first) {
-    ScriptedMember second = run.start(run.fleet().replace(first.machine()), first.kind(), builder -> {});
+    FleetMember machine = run.fleet().add(first.node(), first.machine().config(), first.machine().settings());
+    ScriptedMember second = run.start(machine, first.kind(), builder -> {});
     second.join();
     return second;
   }

@@ -5,6 +5,7 @@ import static dev.rollcall.conformance.report.TextLayout.count;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Eviction;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.loop.Supervisor;
@@ -118,6 +119,19 @@ abstract class ScriptedProcess {
 
   final Condition isInView() {
     return new Condition(this + " is in the store's view", () -> run.registry().state(node()).isMember());
+  }
+
+  final Condition isStoredAs(NodeState state) {
+    return new Condition(this + " is " + state.specName() + " in the store",
+        () -> run.registry().state(node()) == state);
+  }
+
+  final Condition isSuspected() {
+    return new Condition(this + " is suspected", () -> !run.registry().voters(node()).isEmpty());
+  }
+
+  final Condition isPrimary() {
+    return new Condition(this + " is primary", () -> !hasCrashed() && api().isPrimary());
   }
 
   /** Injects a fault into all commits or watches. */

@@ -43,10 +43,6 @@ public final class SimulatedProbes implements PeerProbes {
     return hasEnded(peer, answers) ? Optional.of(answers && !fleet.hasProbeTimedOut(peer, self)) : Optional.empty();
   }
 
-  boolean isProbed(NodeId peer) {
-    return probed.containsKey(peer);
-  }
-
   boolean hasTimedOut(NodeId peer) {
     return !fleet.answers(self, peer) && hasEnded(peer, false);
   }

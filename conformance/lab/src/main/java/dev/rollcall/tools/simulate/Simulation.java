@@ -110,7 +110,7 @@ public final class Simulation {
       fleet.disableProbes();
     }
     this.invariants = new FleetInvariants(fleet);
-    this.decisions = new DecisionChecks(fleet, schedule.probes(), schedule.votes());
+    this.decisions = new DecisionChecks(fleet);
     fleet.afterEachRun(this::runDoctor);
     fleet.afterEachWork(this::spendBudget);
     this.clients = new FencedClients(fleet, schedule.seed());

@@ -2,6 +2,9 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.PeerProbes;
+import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import java.lang.reflect.InvocationTargetException;
@@ -16,6 +19,25 @@ final class Builds {
 
   static MemberBuild withEnvironment(UnaryOperator<MemberEnvironment> change) {
     return assembly -> MemberActions.STANDARD.start(with(assembly, change.apply(assembly.environment())));
+  }
+
+  /** Returns a build that runs with other settings than it was given. */
+  static MemberBuild withConfig(UnaryOperator<MembershipConfig> change) {
+    return assembly -> {
+      NodeContext given = assembly.context();
+      NodeContext context = new NodeContext(given.self(), given.address(), given.tags(), given.hosting(), given.keys(),
+          given.store(), given.clock(), given.wallClock(), given.reachability(), change.apply(given.config()),
+          given.tokens(), given.journal());
+      return MemberActions.STANDARD.start(new Assembly(
+          context, assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));
+    };
+  }
+
+  static MemberBuild withProbes(UnaryOperator<PeerProbes> change) {
+    return withEnvironment(all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(),
+        all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(), all.triesAgain(),
+        change.apply(all.probes()), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
+        all.wakeTimer(), all.actorFactory(), all.supervisor(), all.requiredActors(), all.startTimeout()));
   }
 
   static Assembly with(Assembly assembly, MemberEnvironment environment) {

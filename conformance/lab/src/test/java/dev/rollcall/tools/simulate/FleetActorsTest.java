@@ -78,24 +78,6 @@ class FleetActorsTest {
   }
 
   @Test
-  void the_actors_of_a_crashed_member_are_spread_over_the_survivors() {
-    activate(n(3), 250);
-    n(3).crash();
-    assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
-    assertThat(n(1).api().actors().running()).hasSize(125);
-    assertThat(n(2).api().actors().running()).hasSize(125);
-  }
-
-  @Test
-  void the_actors_of_a_crashed_primary_are_migrated_by_its_successor() {
-    activate(n(1), 10);
-    assertThat(n(1).isPrimary()).isTrue();
-    n(1).crash();
-    assertThat(fleet.passUntil(fleet::arePlacedActorsRunning, MINUTE)).isPresent();
-    assertThat(n(2).api().actors().running()).hasSize(5);
-  }
-
-  @Test
   void a_new_primary_completes_the_migration_that_its_crashed_predecessor_began() {
     fleet.add().start();
     fleet.add().start();
@@ -114,19 +96,6 @@ class FleetActorsTest {
 
   private int runningAt(int number) {
     return n(number).api().actors().running().size();
-  }
-
-  @Test
-  void a_member_cut_off_from_the_store_loses_its_actors_and_is_notified_on_reconnecting() {
-    n(3).api().actors().activate(CART);
-    n(3).cut();
-    fleet.time().pass(CONFIG.leaseDuration());
-    assertThat(runs(n(3), CART)).isFalse();
-    assertThat(fleet.passUntil(() -> runsAtOneOf(CART, n(1), n(2)), MINUTE)).isPresent();
-    assertThat(events).doesNotContain("n3: deactivated cart epoch 1");
-    n(3).heal();
-    assertThat(fleet.passUntil(() -> events.contains("n3: deactivated cart epoch 1"), MINUTE)).isPresent();
-    assertThat(runsAtOneOf(CART, n(1), n(2))).isTrue();
   }
 
   @Test

@@ -61,20 +61,6 @@ class FleetTest {
   }
 
   @Test
-  void a_crashed_primary_is_replaced_within_the_failover_bound_and_later_marked_as_failed() {
-    started(3);
-    FleetMember primary = fleet.primary().orElseThrow();
-    fleet.time().pass(MINUTE);
-    events.clear();
-    primary.crash();
-    Duration took = fleet.passUntil(() -> fleet.primary().isPresent(), MINUTE).orElseThrow();
-    assertThat(took).isBetween(
-        CONFIG.leaseDuration().minus(SETTINGS.heartbeatInterval()), SETTINGS.failoverBound(CONFIG));
-    fleet.time().pass(CONFIG.failureTimeout());
-    assertThat(events).anyMatch(line -> line.endsWith("failed n1"));
-  }
-
-  @Test
   void a_join_requested_during_a_leave_takes_effect_after_the_leave() {
     FleetMember member = started(3).get(2);
     events.clear();
@@ -134,16 +120,5 @@ class FleetTest {
     fleet.time().pass(MINUTE.multipliedBy(60));
     assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(members.get(0));
-  }
-
-  @Test
-  void an_isolated_primary_is_replaced_by_a_member_of_the_majority() {
-    List<FleetMember> members = started(3);
-    fleet.partition(members.get(0), members.get(1));
-    fleet.partition(members.get(0), members.get(2));
-    assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != members.get(0)).isPresent(), MINUTE)).isPresent();
-    events.clear();
-    fleet.time().pass(MINUTE.multipliedBy(60));
-    assertThat(events).as("nobody is evicted, and nothing flaps").isEmpty();
   }
 }

@@ -3,6 +3,8 @@ package dev.rollcall.tools.simulate;
 import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.NodeId;
+import dev.rollcall.PeerProbes;
 import dev.rollcall.runtime.RunningMember;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the frame of the scenarios, and compares them with the manual. The stage "members" runs them all. */
 class GuaranteeScenariosTest {
@@ -74,6 +79,45 @@ class GuaranteeScenariosTest {
         .endsWith("Repeat with: rollcall simulate --scenario " + scenario.name() + " --seed " + failed.seed());
     assertThat(scenario.run(ignoresCancel, failed.seed())).isEqualTo(failed);
     assertThat(scenario.run(MemberActions.STANDARD, failed.seed()).violation()).isEmpty();
+  }
+
+  private static Violation violationOf(String scenario, MemberBuild build) {
+    List<GuaranteeScenario.Outcome> runs = GuaranteeScenario.named(scenario).get(0).runVariants(build, 1);
+    return runs.get(runs.size() - 1).violation().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, not before", "20, expected within"})
+  void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String expectation) {
+    MemberBuild mistimed = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(failureTimeout)));
+
+    assertThat(violationOf("an_actor_migrates_with_a_single_activation", mistimed).toString()).contains(expectation);
+  }
+
+  @Test
+  void the_simulator_counts_the_votes_itself() {
+    MemberBuild capped = Builds.withConfig(config -> config.withVotes(2));
+
+    assertThat(violationOf("VotesFailNodes", capped).toString()).contains("with 2 of 3 votes");
+  }
+
+  @Test
+  void a_pending_probe_does_not_excuse_an_election_across_an_old_cut() {
+    class OldCut extends ClusterScript {
+      @Checks(Guarantee.MINORITY_DECIDES_NOTHING)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void split() {
+        List<ScriptedMember> all = probingMembers(9);
+        partition(all.subList(0, 3), all.subList(3, 9));
+        partition(all.subList(3, 6), all.subList(6, 9));
+        pass(RECOVERY);
+      }
+    }
+    MemberBuild countsPendingProbes = Builds.withProbes(real -> Builds.replacing(PeerProbes.class, real, "answered",
+        arguments -> real.answered((NodeId) arguments[0]).or(() -> Optional.of(true))));
+
+    assertThat(GuaranteeScenario.of(OldCut::new).get(0).run(countsPendingProbes, 0).violation().orElseThrow()
+        .toString()).contains("performed ElectPrimary although it reaches only");
   }
 
   @Test

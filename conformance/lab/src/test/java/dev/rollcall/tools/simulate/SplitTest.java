@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SplitTest {
 
   @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
-  @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2"})
+  @CsvSource({"1, 2, 1", "4, 5, 1", "4, 5, 2"})
   void only_the_majority_side_of_a_partition_elects_a_primary_and_it_does_so_once(int smaller, int larger, long seed) {
     assertOneElection(smaller, larger, seed);
   }

@@ -54,14 +54,4 @@ class UnequalLeasesTest {
     }
     assertThat(both).isZero();
   }
-
-  @Test
-  void a_crashed_primary_is_replaced_once_its_long_lease_has_expired() {
-    VirtualCluster cluster = cluster(1);
-    cluster.node(1).crash();
-    Duration took = cluster.await("another is primary", () -> cluster.fleet.primary().isPresent(),
-        LONG.failureTimeout());
-    assertThat(took).isGreaterThan(LONG.leaseDuration().minus(MemberSettings.of(LONG).heartbeatInterval()));
-    cluster.assertNoViolations();
-  }
 }

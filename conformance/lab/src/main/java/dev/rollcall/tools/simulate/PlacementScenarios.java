@@ -1,0 +1,262 @@
+package dev.rollcall.tools.simulate;
+
+import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
+import static dev.rollcall.tools.simulate.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
+import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
+import static dev.rollcall.tools.simulate.Guarantee.SINGLE_ACTIVATION;
+import static dev.rollcall.tools.simulate.Guarantee.SIZE_CHANGES_NOTHING;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Complaint;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.runtime.MemberBuilder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Takes the placement and migration of actors beyond each batch size, and through each of their settings. */
+final class PlacementScenarios extends ClusterScript {
+  /** Actors are moved in batches of 100, forgotten in batches of 250, and placed and started in batches of 500. */
+  private static final int MANY = 520;
+
+  @Checks(SINGLE_ACTIVATION)
+  void the_actor_of_a_crashed_process_moves_although_its_node_has_rejoined() {
+    ScriptedMember n1 = member();
+    String actor = oneOf("x", "x".repeat(SizeScenarios.MAX_ID_LENGTH));
+    n1.take(actor);
+
+    n1.crash();
+
+    awaitAt(secondProcessOf(n1).works(actor), now().plus(LEASE), DETECTION);
+  }
+
+  @Checks(SIZE_CHANGES_NOTHING)
+  void many_actors_are_spread_over_the_remaining_hosts() {
+    ScriptedMember n1 = host(builder -> {});
+    either(() -> place(n1, MANY), () -> actors(MANY).forEach(n1.api().actors()::activate));
+    await(runs(n1, MANY));
+    ScriptedMember n2 = host(builder -> {});
+    ScriptedMember n3 = host(builder -> {});
+
+    either(n1::leave, () -> crashAndAwaitFailure(n1));
+
+    await(runs(n2, MANY / 2).and(runs(n3, MANY / 2)));
+  }
+
+  @Checks(SIZE_CHANGES_NOTHING)
+  void many_required_actors_are_placed_and_placed_again() {
+    List<ActorId> required = actors(MANY);
+    ScriptedMember n1 = host(builder -> builder.requiredActors(required));
+    await(runs(n1, MANY), LEASE);
+
+    for (ActorId actor : List.of(required.get(0), required.get(MANY - 1))) {
+      await(n1.call("deactivate(" + actor + ")", api -> api.actors().deactivate(actor)).succeeds());
+      await(runs(n1, MANY), LEASE.multipliedBy(3));
+    }
+  }
+
+  @Checks(SIZE_CHANGES_NOTHING)
+  void an_actor_moves_in_a_large_cluster() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    n2.take("x");
+    addCrashedNodes(SizeScenarios.MANY_NODES);
+
+    n2.crash();
+
+    await(n1.works("x"),
+        ScenarioRun.SETTINGS.recoveryBound(MembershipConfig.DEFAULT, SizeScenarios.MANY_NODES + 1, roundTrips(1)));
+  }
+
+  @Checks({SETTINGS_TAKE_EFFECT, EPOCHS_RISE})
+  void many_inactive_actors_are_forgotten_after_their_retention() {
+    Duration retention = Duration.ofSeconds(40);
+    ScriptedMember n1 = host(builder -> builder.settings(ScenarioRun.SETTINGS.withForgetAfter(retention)));
+    place(n1, MANY);
+    await(runs(n1, MANY));
+    Fleet fleet = run().fleet();
+    Supplier<Integer> records = () -> new Placements(fleet.store().snapshot(), fleet.keys()).all().size();
+    Duration deactivated = now();
+
+    actors(MANY).forEach(n1.api().actors()::deactivate);
+    await(runs(n1, 0));
+
+    awaitAt(not(equal("the number of records", records, MANY)), deactivated.plus(retention), retention.dividedBy(4));
+    await(equal("the number of records", records, 0), retention.dividedBy(8).plus(SOON));
+    await(n1.call("activate(actor-000)", api -> api.actors().activate(ActorId.of("actor-000"))).returns(2L));
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_batch_of_declined_actors_does_not_block_those_behind_it() {
+    Set<ActorId> declined = new HashSet<>();
+    boolean throwsException = oneOf(false, true);
+    PlacementStrategy selective = (candidates, loads) -> {
+      Map<ActorId, NodeId> chosen = new TreeMap<>(new LeastLoaded().choose(candidates, loads));
+      if (chosen.keySet().removeAll(declined) && throwsException) {
+        throw new IllegalStateException("declined by the scenario");
+      }
+      return chosen;
+    };
+    ScriptedMember n1 = host(builder -> builder.placement(selective));
+    place(n1, 130);
+    await(runs(n1, 130));
+    ScriptedMember n2 = host(builder -> builder.placement(selective));
+    declined.addAll(actors(120));
+
+    either(() -> await(n1.leave().succeeds(), LEASE), () -> crashAndAwaitFailure(n1));
+
+    await(runs(n2, 10), LEASE);
+    keep(runs(n2, 10), POLL);
+    declined.clear();
+    await(runs(n2, 130), LEASE);
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_host_gets_no_more_actors_than_its_limit() {
+    Consumer<MemberBuilder> limited = builder -> builder.placement(new LeastLoaded(3));
+    ScriptedMember n1 = host(limited);
+    ScriptedMember n2 = host(limited);
+    List<ActorId> actors = actors(12);
+    actors.subList(0, 6).forEach(n1.api().actors()::place);
+    actors.subList(6, 12).forEach(n2.api().actors()::place);
+    pass(SOON);
+    expect(runs(n1, 3).and(runs(n2, 3)));
+
+    either(n2::leave, () -> crashAndAwaitFailure(n2));
+
+    keep(runs(n1, 3), LEASE);
+    await(runs(host(limited), 3), LEASE);
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void tags_decide_the_share_of_each_host() {
+    PlacementStrategy strategy = oneOf(LeastLoaded.byCapacity("cores"), LeastLoaded.acrossZones("rack"));
+    ScriptedMember n1 = host(builder -> builder.placement(strategy).tag("cores", "8").tag("rack", "a"));
+    ScriptedMember n2 = host(builder -> builder.placement(strategy).tag("cores", "4").tag("rack", "b"));
+    ScriptedMember n3 = host(builder -> builder.placement(strategy).tag("cores", "4").tag("rack", "b"));
+
+    place(n1, 24);
+
+    await(runs(n1, 12).and(runs(n2, 6)).and(runs(n3, 6)));
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void a_member_that_hosts_no_actors_gets_none() {
+    ScriptedMember gateway = host(builder -> builder.hostsActors(false));
+    ScriptedMember n2 = host(builder -> {});
+    place(gateway, 4);
+    await(runs(n2, 4));
+
+    either(n2::leave, () -> crashAndAwaitFailure(n2));
+
+    keep(runs(gateway, 0), LEASE);
+    await(runs(host(builder -> {}), 4), LEASE);
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void rebalancing_waits_for_two_leases_and_then_evens_the_load() {
+    ScriptedMember n1 = host(builder -> builder.rebalance(true));
+    place(n1, 40);
+    pass(LEASE.multipliedBy(3));
+    Duration beforeJoin = now();
+
+    ScriptedMember n2 = host(builder -> builder.rebalance(true));
+
+    awaitAt(not(runs(n2, 0)), beforeJoin.plus(LEASE.multipliedBy(2)), LEASE.plus(SOON));
+    pass(Duration.ofMinutes(1));
+    int moved = n2.api().actors().count();
+    expect(new Condition("the " + moved + " actors of n2 are half, within 10 %", () -> Math.abs(moved - 20) <= 2));
+    keep(runs(n1, 40 - moved).and(runs(n2, moved)), LEASE.multipliedBy(2));
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void actors_stay_if_they_were_activated_here_or_rebalancing_is_off() {
+    boolean rebalances = oneOf(true, false);
+    ScriptedMember n1 = host(builder -> builder.rebalance(rebalances));
+    actors(8).forEach(rebalances ? n1.api().actors()::activate : n1.api().actors()::place);
+    await(runs(n1, 8));
+
+    host(builder -> builder.rebalance(true));
+
+    keep(runs(n1, 8), LEASE.multipliedBy(6));
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_host_on_which_two_actors_fail_gets_no_others_for_a_lease() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    Condition isEjected = new Condition("n2 reports HOST_FAILING",
+        () -> n2.api().health().complainsOf(Complaint.Code.HOST_FAILING));
+    for (String actor : List.of("x", "y")) {
+      keep(not(isEjected), DETECTION);
+      n2.throwIn("start " + actor);
+      n2.activate(actor);
+      await(n1.works(actor), LEASE);
+    }
+    await(isEjected, LEASE);
+    pass(LEASE.minus(POLL));
+
+    n1.place("during");
+    await(n1.works("during"));
+    pass(POLL.plus(DETECTION));
+    n1.place("trial");
+
+    await(n2.works("trial").and(not(isEjected)), LEASE);
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void an_actor_that_keeps_failing_is_restarted_with_exponential_backoff() {
+    AtomicInteger starts = new AtomicInteger();
+    ScriptedMember n1 = member(WorkKind.WORKER, builder -> builder.actorFactory((actor, fence) -> {
+      starts.incrementAndGet();
+      throw new IllegalStateException("thrown by the scenario");
+    }));
+
+    place(n1, 1);
+
+    pass(Duration.ofMinutes(5));
+    expect(new Condition("the " + starts + " starts are 6 to 10", () -> starts.get() >= 6 && starts.get() <= 10));
+    // The delay stops growing at five minutes, to which jitter adds up to half.
+    for (int i = 0; i < 4; i++) {
+      await(equal("the number of starts", starts::get, starts.get() + 1), Duration.ofMinutes(8));
+    }
+  }
+
+  /** Starts a member whose actors are only counted. {@link WorkChecks} would take quadratic time for so many. */
+  private ScriptedMember host(Consumer<MemberBuilder> options) {
+    return member(WorkKind.LISTENER, options.andThen(builder -> builder.actorListener(ActorListener.SILENT)));
+  }
+
+  private void crashAndAwaitFailure(ScriptedMember member) {
+    member.crash();
+    await(not(member.isInView()), RECOVERY);
+  }
+
+  private void place(ScriptedMember member, int count) {
+    await(member.call("place() for " + TextLayout.count(count, "actor"), api -> CompletableFuture.allOf(
+        actors(count).stream().map(api.actors()::place).toArray(CompletableFuture<?>[]::new))).succeeds());
+  }
+
+  private static List<ActorId> actors(int count) {
+    return IntStream.range(0, count).mapToObj(i -> ActorId.of(String.format(Locale.ROOT, "actor-%03d", i))).toList();
+  }
+
+  private static Condition runs(ScriptedMember member, int count) {
+    return equal("the number of actors at " + member, member.api().actors()::count, count);
+  }
+}
