@@ -163,4 +163,30 @@ class CacheKeysTest {
     door.without("mutants/Acquire.free.mutant");
     assertThat(keys().of(mutant, file, 1)).isNotEqualTo(before);
   }
+
+  @Test
+  void an_edit_changes_the_key_of_a_linked_specification() throws IOException {
+    Path link = Files.createSymbolicLink(temp.resolve("link"), door.directory());
+    String before = new CacheKeys(link, "", "").withCodeAndSpec();
+    door.with("Wall.tla", "---- MODULE Wall ----", "Height == 2", "====");
+    assertThat(new CacheKeys(link, "", "").withCodeAndSpec()).isNotEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"library", "library/Library.class"})
+  void an_edit_behind_a_link_in_the_class_path_changes_the_key(String target) throws IOException {
+    Path file = Files.writeString(Files.createDirectory(temp.resolve("library")).resolve("Library.class"), "one");
+    Files.createSymbolicLink(temp.resolve("production/link"), temp.resolve(target));
+    String before = withCode();
+    Files.writeString(file, "two");
+    assertThat(withCode()).isNotEqualTo(before);
+  }
+
+  @Test
+  void cyclic_and_dangling_links_do_not_change_a_key() throws IOException {
+    String before = keys().withCodeAndSpec();
+    Files.createSymbolicLink(door.directory().resolve("cycle"), door.directory());
+    Files.createSymbolicLink(door.directory().resolve(".#Door.tla"), temp.resolve("missing"));
+    assertThat(keys().withCodeAndSpec()).isEqualTo(before);
+  }
 }

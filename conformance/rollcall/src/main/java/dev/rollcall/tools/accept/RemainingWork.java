@@ -1,6 +1,7 @@
 package dev.rollcall.tools.accept;
 
 import dev.rollcall.Refusal;
+import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.schema.KeyKind;
@@ -48,7 +49,7 @@ public final class RemainingWork {
     Kinds.all().stream().map(KeyKind::name).filter(name -> !formats.contains(name))
         .forEach(name -> lines.add(FORMATS + ": show a key under " + name));
 
-    try (Stream<Path> files = Files.walk(specDir.resolveSibling(RUNTIME))) {
+    try (Stream<Path> files = FileTree.files(specDir.resolveSibling(RUNTIME))) {
       Set<String> runtime = words(files.filter(file -> file.toString().endsWith(".java")).toList());
       names.stream().filter(name -> !runtime.contains(name))
           .forEach(name -> lines.add(RUNTIME + ": let a member take " + name));
