@@ -31,6 +31,8 @@ final class ClassPatcher extends ClassVisitor {
   private static final String TO_DNF = "tlc2/tool/liveness/LNConj.toDNF";
 
   private static final Map<String, String> CLASSES = Map.of("java/rmi/server/UnicastRemoteObject", HOOKS + "$Local");
+  private static final String LEXER_INPUT = "tla2sany/parser/SimpleCharStream";
+  private static final Map<String, String> LEXER_CLASSES = Map.of("java/io/InputStreamReader", HOOKS + "$SourceReader");
 
   /** Static JDK methods that are redirected in every TLC class. */
   private static final Set<String> STATIC_CALLS = Set.of(
@@ -100,7 +102,8 @@ final class ClassPatcher extends ClassVisitor {
   static byte[] patch(byte[] classFile) {
     ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(0);
-    ClassVisitor remapper = new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, CLASSES));
+    Map<String, String> classes = reader.getClassName().equals(LEXER_INPUT) ? LEXER_CLASSES : CLASSES;
+    ClassVisitor remapper = new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, classes));
     reader.accept(new ClassPatcher(remapper, reader.getClassName(), new HashSet<>()), 0);
     return writer.toByteArray();
   }

@@ -85,7 +85,7 @@ public final class UnpatchedTlc {
     // Opts out of TLC's usage statistics.
     Files.writeString(Files.createDirectory(scratch.resolve(".tlaplus")).resolve("esc.txt"), "NO_STATISTICS\n");
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:+UseSerialGC", "-Xss64m", "-Duser.language=en", "-Duser.home=" + scratch,
+        "-XX:+UseSerialGC", "-Xss64m", "-Duser.language=en", "-Dfile.encoding=UTF-8", "-Duser.home=" + scratch,
         "-Djava.io.tmpdir=" + Files.createDirectory(scratch.resolve("tmp")), "-cp", Tlc.jar().toString(), "tlc2.TLC",
         "-workers", String.valueOf(run.workers()), "-fp", String.valueOf(run.fingerprint()), "-config", "Model.cfg"));
     if (!run.checkDeadlock() && !ConfigFile.of(config).keywords().contains("CHECK_DEADLOCK")) {

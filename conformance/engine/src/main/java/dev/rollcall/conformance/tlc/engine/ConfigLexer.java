@@ -20,7 +20,7 @@ import tla2sany.parser.TokenMgrError;
 
 /**
  * Runs TLC's own lexer on a configuration, and reports the error that TLC would take for the end of the file. Only that
- * lexer knows which characters a string may have: they depend on the version of TLC and on the default encoding.
+ * lexer knows which characters a string may have: they depend on the version of TLC.
  */
 final class ConfigLexer {
   private ConfigLexer() {}

@@ -1,6 +1,10 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.Engine;
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.rmi.Remote;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
@@ -57,6 +61,26 @@ public final class TlcHooks {
   /** Returns the recorder of the current run. */
   static Recorder recorder() {
     return recorder;
+  }
+
+  /**
+   * Replaces the {@code InputStreamReader} of TLC's lexer for modules and configurations. That one uses the JVM's
+   * default encoding, and in ASCII all accented letters are equal.
+   */
+  public static final class SourceReader extends StringReader {
+    public SourceReader(InputStream source) throws IOException {
+      super(text(source));
+    }
+
+    public SourceReader(InputStream source, String unusedEncoding) throws IOException {
+      this(source);
+    }
+
+    private static String text(InputStream source) throws IOException {
+      try (source) {
+        return TextFile.decodeLeniently(source.readAllBytes());
+      }
+    }
   }
 
   /** Replaces {@link System#exit}, which TLC calls on fatal errors. */
