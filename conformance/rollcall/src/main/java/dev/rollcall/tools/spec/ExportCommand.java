@@ -176,10 +176,17 @@ public final class ExportCommand implements Callable<Integer> {
     List<Path> files =
         traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
     System.out.println(directory + ": " + suite + "; " + size(files));
-    if (isOwn && !result.neverTaken().isEmpty()) {
-      System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
+    if (isOwn) {
+      warnOfActionsNeverTaken(result);
     }
     return Rollcall.VERIFIED;
+  }
+
+  /** A mistyped guard disables its action, and then invariants can hold vacuously. */
+  public static void warnOfActionsNeverTaken(CheckResult result) {
+    if (!result.neverTaken().isEmpty()) {
+      System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
+    }
   }
 
   private static String size(List<Path> files) throws IOException {

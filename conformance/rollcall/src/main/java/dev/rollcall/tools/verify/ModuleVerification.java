@@ -108,16 +108,21 @@ final class ModuleVerification {
   private void export(TlcRun model, CheckResult checked, Workspace workspace) throws IOException {
     long transitions = checked.stats().transitions();
     if (skipsExport) {
-      notRun.add(new Verdict.NotRun("export", "--no-export was given"));
+      skipExport(checked, "--no-export was given");
     } else if (checked.spec().lacksStates() || transitions == 0 || transitions > MAX_EXPORTED_TRANSITIONS) {
-      notRun.add(new Verdict.NotRun("export", checked.spec().lacksStates() ? "the model has a SYMMETRY or a VIEW"
-          : transitions == 0 ? "the model has no step" : "the model is large; " + own.command("export", workspace)));
+      skipExport(checked, checked.spec().lacksStates() ? "the model has a SYMMETRY or a VIEW"
+          : transitions == 0 ? "the model has no step" : "the model is large; " + own.command("export", workspace));
     } else if (ExportCommand.covering(workspace, model) != 0) {
       problems.add("the export of model " + model.model() + " failed, although its check passed");
     } else {
       Path directory = workspace.coveringDir(model.model());
       exports.add(new Verdict.ExportRow(directory.toString(), TraceFiles.in(directory).size()));
     }
+  }
+
+  private void skipExport(CheckResult checked, String reason) {
+    notRun.add(new Verdict.NotRun("export", reason));
+    ExportCommand.warnOfActionsNeverTaken(checked);
   }
 
   private void explore(TlcRun model, List<String> properties, ProgramCheck program) throws IOException {
