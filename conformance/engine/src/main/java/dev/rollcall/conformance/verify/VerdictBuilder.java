@@ -6,6 +6,7 @@ import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.MessageRow;
+import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.report.Verdict.Answer;
 import dev.rollcall.conformance.verify.Problem.Kind;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Concludes a {@link Verification}: explains a failure or records a new baseline, and builds the verdict. */
@@ -27,6 +29,7 @@ final class VerdictBuilder {
   private final Verification.Advice advice;
   private final Problems problems;
   private final Optional<Port> port;
+  private final Supplier<List<String>> editedSources;
   private final Checkout checkout;
   private final List<Verdict.SimulationRow> simulations = new ArrayList<>();
   private final List<MissedWitnesses> missedWitnesses = new ArrayList<>();
@@ -36,12 +39,13 @@ final class VerdictBuilder {
 
   /** Records the start time and the Git commit, and so must be called before the first stage. */
   VerdictBuilder(VerifyOptions options, List<String> names, Verification.Advice advice, Problems problems,
-      Optional<Port> port) throws InterruptedException {
+      Optional<Port> port, Supplier<List<String>> editedSources) throws InterruptedException {
     this.options = options;
     this.names = names;
     this.advice = advice;
     this.problems = problems;
     this.port = port;
+    this.editedSources = editedSources;
     this.checkout = Checkout.of(options.specDir());
   }
 
@@ -77,6 +81,7 @@ final class VerdictBuilder {
     boolean isComplete = !problems.shouldStop();
     if (isComplete) {
       jobs.requireUnchangedInputs();
+      requireUnchangedSources();
     }
     JobFindings found = jobs.findings();
     Answers answers = new Answers(options, manifest, jobs.changes(), advice, port.isPresent());
@@ -117,6 +122,14 @@ final class VerdictBuilder {
     List<Manifest.Model> models = manifest.modelsOf(options.set());
     return port.isPresent() ? port.get().notRun(models, options.specDir()).stream()
         : VerificationJobs.SetPolicy.of(options.set()).unsampled(models);
+  }
+
+  private void requireUnchangedSources() {
+    List<String> edited = editedSources.get();
+    if (!edited.isEmpty()) {
+      problems.add(List.of(Kind.INCONSISTENT.of("", "the sources were edited during this run, which checked their "
+          + "earlier version; run it again. Edited: " + TextLayout.joinFirst(edited, 3))));
+    }
   }
 
   private void matchTheorems(Scope scope, Meanings meanings, JobFindings found) throws IOException {

@@ -133,4 +133,14 @@ class SimulationStageTest extends DoorVerification {
     assertThat(simulate("cached", Optional.empty()).verified()).isTrue();
     assertThat(runs).isEqualTo(2);
   }
+
+  @Test
+  void an_edit_of_a_module_that_no_job_reads_fails_a_run_that_simulates() throws IOException, InterruptedException {
+    Verdict verdict = simulate("edited", () -> {
+      door.with("Journal.tla", "---- MODULE Journal ----", "====");
+      return Optional.empty();
+    });
+
+    assertOnlyProblem(verdict, "edited during this run");
+  }
 }

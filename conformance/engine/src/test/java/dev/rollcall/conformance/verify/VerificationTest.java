@@ -293,6 +293,15 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  void nothing_is_accepted_if_a_source_is_edited_during_the_run() throws IOException, InterruptedException {
+    keepOneSpecMutant();
+    Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
+        (stage, jobs) -> Progress.NONE, problem -> {}).watching(() -> List.of("Door.java")).accept();
+    assertOnlyProblem(verdict, "Edited: Door.java");
+    assertThat(verdict.answer().kind()).isEqualTo("inconsistent");
+  }
+
+  @Test
   @Tag("slow")
   void a_fail_fast_run_reports_the_first_divergence_and_skips_the_remaining_stages()
       throws IOException, InterruptedException {

@@ -137,7 +137,7 @@ class LauncherTest {
     assertThat(run(0)).isEqualTo("one");
     assertThat(temp.resolve("second")).hasContent("one");
     assertThat(builds()).hasSize(1);
-    assertThat(builds().get(0).toFile().list()).containsExactly("code");
+    assertThat(builds().get(0).toFile().list()).containsExactlyInAnyOrder("checksums", "code");
   }
 
   @Test

@@ -1,8 +1,10 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.TheoremMatch;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Checkout;
@@ -21,6 +23,7 @@ import dev.rollcall.tools.spec.ExportCommand;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,8 @@ import picocli.CommandLine.Option;
 final class ModuleVerification {
   /** An export keeps the state graph in memory, and its traces can fill a CI runner's disk. */
   private static final long MAX_EXPORTED_TRANSITIONS = 100_000;
+  private static final String EDITED =
+      "the spec was edited during this run, so no version of it is verified as a whole; run it again";
 
   @Mixin
   OwnSpec own;
@@ -68,6 +73,7 @@ final class ModuleVerification {
   Verdict run(TlcRun model, Workspace workspace, long seed) throws IOException, InterruptedException {
     long start = System.nanoTime();
     Checkout checkout = Checkout.of(model.specDir());
+    String inputs = hashOfInputs(model);
     CheckResult checked = limit.check(model.withDeadlockCheck(true), Tlc::check);
     if (checked.outcome() instanceof Outcome.Violated violated) {
       refute(model, checked, violated, workspace.outDir().resolve("counterexamples"));
@@ -75,11 +81,25 @@ final class ModuleVerification {
       export(model, checked, workspace);
       explore(model, checked.spec().properties(), new ProgramCheck(exec, workspace, own));
     }
+    Verdict.ClaimResults claims = problems.isEmpty() ? claims(model, checked) : Verdict.ClaimResults.NONE;
+    if (!inputs.equals(hashOfInputs(model))) {
+      problems.add(0, EDITED);
+      answer = new Verdict.Answer("inconsistent", EDITED, "");
+    }
     Verdict.OfProduction ofProgram = new Verdict.OfProduction(explorations, List.of(), notRun, List.of(),
         coverage.counts(), coverage.refusals().counts());
     return new Verdict(ModelSet.STANDARD.toString(), seed, ofSpec(model, checked), ofProgram, problems,
         (System.nanoTime() - start) / 1e9).with(checkout, answer)
-        .withEvidence(exports, problems.isEmpty() ? claims(model, checked) : Verdict.ClaimResults.NONE);
+        .withEvidence(exports, problems.isEmpty() ? claims : Verdict.ClaimResults.NONE);
+  }
+
+  private static String hashOfInputs(TlcRun model) throws IOException {
+    List<Path> files = new ArrayList<>(ModuleFiles.of(model.specDir(), model.rootModule()));
+    files.add(model.configFile());
+    for (Path library : model.libraries()) {
+      files.addAll(Files.isDirectory(library) ? ModuleFiles.in(library) : List.of(library));
+    }
+    return Hash.of(files.toArray());
   }
 
   private static Verdict.ClaimResults claims(TlcRun model, CheckResult checked) throws IOException {

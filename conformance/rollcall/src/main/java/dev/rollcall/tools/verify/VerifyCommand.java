@@ -251,6 +251,7 @@ final class VerifyCommand implements Callable<Integer> {
         .reporting(stage -> print(stage, start))
         .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
             List.of("membership", "migration")));
+    CompiledSources.ofThisProcess().ifPresent(sources -> verification.watching(sources::edited));
     // The simulator's module depends on this one, so its stage is loaded as a service.
     ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
     return accept ? accept(verification) : verification.run();

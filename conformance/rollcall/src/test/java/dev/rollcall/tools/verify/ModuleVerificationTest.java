@@ -236,4 +236,11 @@ class ModuleVerificationTest {
     assertThat(run(2, "verify", "--rare", "Up")).contains("--rare needs --exec");
     assertThat(CommandRun.of("verify", "--exec", "program").err()).contains("add --spec FILE.tla");
   }
+
+  @Test
+  void a_module_that_is_edited_during_the_run_is_not_verified() throws IOException {
+    Path script = Files.writeString(temp.resolve("edit.sh"), "echo >>\"" + spec + "\"; exec " + program("none"));
+    assertThat(run(1, "verify", "--exec", "sh \"" + script + '"')).contains("edited during this run");
+    assertThat(verdict().answer().kind()).isEqualTo("inconsistent");
+  }
 }
