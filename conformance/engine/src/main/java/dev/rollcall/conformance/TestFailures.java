@@ -2,8 +2,11 @@ package dev.rollcall.conformance;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.model.BadManifestException;
+import dev.rollcall.conformance.model.BrokenGuards;
 import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Hash;
+import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.DivergenceReport;
 import dev.rollcall.conformance.replay.PrefixShrinker;
@@ -11,6 +14,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
@@ -19,8 +23,10 @@ import dev.rollcall.conformance.trace.TraceStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Describes the failures of one test method. Each saves its trace, and says how to run it alone. Immutable. */
 final class TestFailures {
@@ -38,15 +44,27 @@ final class TestFailures {
   private final TestCommand command = TestCommand.ofCaller();
   private final SystemUnderTest.Factory factory;
   private final String check;
+  private final Function<String, Optional<TlcRun>> models;
 
   /**
    * Must be called within the test method.
    *
    * @param check distinguishes the checks of one test run, so that a saved trace is not replayed on another class
+   * @param models finds the model that a trace names, in which TLC evaluates the guards
    */
-  TestFailures(SystemUnderTest.Factory factory, String check) {
+  TestFailures(SystemUnderTest.Factory factory, String check, Function<String, Optional<TlcRun>> models) {
     this.factory = factory;
     this.check = check;
+    this.models = models;
+  }
+
+  /** Finds a model in a directory's manifest. A missing or invalid manifest must not hide the failure. */
+  static Optional<TlcRun> listedModel(Path specDir, String name) {
+    try {
+      return Manifest.read(specDir).entry(name).map(entry -> entry.runIn(specDir));
+    } catch (BadManifestException e) {
+      return Optional.empty();
+    }
   }
 
   /** Replays the trace that {@code rollcall.replay} names, if this check saved it, and returns its divergence. */
@@ -72,7 +90,7 @@ final class TestFailures {
     }
     int step = diverged.get().step();
     var failure = new PrefixShrinker.Failure(trace.prefix(step), diverged.get());
-    String text = new DivergenceReport(file, step, failure, command.with(REPLAY, file)).text();
+    String text = brokenGuards(failure) + new DivergenceReport(file, step, failure, command.with(REPLAY, file)).text();
     return Optional.of(new SharedCheck.Failed(diverged, new AssertionError(file + " still diverges\n\n" + text)));
   }
 
@@ -80,8 +98,8 @@ final class TestFailures {
   String ofExploration(Divergence divergence) {
     DivergenceReport report = divergence.report("found by exploration", "");
     Path file = fileFor(divergence.trace().header().model(), report.text());
-    return "Its trace is "
-        + save(report, file, REPLAYABLE.contains(divergence.check()) ? replaying(report, file) : command.alone());
+    String again = REPLAYABLE.contains(divergence.check()) ? replaying(report, file) : command.alone();
+    return "Its trace is " + save(report, file, again, this::full);
   }
 
   /** Describes a behaviour of the model that violates a property, or ends in an error. */
@@ -97,18 +115,47 @@ final class TestFailures {
       throws IOException {
     DivergenceReport report = shortened(source, replayer, diverged);
     Path file = fileFor(name, report.text());
-    return new AssertionError(name + " diverges; " + save(report, file, replaying(report, file)));
+    return new AssertionError(name + " diverges; " + save(report, file, replaying(report, file), this::brief));
   }
 
   /**
    * Returns the error of a test that replays one trace. Its first line names the trace, because build tools identify a
    * generated test only by its number.
+   *
+   * @param similar an earlier test that failed in the same way. One bug fails many traces, and is explained once.
    */
-  AssertionError ofTraceTest(String test, TraceSource source, Replayer replayer, Diverged diverged) throws IOException {
+  AssertionError ofTraceTest(String test, TraceSource source, Replayer replayer, Diverged diverged,
+      Optional<String> similar) throws IOException {
     DivergenceReport report = shortened(source, replayer, diverged);
     String name = (check + " " + test).strip();
-    return new AssertionError(name + " diverges; "
-        + save(report, fileFor(name, report.text()), command.with(ONLY_TRACE, test)));
+    String again = command.with(ONLY_TRACE, test);
+    Function<DivergenceReport, String> text = System.getProperty(ONLY_TRACE) == null ? this::brief : this::full;
+    if (similar.isPresent()) {
+      text = any -> headline(report) + "\nAs in " + similar.get() + ". For the steps: " + again;
+    }
+    return new AssertionError(name + " diverges; " + save(report, fileFor(name, report.text()), again, text));
+  }
+
+  /** Returns a report's first paragraph, and its note, which may qualify the failure. */
+  private static String headline(DivergenceReport report) {
+    String text = report.text();
+    return (text.substring(0, text.indexOf("\n\n") + 1) + report.failure().diverged().details().note()).strip();
+  }
+
+  private String full(DivergenceReport report) {
+    return brokenGuards(report.failure()) + report.text();
+  }
+
+  private String brief(DivergenceReport report) {
+    return brokenGuards(report.failure()) + report.brief();
+  }
+
+  /** Returns a paragraph with the guards that forbid the tried step, or an empty string. */
+  private String brokenGuards(PrefixShrinker.Failure failure) {
+    Trace trace = failure.trace();
+    List<String> lines = failure.diverged().tried().flatMap(tried -> models.apply(trace.header().model())
+        .map(model -> BrokenGuards.lines(BrokenGuards.find(model, trace, tried.step())))).orElse(List.of());
+    return lines.isEmpty() ? "" : String.join("\n", lines) + "\n\n";
   }
 
   private static DivergenceReport shortened(TraceSource source, Replayer replayer, Diverged diverged)
@@ -142,12 +189,12 @@ final class TestFailures {
         .toAbsolutePath();
   }
 
-  private String save(DivergenceReport found, Path file, String again) {
+  private String save(DivergenceReport found, Path file, String again, Function<DivergenceReport, String> text) {
     Trace trace = found.failure().trace();
     Trace noted = new Trace(trace.header().withNote(SAVED_BY, check), trace.states());
     DivergenceReport report = new DivergenceReport(found.traceName(), found.foundAt(),
         new PrefixShrinker.Failure(noted, found.failure().diverged()), again);
-    return save(file, report::writePrefix) + "\n\n" + report.text();
+    return save(file, report::writePrefix) + "\n\n" + text.apply(report);
   }
 
   private static String save(Path file, TraceOutput output) {

@@ -316,6 +316,30 @@ class ConformanceTestsTest {
     }
   }
 
+  private static List<String> failures(Stream<DynamicTest> tests) {
+    return tests.map(test -> catchThrowable(test.getExecutable()::execute)).filter(AssertionError.class::isInstance)
+        .map(Throwable::getMessage).toList();
+  }
+
+  @Test
+  void every_kind_of_test_names_the_broken_guard_and_its_values() throws IOException {
+    Conformance unguarded = of("Max = 3", () -> new Level(0, 4, 0));
+    for (Stream<DynamicTest> tests : List.of(ConformanceTests.perAction(unguarded),
+        ConformanceTests.replayPerAction(unguarded, List.of()), ConformanceTests.perTrace(unguarded))) {
+      assertThat(failures(tests).get(0)).contains("Broken guard: n < Max (Level.tla, line 6)\n    n = 3\n");
+    }
+  }
+
+  @Test
+  void only_the_first_of_several_similar_failures_lists_its_steps() throws IOException {
+    writeStepUp("a.itf.json", 2);
+    writeStepUp("b.itf.json", 3);
+    var factory = AnnotatedSystem.forReplay(LevelSpec.class, () -> new Level(0, 3, 0));
+    assertThat(failures(ConformanceTests.perTrace(directory, factory))).satisfiesExactly(
+        first -> assertThat(first).contains("n: 0 -> 2"),
+        second -> assertThat(second).hasLineCount(4).contains("step 1, Up", "As in a.itf.json", "trace=b.itf.json"));
+  }
+
   private static Path savedBy(Throwable failure) {
     return Path.of(failure.getMessage().replaceFirst("(?s).* saved as ([^\n]*).*", "$1"));
   }

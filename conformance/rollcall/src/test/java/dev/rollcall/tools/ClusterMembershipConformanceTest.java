@@ -1,5 +1,7 @@
 package dev.rollcall.tools;
 
+import static dev.rollcall.tools.SurefireNames.named;
+
 import dev.rollcall.conformance.Conformance;
 import dev.rollcall.conformance.ConformanceTests;
 import dev.rollcall.tools.membership.MembershipFactory;
@@ -21,8 +23,9 @@ import org.junit.jupiter.api.TestFactory;
  * </pre>
  */
 class ClusterMembershipConformanceTest {
-  private static final Path SPEC = Path.of("../../tla/MCClusterMembership.tla");
-  private static final Path QUICK = Path.of("../../tla/Quick.cfg");
+  private static final Path TLA = Path.of("../../tla");
+  private static final Path SPEC = TLA.resolve("MCClusterMembership.tla");
+  private static final Path QUICK = TLA.resolve("Quick.cfg");
   private static final List<Path> WITNESSES = CommittedTraces.of("membership");
 
   /**
@@ -31,12 +34,13 @@ class ClusterMembershipConformanceTest {
    */
   @TestFactory
   Stream<DynamicTest> actions() {
-    return ConformanceTests.replayPerAction(Conformance.of(SPEC, QUICK, new MembershipFactory()), WITNESSES);
+    Conformance conformance = Conformance.of(SPEC, QUICK, new MembershipFactory());
+    return named(SPEC, ConformanceTests.replayPerAction(conformance, WITNESSES));
   }
 
   /** One test per witness: a trace that TLC found for a named scenario, such as MinorityPrimaryStepsDown. */
   @TestFactory
   Stream<DynamicTest> witnesses() {
-    return ConformanceTests.perTrace(WITNESSES, new MembershipFactory());
+    return named(SPEC, ConformanceTests.perTrace(WITNESSES, new MembershipFactory(), TLA));
   }
 }

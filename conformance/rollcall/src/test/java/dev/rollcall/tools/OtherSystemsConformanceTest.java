@@ -1,5 +1,6 @@
 package dev.rollcall.tools;
 
+import static dev.rollcall.tools.SurefireNames.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.ConformanceTests;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** One test per witness of the systems that build on membership. See {@link ClusterMembershipConformanceTest}. */
 class OtherSystemsConformanceTest {
+  private static final Path TLA = Path.of("../../tla");
+
   @TestFactory
   Stream<DynamicTest> elections() {
     return witnessesOf("elections");
@@ -30,12 +33,13 @@ class OtherSystemsConformanceTest {
 
   @Test
   void no_further_system_has_witnesses() {
-    assertThat(Manifest.read(Path.of("../../tla")).witnesses()).extracting(Manifest.OfSystem::system)
+    assertThat(Manifest.read(TLA).witnesses()).extracting(Manifest.OfSystem::system)
         .as("each system with witnesses needs a test factory")
         .containsOnly("membership", "elections", "migration", "ownership");
   }
 
   private static Stream<DynamicTest> witnessesOf(String system) {
-    return ConformanceTests.perTrace(CommittedTraces.of(system), Production.systems().of(system).factory());
+    return named(TLA,
+        ConformanceTests.perTrace(CommittedTraces.of(system), Production.systems().of(system).factory(), TLA));
   }
 }

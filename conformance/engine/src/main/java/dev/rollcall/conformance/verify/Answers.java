@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import static dev.rollcall.conformance.report.TextLayout.count;
 
+import dev.rollcall.conformance.model.BrokenGuards;
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
@@ -168,7 +169,7 @@ final class Answers {
   private List<FalseConjunct> brokenGuards(Trace trace) {
     String tried = trace.header().notes().getOrDefault("tried", "");
     return manifest.entry(trace.header().model()).filter(any -> !tried.isEmpty())
-        .map(model -> RunPage.falseConjuncts(model.runIn(options.specDir()), trace, tried)).orElse(List.of());
+        .map(model -> BrokenGuards.find(model.runIn(options.specDir()), trace, tried)).orElse(List.of());
   }
 
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
@@ -197,10 +198,7 @@ final class Answers {
     String tried = notes.getOrDefault("tried", "");
     Optional<Manifest.Configured> entry = manifest.entry(trace.header().model());
     List<String> lines = new ArrayList<>();
-    for (FalseConjunct guard : guards) {
-      lines.add(cut("Broken guard: " + RunPage.describe(guard)));
-      guard.values().forEach((name, value) -> lines.add(cut("    " + name + " = " + value)));
-    }
+    BrokenGuards.lines(guards).forEach(line -> lines.add(cut(line)));
     if (lines.isEmpty()) {
       notes.getOrDefault("details", "").lines().filter(line -> !line.isBlank()).forEach(lines::add);
     }

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.rollcall.conformance.model.BrokenGuards;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.Scope;
@@ -13,9 +14,7 @@ import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Guard;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.CheckResult;
-import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
-import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -181,7 +180,7 @@ public final class RunPage {
       return;
     }
     List<FalseConjunct> broken = own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))
-        .map(run -> falseConjuncts(run, trace, tried)).orElse(List.of());
+        .map(run -> BrokenGuards.find(run, trace, tried)).orElse(List.of());
     List<Guard> guards = broken.stream()
         .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal()))))
@@ -189,30 +188,10 @@ public final class RunPage {
     List<Excerpt> definitions =
         guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();
     if (brokenGuard.isEmpty()) {
-      brokenGuard = broken.stream().map(RunPage::describe).collect(Collectors.joining(", "));
+      brokenGuard = broken.stream().map(BrokenGuards::describe).collect(Collectors.joining(", "));
     }
     page.add(name, trace,
         new Comment(group, guards, guards.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions));
-  }
-
-  static String describe(FalseConjunct guard) {
-    return guard.formula().replaceAll("\\s+", " ") + " (" + guard.module() + ".tla, line " + guard.line() + ")";
-  }
-
-  /** Returns the guards that forbid a step in the last state of a trace; empty if TLC cannot evaluate them. */
-  static List<FalseConjunct> falseConjuncts(TlcRun run, Trace trace, String tried) {
-    try {
-      return Tlc.evaluate(run, spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
-    } catch (SpecErrorException | IllegalArgumentException e) {
-      return List.of();
-    }
-  }
-
-  private static List<FalseConjunct> falseConjuncts(Evaluator spec, TraceState last, String tried) {
-    StateHandle state = spec.with(spec.initialStates().get(0), last.vars());
-    return spec.actions(state).stream().filter(label -> state.choices(label, Optional.empty()).stream()
-        .anyMatch(all -> label.step().equals(tried) || TraceState.step(label.action(), all).equals(tried)))
-        .findFirst().map(label -> spec.falseConjuncts(state, label)).orElse(List.of());
   }
 
   /** Returns a model's state graph, reduced by its SYMMETRY if any, or an empty object if it is too large. */
