@@ -146,7 +146,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
-    return original(name, source).map(bytes -> isTlc(name) ? ClassPatcher.patch(bytes) : bytes);
+    return original(name, source).map(bytes -> isTlc(name) ? ClassPatcher.patch(StringPatcher.patch(bytes)) : bytes);
   }
 
   private static Optional<byte[]> original(String name, ClassLoader source) {

@@ -112,6 +112,17 @@ class OtherJarTest {
   }
 
   @Test
+  void a_tlc_jar_without_the_sites_of_the_string_patches_is_accepted() throws Exception {
+    Path jar = renamed(new Remapper(Opcodes.ASM9) {
+      @Override
+      public String mapMethodName(String owner, String name, String descriptor) {
+        return name.equals("Extend") || name.equals("readString") ? name + "2" : name;
+      }
+    });
+    assertThat(check(jar)).isEqualTo("NobodyTwice, 6 states");
+  }
+
+  @Test
   void a_missing_tlc_jar_is_reported() throws Exception {
     assertThat(check(directory.resolve("none.jar"))).contains("none.jar cannot be read");
   }

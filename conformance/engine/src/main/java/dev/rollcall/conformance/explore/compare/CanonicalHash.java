@@ -199,12 +199,21 @@ public final class CanonicalHash {
 
   private static Hash sha(String text) {
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+      ByteBuffer bytes = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(encode(text)));
       return new Hash(bytes.getLong(), bytes.getLong());
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every Java platform has SHA-256", e);
     }
+  }
+
+  private static byte[] encode(String text) {
+    if (StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      return text.getBytes(StandardCharsets.UTF_8);
+    }
+    // UTF-8 would turn every unpaired surrogate into "?". It never contains 0xff, so the two forms cannot collide.
+    ByteBuffer bytes = ByteBuffer.allocate(1 + Character.BYTES * text.length()).put((byte) 0xff);
+    bytes.asCharBuffer().put(text);
+    return bytes.array();
   }
 
   /** The finalizer of SplitMix64. */

@@ -35,6 +35,12 @@ class CanonicalHashTest {
   }
 
   @Test
+  void strings_that_differ_in_a_high_byte_or_an_unpaired_surrogate_have_different_hashes() {
+    assertThat(List.of("ë", "ǫ", "?", "\uD83D", "\uDE00", "😀")).map(text -> hash(plain, Value.of(text), A))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void equal_values_have_the_same_hash_in_any_representation() {
     Value sequence = Value.seqOf(A, B);
     Value function = Value.funOf(Map.of(Value.of(1), A, Value.of(2), B));
