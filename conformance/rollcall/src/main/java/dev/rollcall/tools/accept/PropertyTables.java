@@ -24,6 +24,8 @@ final class PropertyTables {
   static final String GUARANTEES = "docs/concepts/guarantees.md";
   private static final Pattern TABLE = Pattern.compile(
       "(<!-- Generated: the (invariants|step properties|properties) of ([\\w, ]+) -->)\\s*+(?:\\|.*+\\R)*+");
+  /** The section of the guarantees that only summarizes the protocol's properties, which keep their own rows. */
+  private static final Pattern SUMMARIES = Pattern.compile("(?ms)^## Membership.*?^## ");
   private static final Pattern LAST_CELL = Pattern.compile("\\|[^|\\n]*+\\|$", Pattern.MULTILINE);
   /** Begins the part of a comment that goes into a third column. */
   private static final String REASON = " Why it holds: ";
@@ -36,7 +38,8 @@ final class PropertyTables {
 
   PropertyTables(Path specDir, Manifest manifest, String guaranteesPage) {
     this.specDir = specDir;
-    this.guaranteeCells = LAST_CELL.matcher(guaranteesPage).results().map(MatchResult::group).toList();
+    String definitions = SUMMARIES.matcher(guaranteesPage).replaceFirst("");
+    this.guaranteeCells = LAST_CELL.matcher(definitions).results().map(MatchResult::group).toList();
     Stream.concat(manifest.models().stream(), manifest.proofs().stream()).forEach(entry -> {
       ConfigFile config = entry.config(specDir);
       config.properties().forEach(name -> checked.put(name, config.isInvariant(name)));
