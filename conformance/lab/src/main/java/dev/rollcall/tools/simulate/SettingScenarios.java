@@ -6,17 +6,20 @@ import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
 import static dev.rollcall.tools.simulate.Guarantee.VOTES_FAIL_NODES;
 import static dev.rollcall.tools.simulate.ScheduledAction.DRIFT_CLOCK;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
+import static dev.rollcall.tools.simulate.ScheduledAction.STEP_CLOCK;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeDetails;
 import dev.rollcall.NodeState;
 import dev.rollcall.SettingsMismatchException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives each setting of membership a value with which the default, or a neighbouring setting, would fail. */
@@ -76,10 +79,38 @@ final class SettingScenarios extends ClusterScript {
     awaitAt(n2.isPrimary(), lastHeartbeat.plus(LEASE), DETECTION);
   }
 
+  @Checks(NO_SPLIT_BRAIN)
+  void a_step_of_a_wall_clock_neither_extends_a_lease_nor_shortens_a_watch() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    Duration lastHeartbeat = nextHeartbeat(n1);
+    n1.cut();
+    pass(POLL);
+
+    oneOf(n1, n2).inject(STEP_CLOCK, Duration.ofSeconds(oneOf(-3600, -6, -1, 6, 3600)));
+
+    await(not(n1.isPrimary()), LEASE.minus(POLL));
+    // A watcher whose own lease has expired on the wall clock starts its watch again.
+    awaitAt(n2.isPrimary(), lastHeartbeat.plus(LEASE), FAILOVER);
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void settings_that_are_not_round_are_stored_exactly() {
+    Duration lease = Duration.ofNanos(10_123_456_789L);
+    double drift = oneOf(1.0 / 60, 1e-9 / 3, 0.0);
+    MembershipConfig config = MembershipConfig.builder().leaseDuration(lease).maxDrift(drift).votes(300).build();
+    ScriptedMember n1 = member(config);
+
+    ScriptedMember n2 = member(config);
+
+    await(equal("the lease of n1, as n2 sees it,",
+        () -> n2.api().details(n1.node()).flatMap(NodeDetails::leaseDuration), Optional.of(lease)));
+  }
+
   @Checks(SETTINGS_TAKE_EFFECT)
   void a_join_with_other_votes_or_another_drift_is_refused() {
     member();
-    ScriptedMember n2 = outsider(oneOf(CONFIG.withVotes(2), CONFIG.withMaxDrift(0.0101)), SETTINGS);
+    ScriptedMember n2 = outsider(oneOf(CONFIG.withVotes(2), CONFIG.withMaxDrift(Math.nextUp(0.01))), SETTINGS);
 
     await(n2.join().fails(SettingsMismatchException.class).and(n2.isStoredAs(NodeState.LEFT)));
   }
@@ -173,6 +204,29 @@ final class SettingScenarios extends ClusterScript {
 
     awaitAt(not(n2.isInView()), now().plus(Collections.min(List.of(drain, DRAIN_TIMEOUT))), MOMENT);
     await(leave.succeeds());
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void all_phases_of_a_leave_share_one_drain_timeout() {
+    member();
+    ScriptedMember n2 = member(WorkKind.WORKER, builder -> builder.drain(CompletableFuture::new));
+    n2.take("actor");
+    n2.take(WorkKind.LEADER, "election");
+    n2.block("stop actor", "stop election");
+
+    n2.leave();
+    after(DRAIN_TIMEOUT.dividedBy(4), () -> n2.unblock("stop actor"));
+    after(DRAIN_TIMEOUT.dividedBy(2), () -> n2.unblock("stop election"));
+
+    awaitAt(not(n2.isInView()), now().plus(DRAIN_TIMEOUT), MOMENT);
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
+  void close_waits_for_the_leave_only_as_long_as_it_may() {
+    member();
+    ScriptedMember n2 = member(WorkKind.LISTENER, builder -> builder.leaveOnClose(SOON).drain(CompletableFuture::new));
+
+    awaitAt(n2.close().succeeds(), now().plus(SOON), MOMENT);
   }
 
   @Checks(SETTINGS_TAKE_EFFECT)
