@@ -20,6 +20,7 @@ enum Guarantee {
 
   // Migration
   SINGLE_ACTIVATION,
+  ACTORS_FAIL_OVER,
   PLACEMENT_FOLLOWS_STRATEGY,
 
   // Actors and elections

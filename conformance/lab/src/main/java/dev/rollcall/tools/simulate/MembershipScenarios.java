@@ -5,6 +5,7 @@ import static dev.rollcall.NodeState.FAILED;
 import static dev.rollcall.NodeState.JOINING;
 import static dev.rollcall.NodeState.LEAVING;
 import static dev.rollcall.NodeState.LEFT;
+import static dev.rollcall.tools.simulate.Guarantee.ACTORS_FAIL_OVER;
 import static dev.rollcall.tools.simulate.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
 import static dev.rollcall.tools.simulate.Guarantee.MEMBERS_ARE_DETERMINISTIC;
 import static dev.rollcall.tools.simulate.Guarantee.MINORITY_DECIDES_NOTHING;
@@ -25,7 +26,8 @@ import java.util.List;
  * SingleActivation are also asserted after every event. {@link #awaitAt} checks a time in both directions.
  *
  * <p>{@code scripts/verify} runs all of them. To see the timeline of one, run
- * {@code scripts/rollcall simulate --scenario no_split_brain --seed 1}.
+ * {@code scripts/rollcall simulate --scenario no_split_brain --seed 1}. Add {@code --without ElectPrimary.vacant} to
+ * see it fail. Members test quorums and votes before they try a step, so only exploration notices if those guards go.
  */
 final class MembershipScenarios extends ClusterScript {
   @Checks(NO_SPLIT_BRAIN)
@@ -136,7 +138,7 @@ final class MembershipScenarios extends ClusterScript {
         List.of(JOINING, ACTIVE, FAILED, LEFT, JOINING, ACTIVE, LEAVING, LEFT)), LEASE);
   }
 
-  @Checks(SINGLE_ACTIVATION)
+  @Checks({ACTORS_FAIL_OVER, SINGLE_ACTIVATION})
   void an_actor_migrates_with_a_single_activation() {
     List<ScriptedMember> both = members(2);
     int index = oneOf(0, 1); // The host is the primary, or the other member.

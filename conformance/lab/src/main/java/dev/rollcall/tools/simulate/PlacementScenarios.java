@@ -1,9 +1,9 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Guarantee.ACTORS_FAIL_OVER;
 import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
 import static dev.rollcall.tools.simulate.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
 import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
-import static dev.rollcall.tools.simulate.Guarantee.SINGLE_ACTIVATION;
 import static dev.rollcall.tools.simulate.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
@@ -34,7 +34,7 @@ final class PlacementScenarios extends ClusterScript {
   /** Actors are moved in batches of 100, forgotten in batches of 250, and placed and started in batches of 500. */
   private static final int MANY = 520;
 
-  @Checks(SINGLE_ACTIVATION)
+  @Checks(ACTORS_FAIL_OVER)
   void the_actor_of_a_crashed_process_moves_although_its_node_has_rejoined() {
     ScriptedMember n1 = member();
     String actor = oneOf("x", "x".repeat(SizeScenarios.MAX_ID_LENGTH));
@@ -143,6 +143,22 @@ final class PlacementScenarios extends ClusterScript {
     await(runs(host(limited), 3), LEASE);
   }
 
+  /** Exploration puts only two steps into a transaction. Here, the limit is reached in the middle of many. */
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_large_group_of_placements_that_was_planned_on_a_stale_load_stops_at_the_limit() {
+    PlacementStrategy limited = new LeastLoaded(20);
+    ScriptedMember n1 = host(builder -> builder.placement(limited));
+    ScriptedMember gateway = host(builder -> builder.placement(limited).hostsActors(false));
+    List<ActorId> actors = actors(25);
+
+    actors.subList(0, 5).forEach(n1.api().actors()::place);
+    passRoundTrips(oneOf(0, 1, 2, 3));
+    actors.subList(5, 25).forEach(gateway.api().actors()::place);
+
+    await(runs(n1, 20));
+    keep(runs(n1, 20), SOON);
+  }
+
   @Checks(PLACEMENT_FOLLOWS_STRATEGY)
   void tags_decide_the_share_of_each_host() {
     PlacementStrategy strategy = oneOf(LeastLoaded.byCapacity("cores"), LeastLoaded.acrossZones("rack"));
@@ -229,6 +245,7 @@ final class PlacementScenarios extends ClusterScript {
 
     place(n1, 1);
 
+    await(equal("the number of starts", starts::get, 3), LEASE.multipliedBy(2));
     pass(Duration.ofMinutes(5));
     expect(new Condition("the " + starts + " starts are 6 to 10", () -> starts.get() >= 6 && starts.get() <= 10));
     // The delay stops growing at five minutes, to which jitter adds up to half.

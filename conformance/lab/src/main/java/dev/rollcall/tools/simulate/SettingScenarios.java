@@ -177,7 +177,8 @@ final class SettingScenarios extends ClusterScript {
 
     n1.call("resign()", ClusterMember::resign);
 
-    awaitAt(second.isPrimary(), now().plus(slot), slot);
+    // The others first suspend their polls for a quarter of a slot, and add up to half a slot of jitter.
+    awaitAt(second.isPrimary(), now().plus(slot), slot.multipliedBy(3).dividedBy(4).plus(MOMENT));
   }
 
   @Checks(NO_SPLIT_BRAIN)
@@ -264,13 +265,35 @@ final class SettingScenarios extends ClusterScript {
   }
 
   @Checks(SETTINGS_TAKE_EFFECT)
+  void a_wrong_wall_clock_does_not_extend_the_rejoin_delay() {
+    member();
+    ScriptedMember n2 = member();
+    for (int failures = 0; failures < 4; failures++) {
+      await(n2.isInView().and(n2.hasLease()), LEASE);
+      n2.pause();
+      await(not(n2.isInView()), RECOVERY);
+      n2.heal();
+      pass(SOON);
+    }
+    n2.crash();
+
+    ScriptedMember restarted = secondProcessOf(n2);
+    restarted.inject(STEP_CLOCK, Duration.ofSeconds(oneOf(-60, 3600)));
+
+    await(restarted.isInView(), FAILURE_TIMEOUT.plus(DETECTION));
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
   void a_failed_record_is_removed_after_its_retention() {
     Duration retention = Duration.ofSeconds(40);
-    member(SETTINGS.withForgetAfter(retention));
+    ScriptedMember n1 = member(SETTINGS.withForgetAfter(retention));
     ScriptedMember n2 = member();
     n2.crash();
     await(n2.isStoredAs(NodeState.FAILED), RECOVERY);
 
-    awaitAt(n2.isStoredAs(NodeState.LEFT), now().plus(retention), retention.dividedBy(4).plus(MOMENT));
+    Duration step = Duration.ofSeconds(oneOf(0, -3600, 3600));
+    after(LEASE, () -> n1.inject(STEP_CLOCK, step));
+
+    awaitAt(n2.isStoredAs(NodeState.LEFT), now().plus(retention), retention.dividedBy(4).plus(DETECTION));
   }
 }

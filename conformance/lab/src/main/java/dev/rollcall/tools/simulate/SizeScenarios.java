@@ -91,6 +91,7 @@ final class SizeScenarios extends ClusterScript {
 
     await(n2.isPrimary().and(n2.works("x")), RECOVERY);
     expect(termIs(limit).and(viewNumberIs(limit + 3)).and(passes(n2.api().fence().orElseThrow())));
+    expect(equal("the incarnation of n2", () -> n2.api().view().incarnation(n2.node()), limit));
     expect(equal("the epoch of x", () -> n2.api().actors().running().get(ActorId.of("x")), limit));
   }
 
