@@ -74,9 +74,14 @@ class WrongQuorumTest {
   @Property(tries = ClusterMembershipPropertyTest.TRIES, shrinking = ShrinkingMode.FULL, edgeCases = EdgeCasesMode.NONE,
       afterFailure = AfterFailureMode.RANDOM_SEED)
   @AddLifecycleHook(ExpectShrunkTrace.class)
-  void a_chain_finds_the_wrong_quorum_and_shrinks_to_a_replayable_trace(
-      @ForAll("sizes") int size, @ForAll("chains") ActionChain<CheckedCluster> chain) {
-    ClusterChains.run(chain, size, new ClusterChains.Constants(2, false));
+  void a_chain_finds_the_wrong_quorum_and_shrinks_to_a_replayable_trace(@ForAll("sizes") int size,
+      @ForAll("constants") ClusterChains.Constants constants, @ForAll("chains") ActionChain<CheckedCluster> chain) {
+    ClusterChains.run(chain, size, constants);
+  }
+
+  @Provide
+  Arbitrary<ClusterChains.Constants> constants() {
+    return ClusterChains.constants();
   }
 
   @Provide
