@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate;
 
 import static dev.rollcall.tools.simulate.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
 import static dev.rollcall.tools.simulate.Guarantee.NO_SPLIT_BRAIN;
+import static dev.rollcall.tools.simulate.Guarantee.RESIGNATION_ENDS_TERM;
 import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
 import static dev.rollcall.tools.simulate.Guarantee.VOTES_FAIL_NODES;
 import static dev.rollcall.tools.simulate.ScheduledAction.DRIFT_CLOCK;
@@ -181,7 +182,7 @@ final class SettingScenarios extends ClusterScript {
     awaitAt(second.isPrimary(), now().plus(slot), slot.multipliedBy(3).dividedBy(4).plus(MOMENT));
   }
 
-  @Checks(NO_SPLIT_BRAIN)
+  @Checks(RESIGNATION_ENDS_TERM)
   void a_primary_that_has_resigned_waits_for_a_lease_and_gets_a_new_fence() {
     ScriptedMember n1 = member();
     Fence former = n1.api().fence().orElseThrow();

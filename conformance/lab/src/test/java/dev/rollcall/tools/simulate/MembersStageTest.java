@@ -140,7 +140,7 @@ class MembersStageTest {
         new MembersStage(neverResigns).shareOf(Set.of("membership")).run(options(), List.of(), jobs -> Progress.NONE);
 
     assertThat(result.row().passed()).isFalse();
-    assertThat(result.failure().orElseThrow()).startsWith("PrimaryEventsAlternate is violated")
+    assertThat(result.failure().orElseThrow()).startsWith("ResignationEndsTerm is violated")
         .contains("n1 calls resign()", "Repeat with: rollcall simulate --scenario");
   }
 
