@@ -33,7 +33,8 @@ public final class DeadNode {
    * @param cluster the name of the cluster
    * @param config the settings of the cluster; the lease must not be shorter than that of the node
    * @return true if the node no longer has a record; false if it sent a heartbeat or a new process took over
-   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the node may have been removed
+   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached, or ten attempts have failed;
+   *     the node may have been removed
    * @throws dev.rollcall.DamagedValueException if the node's record or heartbeat cannot be read
    * @throws IllegalArgumentException if no node has ever joined a cluster with this name
    * @throws IllegalStateException if the node has no heartbeat to watch, because its key was lost

@@ -6,9 +6,13 @@ import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.store.Backoff;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Asks a live process to leave gracefully, for example because it is unhealthy. The process reads the request within
@@ -19,6 +23,10 @@ import dev.rollcall.store.Transaction;
  * <p>TLA+: none; the process then takes {@code NodeLeave}.
  */
 public final class Eviction {
+  private static final int MAX_ATTEMPTS = 10;
+  private static final Duration FIRST_DELAY = Duration.ofMillis(2);
+  private static final Duration MAX_DELAY = Duration.ofMillis(500);
+
   private Eviction() {}
 
   /**
@@ -27,13 +35,18 @@ public final class Eviction {
    * @param cluster the name of the cluster
    * @param incarnation the incarnation from {@link dev.rollcall.status.NodeStatus}
    * @return false if this incarnation is no longer Joining, Active or Leaving, so there is no process to ask
-   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the request may have been
-   *     written
+   * @throws StoreUnavailableException if the store cannot be reached, or confirms none of ten commits; the request may
+   *     have been written
    * @throws dev.rollcall.DamagedValueException if the node's record cannot be read
    */
   public static boolean ask(Store store, String cluster, NodeId node, long incarnation) {
     Keys keys = new Keys(cluster);
-    while (true) {
+    // Store.call would not repeat a commit with an unknown outcome. Requests are too rare to need jitter.
+    Backoff backoff = new Backoff(FIRST_DELAY, MAX_DELAY, () -> 0.5);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      if (attempt > 0) {
+        LockSupport.parkNanos(backoff.next().toNanos());
+      }
       try (Transaction transaction = store.begin()) {
         WritableRegistry registry = Registry.writable(transaction, keys);
         NodeRecord record = registry.record(node);
@@ -46,5 +59,7 @@ public final class Eviction {
         }
       }
     }
+    throw new StoreUnavailableException(
+        "the request to evict " + node + " was not confirmed in " + MAX_ATTEMPTS + " attempts");
   }
 }

@@ -5,6 +5,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeadNodeRemoval {
   private static final Duration MAX_PAUSE = Duration.ofMillis(500);
+  private static final int MAX_ATTEMPTS = 10;
 
   private final NodeContext context;
   /** Waits for at least the failure timeout, as members do before they mark a node as failed. */
@@ -32,6 +34,7 @@ public final class DeadNodeRemoval {
     }
   };
   private ProcessState process = ProcessState.NEW;
+  private int attempts;
 
   /**
    * @param context the context of the node to remove; its address, tags and reachability are unused. Its lease duration
@@ -84,8 +87,8 @@ public final class DeadNodeRemoval {
    * this method again.
    *
    * @return the state of the node afterwards
-   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the record may have been
-   *     removed already
+   * @throws StoreUnavailableException if the store cannot be reached, or ten attempts have failed; the record may have
+   *     been removed already
    * @throws dev.rollcall.UnsupportedFormatException if this release does not support the format of the cluster's data
    */
   public Observation advance() {
@@ -93,6 +96,11 @@ public final class DeadNodeRemoval {
     if (!seen.isDead()) {
       return seen;
     }
+    if (attempts == MAX_ATTEMPTS) {
+      throw new StoreUnavailableException(
+          "the removal of " + context.self() + " was not confirmed in " + MAX_ATTEMPTS + " attempts");
+    }
+    attempts++;
     new TakeOver().perform(context, process, null);
     countFailure();
     new NodeRecover().perform(context, process, null);

@@ -62,10 +62,9 @@ final class EvictCommand implements Callable<Integer> {
   }
 
   private int evict(Store store, NodeId node) {
-    NodeRecord found = read(store, registry -> registry.record(node));
-    if (found == null) {
-      throw unknown(store, node);
-    } else if (found.state() == NodeState.FAILED) {
+    DepartureWatch watch = new DepartureWatch(store, cluster.keys(), node, cluster.clock());
+    NodeRecord found = watch.poll().orElseThrow(() -> unknown(store, node));
+    if (found.state() == NodeState.FAILED) {
       System.err.println(
           node + " is Failed: it can be asked only after it has joined again. If its process is alive, stop it.");
       return Rollcall.VIOLATION;
@@ -77,7 +76,7 @@ final class EvictCommand implements Callable<Integer> {
     }
     System.out.println("Asked " + node + ", " + found.state().specName() + " in incarnation " + found.incarnation()
         + ", to leave.");
-    return await(store, node, found, heartbeat);
+    return await(store, node, found, heartbeat, watch);
   }
 
   private BadInputException unknown(Store store, NodeId node) {
@@ -91,20 +90,22 @@ final class EvictCommand implements Callable<Integer> {
     }
   }
 
-  private int await(Store store, NodeId node, NodeRecord asked, Optional<Heartbeat> heartbeat) {
+  private int await(Store store, NodeId node, NodeRecord asked, Optional<Heartbeat> heartbeat, DepartureWatch watch) {
     long begun = cluster.clock().nanos();
     long lastLine = begun;
     while (true) {
-      NodeRecord now = read(store, registry -> registry.record(node));
+      NodeRecord now = watch.poll().orElse(null);
       Duration passed = Duration.ofNanos(cluster.clock().nanos() - begun);
-      if (now == null || now.incarnation() != asked.incarnation()) {
-        System.out.println(node + " has left, after " + Seconds.text(passed)
-            + (now == null ? "." : ", and is back as incarnation " + now.incarnation() + "."));
-        return Rollcall.VERIFIED;
-      } else if (now.state() == NodeState.FAILED) {
-        System.err.println(node + " was failed after " + Seconds.text(passed) + ": it died, or lost the store, before "
-            + "it had left. If its process is alive, it does not rejoin.");
+      boolean isBack = now != null && now.incarnation() != asked.incarnation();
+      String when = "after " + Seconds.text(passed)
+          + (isBack ? ", and is back as incarnation " + now.incarnation() : "");
+      if (watch.hasFailed()) {
+        System.err.println(node + " was failed " + when + ": it died, or lost the store, before it had left. If its "
+            + "process is alive, it does not rejoin.");
         return Rollcall.VIOLATION;
+      } else if (now == null || isBack) {
+        System.out.println(node + " has left, " + when + ".");
+        return Rollcall.VERIFIED;
       } else if (passed.compareTo(wait) >= 0) {
         boolean beats = !heartbeat.equals(read(store, registry -> registry.heartbeat(node)));
         System.err.println(node + " is still " + now.state().specName() + " after " + Seconds.text(wait) + ". "

@@ -20,6 +20,7 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.TakeOver;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.protocol.schema.Keys;
@@ -153,6 +154,13 @@ public final class CommandFixture implements CommandClock, Operator {
       processes.put(voter, new Observer().poll(context(voter), processes.get(voter)));
       advance(Duration.ofSeconds(1));
     }
+  }
+
+  /** Starts a new process of a dead node, which waits out the old one's lease and marks it as failed. */
+  void takesOverRecord(String node) {
+    processes.put(node, ProcessState.NEW);
+    watches(node, MembershipConfig.DEFAULT.failureTimeout());
+    perform(new TakeOver(), node, null);
   }
 
   public void perform(ProtocolAction action, String node, String target) {

@@ -12,7 +12,10 @@ import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Versionstamp;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.cli.CommandRun;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -309,6 +312,17 @@ class ForgetCommandTest {
     CommandRun run = forget("n1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("cluster/orders/heartbeats/n1").doesNotContain("\tat ");
+  }
+
+  @Test
+  void forget_gives_up_if_the_store_confirms_no_commit() {
+    world.join("n1", "n2", "n3");
+    world.die("n3");
+    world.interruptAfter(Duration.ofMinutes(1));
+    CommandRun run = world.run(location -> new ScriptedStore(world.open(location), FaultScript.always(Fault.CONFLICT)),
+        "forget", "--cluster", "orders", "n3");
+    assertThat(run.err()).contains("the removal of n3 was not confirmed in 10 attempts", "see scripts/rollcall status");
+    assertThat(run.exit()).isEqualTo(2);
   }
 
   @Test
