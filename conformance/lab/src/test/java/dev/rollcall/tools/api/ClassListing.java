@@ -48,6 +48,14 @@ final class ClassListing {
     new ClassListing(type, listing).add();
   }
 
+  /** Adds a record's components as one feature, because a record pattern must match all of them, in order. */
+  static void addComponents(Class<?> type, Listing listing) {
+    if (type.isRecord()) {
+      listing.offers(type.getName(),
+          "exactly the components " + Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
+    }
+  }
+
   private void add() {
     offers(type.toGenericString().replaceAll(MODIFIERS + "|\\bstatic ", "").replace(type.getName(), "").strip());
     supertypes(type).filter(supertype -> Modifier.isPublic(erased(supertype).getModifiers()))
@@ -97,8 +105,8 @@ final class ClassListing {
   }
 
   /**
-   * Adds a constant or default value to the API listing. A record gets one line per component, so that adding a
-   * component is not a breaking change.
+   * Adds a constant or default value to the API listing. A record gets one line per component, so that a new
+   * component does not count as a changed value.
    */
   static void addValue(Listing listing, String subject, String name, Object value) {
     if (value instanceof Optional<?> optional && optional.isPresent()) {

@@ -55,8 +55,12 @@ class CompatibilityTest {
     Set<String> exported = ModuleFinder.of(jar).find("dev.rollcall").orElseThrow().descriptor()
         .exports().stream().map(ModuleDescriptor.Exports::source).collect(Collectors.toSet());
     Listing offered = new Listing();
-    publicClasses(jar).stream().filter(type -> exported.contains(type.getPackageName()))
-        .forEach(type -> ClassListing.add(type, offered));
+    for (Class<?> type : publicClasses(jar)) {
+      if (exported.contains(type.getPackageName())) {
+        ClassListing.add(type, offered);
+        ClassListing.addComponents(type, offered);
+      }
+    }
     ClassListing.addValue(offered, MemberSettings.class.getName(), "of(MembershipConfig.DEFAULT)",
         MemberSettings.of(MembershipConfig.DEFAULT));
     ClassListing.addValue(offered, ProbeSettings.class.getName(), "at(h, 1)", ProbeSettings.at("h", 1));

@@ -147,6 +147,15 @@ class ListingTest {
     String who;
   }
 
+  /** Lists every class as {@code T}, so that two classes can stand for two versions of one. */
+  private static BiConsumer<Class<?>, Listing> underOneName(BiConsumer<Class<?>, Listing> lister) {
+    return (type, listing) -> {
+      Listing own = new Listing();
+      lister.accept(type, own);
+      own.lines().stream().map(line -> line.replace(type.getName(), "T")).forEach(listing.lines()::add);
+    };
+  }
+
   /** Returns the breaking changes between two versions. */
   private static <T> List<String> broken(T before, T after, BiConsumer<T, Listing> lister) {
     Listing promised = new Listing();
@@ -157,11 +166,7 @@ class ListingTest {
   }
 
   private static List<String> broken(Class<?> before, Class<?> after) {
-    return broken(before, after, (type, listing) -> {
-      Listing own = new Listing();
-      ClassListing.add(type, own);
-      own.lines().stream().map(line -> line.replace(type.getName(), "T")).forEach(listing.lines()::add);
-    });
+    return broken(before, after, underOneName(ClassListing::add));
   }
 
   private static List<String> broken(Object before, Object after) {
@@ -208,6 +213,12 @@ class ListingTest {
     assertThat(broken(Size.class, BrokenSize.class)).containsExactly(
         "no longer offered: T: DEFAULT.width = 7", "no longer offered: T: new(int)");
     assertThat(broken(Size.class, BetterSize.class)).isEmpty();
+  }
+
+  @Test
+  void a_record_whose_components_are_listed_cannot_gain_one_even_if_it_keeps_its_old_constructor() {
+    assertThat(broken(Size.class, BetterSize.class, underOneName(ClassListing::addComponents)))
+        .containsExactly("no longer offered: T: exactly the components [width]");
   }
 
   @Test
