@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.NodeState;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,7 @@ class StoredDataTest {
   private static final String WITH_LOCKS = "format-1-with-locks"; // By preview 3.
   private static final String WITH_WAITERS = "format-1-with-waiters"; // By preview 4.
   private static final String OF_PREVIEW_5 = "format-1-of-8e6f48c4";
+  private static final String OF_PREVIEW_6 = "format-1-of-36870d83";
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -105,7 +108,7 @@ class StoredDataTest {
 
   @ParameterizedTest
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
-      WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79"})
+      WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79", OF_PREVIEW_6 + ", 83"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -144,16 +147,18 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2"})
+  @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2", OF_PREVIEW_6 + ", 2"})
   void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
       long orderTerm) throws IOException {
     MemoryStore store = open(name);
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
     List<ActorId> opened = new ArrayList<>();
-    ManualMember n2 = new ManualMember(KEYS, "n2", store, (actor, fence) -> {
+    ActorFactory factory = (actor, fence) -> {
       opened.add(actor);
       return () -> opened.remove(actor);
-    });
+    };
+    ManualMember n2 = new ManualMember(KEYS, "n2", store,
+        all -> Environments.withFactory(all, factory, Runnable::run, Runnable::run));
     n2.driver().join();
     CompletableFuture<Long> invoices = n2.driver().lock("invoices").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> imports = n2.driver().lock("import").acquireAsync().thenApply(Held::term);
@@ -169,6 +174,25 @@ class StoredDataTest {
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
+  @Test
+  void a_member_takes_over_the_claim_of_a_process_that_died_before_it_placed_the_required_actors() throws IOException {
+    MemoryStore store = open(OF_PREVIEW_6);
+    assertThat(new Doctor(store, "search").examine().orElseThrow().defects()).isEmpty();
+    List<ActorId> shards = IntStream.range(0, 501).mapToObj(i -> ActorId.of("shard-" + i)).toList();
+    ManualMember s2 = new ManualMember(new Keys("search"), "s2", store,
+        all -> Environments.withActors(all, shards, Optional.empty()));
+    s2.driver().join();
+
+    s2.advance(ManualMember.SETTINGS.pollInterval());
+    assertThat(s2.driver().state()).isEqualTo(NodeState.ACTIVE);
+    assertThat(new StatusReader(store, "search").read().orElseThrow().actorsPlaced())
+        .as("placed before the stored claim counts as stalled").isZero();
+
+    s2.advance(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+    assertThat(s2.driver().actors().running()).containsOnlyKeys(shards);
+    assertThat(new Doctor(store, "search").examine().orElseThrow().defects()).isEmpty();
+  }
+
   /** Identical encodings let members of both builds run side by side during a rolling upgrade. */
   @ParameterizedTest
   @CsvSource({
@@ -176,7 +200,8 @@ class StoredDataTest {
       WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       WITH_WAITERS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      OF_PREVIEW_5 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      OF_PREVIEW_5 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      OF_PREVIEW_6 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {
