@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Moves this member's actors to less loaded members, a few at a time, so that a new node gets its share. Rebalancing
@@ -199,9 +200,9 @@ public final class BalanceTask extends MemberTask {
         .filter(move -> !misplaced.isDisputed(move.getKey(), move.getValue())).count();
     if (trial(plan).isPresent() || away * OVERLOAD_DIVISOR >= plan.batch().candidates().size()) {
       placer.passEnded();
-      Map<ActorId, NodeId> moves = scheduleRound(plan);
+      Map<ActorId, NodeId> moves = scheduleRound(plan, misplaced::mayShed);
       if (actors.context().hasCustomStrategy()) {
-        misplaced.sheds(moves.keySet());
+        misplaced.sheds(moves.keySet(), plan.batch(), loads);
       }
       actors.rebalance(moves, plan.limits());
     } else if (actors.context().hasCustomStrategy()) {
@@ -215,7 +216,7 @@ public final class BalanceTask extends MemberTask {
     if (plan.moves().isEmpty()) {
       rest();
     } else {
-      Map<ActorId, NodeId> moves = scheduleRound(plan);
+      Map<ActorId, NodeId> moves = scheduleRound(plan, actor -> true);
       moves.forEach(misplaced::moves);
       actors.rebalance(moves, plan.limits());
     }
@@ -229,7 +230,7 @@ public final class BalanceTask extends MemberTask {
   }
 
   /** Schedules the next round, and returns the moves of the plan that this round may make. */
-  private Map<ActorId, NodeId> scheduleRound(PlacementPlan plan) {
+  private Map<ActorId, NodeId> scheduleRound(PlacementPlan plan, Predicate<ActorId> mayMove) {
     Optional<Map.Entry<ActorId, NodeId>> trial = trial(plan);
     if (trial.isPresent()) {
       deadline.in(member.config.leaseDuration());
@@ -244,7 +245,9 @@ public final class BalanceTask extends MemberTask {
     }
     int limit = Math.max(1, actors.table().count() / MOVE_DIVISOR);
     Map<ActorId, NodeId> now = new TreeMap<>();
-    movesAway(plan).forEach((actor, node) -> {
+    Map<ActorId, NodeId> wanted = movesAway(plan);
+    wanted.keySet().removeIf(mayMove.negate());
+    wanted.forEach((actor, node) -> {
       // Each round at most doubles a node's actor count, because a nearly empty node may be unable to start actors.
       long load = Objects.requireNonNull(plan.batch().loads().get(node)).actors();
       if (now.size() < limit && (load > 0 ? Collections.frequency(now.values(), node) < load : tried.add(node))) {

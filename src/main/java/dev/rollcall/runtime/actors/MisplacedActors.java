@@ -10,6 +10,7 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.runtime.core.MemberContext;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches all of this member's actors for those that the strategy wants elsewhere, however few they are. Three rules
@@ -25,10 +27,13 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>This node's load is understated by a tenth, so a strategy that follows the loads ignores a small imbalance.
- *   <li>The strategy must repeat its choice several times, which a random one rarely does.
+ *   <li>The strategy must repeat its choice several times, with the true load. A random strategy rarely does, nor
+ *       does one that fills the fullest node first.
  *   <li>Each actor is considered once for each target, until a host joins or leaves. That bounds the moves under any
  *       strategy, also if the members' strategies disagree.
  * </ul>
+ *
+ * <p>The class also bounds how often an actor is moved because a sample shows an overload.
  */
 final class MisplacedActors {
   private static final int TOLERANCE_DIVISOR = 10;
@@ -49,7 +54,23 @@ final class MisplacedActors {
   /** How often each actor was sent away for an overload, since the strategy last chose this node for it. */
   private final Map<ActorId, Integer> timesShed = new HashMap<>();
 
+  /**
+   * The latest overload, until the hosts, the number of actors or the strategy's answer change. Meanwhile no count in
+   * {@link #timesShed} is reset, because a strategy may keep and shed an actor in turn as the loads swing.
+   */
+  private @Nullable Overload overload;
+
   private record Move(ActorId actor, ActorHost target) {}
+
+  private record Overload(PlacementBatch sample, SortedMap<NodeId, NodeLoad> loads) {
+    boolean hadOtherActorsThan(SortedMap<NodeId, NodeLoad> now) {
+      return now.keySet().equals(loads.keySet()) && total(now) != total(loads);
+    }
+
+    private static long total(SortedMap<NodeId, NodeLoad> loads) {
+      return loads.values().stream().mapToLong(NodeLoad::actors).sum();
+    }
+  }
 
   MisplacedActors(MemberContext member, ActorPolicy actors, Placer placer) {
     this.member = member;
@@ -70,6 +91,9 @@ final class MisplacedActors {
       // A hash modulo the number of hosts also moves actors between the other hosts, and later back.
       made.clear();
       timesShed.clear();
+      overload = null;
+    } else if (overload != null && overload.hadOtherActorsThan(loads)) {
+      overload = null;
     }
     unconfirmed.removeIf(move -> !movable.contains(move.actor) || !move.target.equals(process(move.target.node())));
     remaining.retainAll(movable);
@@ -78,7 +102,26 @@ final class MisplacedActors {
     } else if (remaining.isEmpty()) {
       remaining.addAll(movable);
     }
-    new Search(loads, then).nextBatch();
+    Search search = new Search(loads, then);
+    if (overload != null && !Collections.disjoint(timesShed.keySet(), movable)) {
+      repeatSample(overload.sample, 0, search::nextBatch);
+    } else {
+      search.nextBatch();
+    }
+  }
+
+  /** An actor may have come back because the strategy has changed. It then keeps the whole sample, every time. */
+  private void repeatSample(PlacementBatch sample, int count, Runnable then) {
+    placer.begin(sample, plan -> {
+      if (!plan.failed().isEmpty() || !plan.moves().values().stream().allMatch(member.self::equals)) {
+        then.run();
+      } else if (count < CONFIRMATIONS) {
+        repeatSample(sample, count + 1, then);
+      } else {
+        overload = null;
+        then.run();
+      }
+    });
   }
 
   /** Records that an actor that the search found is being moved. */
@@ -87,7 +130,8 @@ final class MisplacedActors {
   }
 
   /** Records that these actors are being moved because a sample showed an overload. */
-  void sheds(Set<ActorId> moved) {
+  void sheds(Set<ActorId> moved, PlacementBatch sample, SortedMap<NodeId, NodeLoad> loads) {
+    overload = new Overload(sample, loads);
     if (timesShed.size() >= MAX_REMEMBERED) {
       timesShed.clear();
     }
@@ -97,7 +141,7 @@ final class MisplacedActors {
   /** Records which actors the strategy keeps here. If they came back, the members agree about that. */
   void noteKept(PlacementPlan plan) {
     plan.moves().forEach((actor, node) -> {
-      if (node.equals(member.self)) {
+      if (overload == null && node.equals(member.self)) {
         timesShed.remove(actor);
       }
     });
@@ -108,7 +152,11 @@ final class MisplacedActors {
    * they would look like a permanent overload.
    */
   boolean isDisputed(ActorId actor, NodeId target) {
-    return hasMoved(actor, target) || timesShed.getOrDefault(actor, 0) >= MAX_RETURNS;
+    return hasMoved(actor, target) || !mayShed(actor);
+  }
+
+  boolean mayShed(ActorId actor) {
+    return timesShed.getOrDefault(actor, 0) < MAX_RETURNS;
   }
 
   private boolean hasMoved(ActorId actor, NodeId target) {
@@ -133,8 +181,13 @@ final class MisplacedActors {
       if (remaining.isEmpty()) {
         then.accept(PlacementPlan.none(PlacementBatch.EMPTY));
       } else {
-        ask(remaining.stream().limit(MigrationQueue.BATCH).toList(), this::proposed);
+        propose(remaining.stream().limit(MigrationQueue.BATCH).toList());
       }
+    }
+
+    private void propose(Collection<ActorId> about) {
+      int tolerance = 1 + actors.table().count() / TOLERANCE_DIVISOR;
+      ask(about, about.size() + tolerance, this::proposed);
     }
 
     private void proposed(PlacementPlan plan) {
@@ -142,11 +195,11 @@ final class MisplacedActors {
       Map<ActorId, NodeId> moves = plan.moves();
       if (plan.declinesAny()) {
         // Declined actors stay, so ask again with a load that includes them.
-        narrow(plan, moves.keySet(), this::proposed);
+        narrow(plan, moves.keySet(), () -> propose(moves.keySet()));
         return;
       }
       moves.entrySet().removeIf(move -> !isConsidered(move.getKey(), move.getValue()));
-      narrow(plan, moves.keySet(), next -> confirm(moves, next, 1));
+      narrow(plan, moves.keySet(), () -> confirm(moves, 1));
     }
 
     private boolean isConsidered(ActorId actor, NodeId target) {
@@ -154,7 +207,12 @@ final class MisplacedActors {
           && !unconfirmed.contains(new Move(actor, process(target)));
     }
 
-    private void confirm(Map<ActorId, NodeId> proposal, PlacementPlan plan, int count) {
+    /** The load lacks only the first actor. If the strategy keeps that one, it is asked again about the rest. */
+    private void confirm(Map<ActorId, NodeId> proposal, int count) {
+      ask(proposal.keySet(), 1, plan -> compare(proposal, plan, count));
+    }
+
+    private void compare(Map<ActorId, NodeId> proposal, PlacementPlan plan, int count) {
       Map<ActorId, NodeId> repeated = plan.moves();
       proposal.forEach((actor, target) -> {
         if (!target.equals(repeated.get(actor))) {
@@ -167,25 +225,24 @@ final class MisplacedActors {
       if (count >= CONFIRMATIONS && repeated.equals(proposal)) {
         then.accept(plan);
       } else {
-        narrow(plan, repeated.keySet(), next -> confirm(repeated, next, count + 1));
+        narrow(plan, repeated.keySet(), () -> confirm(repeated, count + 1));
       }
     }
 
     /** Asks again about some actors of a plan. The others are done for this pass. */
-    private void narrow(PlacementPlan plan, Set<ActorId> kept, Consumer<PlacementPlan> next) {
+    private void narrow(PlacementPlan plan, Set<ActorId> kept, Runnable askAgain) {
       plan.batch().actors().stream().filter(actor -> !kept.contains(actor)).forEach(remaining::remove);
       if (kept.isEmpty()) {
         nextBatch();
       } else {
-        ask(kept, next);
+        askAgain.run();
       }
     }
 
-    private void ask(Collection<ActorId> about, Consumer<PlacementPlan> next) {
-      int tolerance = 1 + actors.table().count() / TOLERANCE_DIVISOR;
+    private void ask(Collection<ActorId> about, int fewerHere, Consumer<PlacementPlan> next) {
       ActorHost here = new ActorHost(member.self, member.process().incarnation());
       List<MigrationCandidate> candidates = about.stream().map(actor -> new MigrationCandidate(actor, here)).toList();
-      placer.begin(new PlacementBatch(candidates, loads).withFewerAt(member.self, about.size() + tolerance), next);
+      placer.begin(new PlacementBatch(candidates, loads).withFewerAt(member.self, fewerHere), next);
     }
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
@@ -16,7 +17,6 @@ import dev.rollcall.runtime.ManualMember;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -27,8 +27,13 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that rebalancing reaches a deterministic strategy's placement, and comes to rest under other strategies. */
 class MisplacedActorsTest {
@@ -172,6 +177,52 @@ class MisplacedActorsTest {
     };
 
     assertThat(movesWithin(30)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, 34})
+  void a_strategy_that_fills_the_fullest_node_first_moves_none(int actors) {
+    strategy = new Packing(20);
+    twoHostsWith(actors);
+
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  static Stream<Named<PlacementStrategy>> restlessStrategies() {
+    Random random = new Random(1);
+    AtomicInteger turn = new AtomicInteger();
+    return Stream.of(Named.of("packing, with both nodes nearly full", new Packing(20)),
+        Named.of("random", each((candidate, nodes) -> random.nextBoolean() ? N1 : N2)),
+        Named.of("round robin", each((candidate, nodes) -> turn.incrementAndGet() % 2 == 0 ? N1 : N2)),
+        Named.of("never here", sendsAway(actor -> true)));
+  }
+
+  /** Each of the two members moves an actor at most three times for an overload, and once after a search. */
+  @ParameterizedTest
+  @MethodSource("restlessStrategies")
+  void a_strategy_that_keeps_showing_an_overload_comes_to_rest(PlacementStrategy restless) {
+    twoHostsWith(36);
+    strategy = (candidates, loads) -> Map.of();
+    assertThat(movesWithin(10)).isZero();
+    strategy = restless;
+
+    assertThat(movesWithin(150)).isBetween(1L, 36L * 2 * 4);
+    assertThat(movesWithin(30)).isZero();
+  }
+
+  @Test
+  void actors_make_room_each_time_that_others_arrive() {
+    twoHostsWith(8);
+
+    for (int i = 0; i < 10; i++) {
+      Actors crowded = cluster.members.get(i % 2).driver().actors();
+      List<ActorId> visitors = IntStream.range(0, 10).mapToObj(each -> ActorId.of("visitor" + each)).toList();
+      visitors.forEach(crowded::activate);
+      cluster.pass(LEASE.multipliedBy(8));
+      assertThat(crowded.count()).isEqualTo(visitors.size());
+      visitors.forEach(crowded::deactivate);
+      cluster.pass(LEASE.multipliedBy(8));
+    }
   }
 
   /** Together, the six actors are a fifth of a sample, which would count as an overload wherever they are. */
