@@ -26,7 +26,8 @@ import java.util.TreeMap;
  * </ul>
  *
  * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for
- * each half of its actors, down to single ones. After a poll interval, all actors of a call that throws fail together.
+ * up to six single actors, and once one gets an answer, for each half of the others. If none does, or after a poll
+ * interval, the remaining actors fail together. So omit the actors that cannot be placed, rather than throw for many.
  */
 @FunctionalInterface
 public interface PlacementStrategy {

@@ -5,6 +5,7 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,39 +13,71 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Calls a placement strategy so that an exception affects only the actors that cause it. If a call throws, the strategy
- * is called for each half of the actors, down to single ones. Not thread-safe; used for one plan.
+ * is called for a few single actors. Once it has answered, and so is available, it is called for each half of the other
+ * actors, down to single ones. Not thread-safe; used for one plan.
  */
 final class IsolatedStrategy {
   private final PlacementStrategy strategy;
   private final Consumer<Throwable> onThrow;
   private final BooleanSupplier maySplit;
+  private final UnaryOperator<List<MigrationCandidate>> toAskAlone;
   private final Map<ActorId, Throwable> failures = new HashMap<>();
+  private boolean hasAnswered;
 
-  IsolatedStrategy(PlacementStrategy strategy, Consumer<Throwable> onThrow, BooleanSupplier maySplit) {
+  IsolatedStrategy(PlacementStrategy strategy, Consumer<Throwable> onThrow, BooleanSupplier maySplit,
+      UnaryOperator<List<MigrationCandidate>> toAskAlone) {
     this.strategy = strategy;
     this.onThrow = onThrow;
     this.maySplit = maySplit;
+    this.toAskAlone = toAskAlone;
   }
 
   /** Returns a new map of the strategy's choices, without the actors for which it throws. */
   Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    Map<ActorId, NodeId> chosen = new HashMap<>();
     try {
       return ask(candidates, loads);
     } catch (Throwable e) {
       if (loads.isEmpty()) {
         // A strategy may start a host when it is offered none. If it throws instead, it had nothing to choose anyway.
-        return chosen;
+        return new HashMap<>();
       }
       onThrow.accept(e);
       if (candidates.size() == 1 || !maySplit.getAsBoolean()) {
-        candidates.forEach(candidate -> failures.put(candidate.actor(), e));
+        return fail(candidates, e);
+      }
+      return hasAnswered ? chooseInHalves(candidates, loads) : chooseIfAvailable(candidates, loads, e);
+    }
+  }
+
+  private Map<ActorId, NodeId> chooseIfAvailable(
+      List<MigrationCandidate> candidates, List<NodeLoad> loads, Throwable thrown) {
+    List<MigrationCandidate> rest = new ArrayList<>(candidates);
+    for (MigrationCandidate single : toAskAlone.apply(candidates)) {
+      rest.remove(single);
+      Map<ActorId, NodeId> chosen = choose(List.of(single), loads);
+      if (rest.isEmpty()) {
         return chosen;
+      } else if (hasAnswered) {
+        chosen.putAll(choose(List.copyOf(rest), loadsAfter(loads, chosen.values())));
+        return chosen;
+      } else if (!maySplit.getAsBoolean()) {
+        break;
       }
     }
+    return fail(rest, thrown);
+  }
+
+  private Map<ActorId, NodeId> fail(List<MigrationCandidate> candidates, Throwable thrown) {
+    candidates.forEach(candidate -> failures.put(candidate.actor(), thrown));
+    return new HashMap<>();
+  }
+
+  private Map<ActorId, NodeId> chooseInHalves(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+    Map<ActorId, NodeId> chosen = new HashMap<>();
     for (List<MigrationCandidate> half : StepGroup.halves(candidates)) {
       chosen.putAll(choose(half, loadsAfter(loads, chosen.values())));
     }
@@ -62,6 +95,7 @@ final class IsolatedStrategy {
         chosen.put(candidate.actor(), node);
       }
     }
+    hasAnswered = true;
     return chosen;
   }
 

@@ -1,6 +1,7 @@
 package dev.rollcall.migration;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The hosts that a placement strategy has chosen for a batch. A commit writes the moves to eligible hosts, and enforces
@@ -49,11 +51,12 @@ public final class PlacementPlan {
    * Asks the strategy for hosts, and then for their limits: those of all hosts, if it has chosen none.
    *
    * @param onThrow receives what the strategy throws
-   * @param maySplit whether a call that threw may be repeated for each half of its actors. Otherwise they all fail
+   * @param maySplit whether a call that threw may be repeated for some of its actors. Otherwise they all fail
+   * @param toAskAlone selects the actors that show whether a strategy that threw is available at all
    */
-  public static PlacementPlan choose(
-      PlacementStrategy strategy, PlacementBatch batch, Consumer<Throwable> onThrow, BooleanSupplier maySplit) {
-    IsolatedStrategy isolated = new IsolatedStrategy(strategy, onThrow, maySplit);
+  public static PlacementPlan choose(PlacementStrategy strategy, PlacementBatch batch, Consumer<Throwable> onThrow,
+      BooleanSupplier maySplit, UnaryOperator<List<MigrationCandidate>> toAskAlone) {
+    IsolatedStrategy isolated = new IsolatedStrategy(strategy, onThrow, maySplit, toAskAlone);
     List<NodeLoad> loads = List.copyOf(batch.loads().values());
     Map<ActorId, NodeId> chosen = FallbackPlacement.choose(isolated, batch.candidates(), loads);
     Set<NodeId> targets = new HashSet<>(chosen.values());

@@ -96,7 +96,7 @@ class LimitsTest {
   @Test
   void placements_on_a_node_without_a_limit_do_not_conflict() {
     PlaceActor plain = new PlaceActor();
-    Limits limits = new IsolatedStrategy(new LeastLoaded(), thrown -> {}, () -> false)
+    Limits limits = new IsolatedStrategy(new LeastLoaded(), thrown -> {}, () -> false, all -> List.of())
         .limits(List.of(new NodeLoad(target.id, 0, Tags.NONE)), Map.of());
     assertThat(limits.on(plain)).isSameAs(plain);
 

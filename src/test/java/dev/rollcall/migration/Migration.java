@@ -8,6 +8,7 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,7 +40,7 @@ public final class Migration {
     PlacementPlan plan = batch.candidates().isEmpty() ? PlacementPlan.none(batch)
         : PlacementPlan.choose(strategy, batch, thrown -> {
           throw new AssertionError(thrown);
-        }, () -> false);
+        }, () -> false, all -> List.of());
     try {
       ActorOutcome outcome = plan.commit(context, process, new MigrateActors());
       queue.committed(due, outcome);

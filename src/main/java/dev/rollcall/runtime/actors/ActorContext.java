@@ -24,6 +24,7 @@ public final class ActorContext {
   /** Held while the strategy runs. It is fair, so that a source that halves a batch can let the others go first. */
   private final Semaphore turn = new Semaphore(1, true);
   private final PlacementStrategy strategy;
+  private final StrategyOutage outage;
 
   public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy, IntPredicate triesAgain) {
     NodeContext node = member.node;
@@ -32,6 +33,7 @@ public final class ActorContext {
     this.member = member;
     this.hasCustomStrategy = !(strategy instanceof LeastLoaded);
     this.strategy = strategy;
+    this.outage = new StrategyOutage(member.clock, member.settings.pollInterval());
     this.triesAgain = triesAgain;
   }
 
@@ -42,17 +44,21 @@ public final class ActorContext {
 
   /**
    * Calls the application's strategy, which need not be thread-safe. May block. The search for the actors that make it
-   * throw ends after a poll interval, because a strategy that times out for all of them would otherwise take hours.
+   * throw ends after a poll interval, because a strategy that times out for many of them would otherwise take hours.
    */
   PlacementPlan choose(PlacementBatch batch, Consumer<Throwable> onThrow) {
     turn.acquireUninterruptibly();
     try {
       Deadline search = member.clock.deadline();
       search.in(member.settings.pollInterval());
-      return PlacementPlan.choose(strategy, batch, onThrow, () -> {
+      PlacementPlan plan = PlacementPlan.choose(strategy, batch, onThrow, () -> {
         yieldTurn();
         return search.isAhead();
-      });
+      }, outage::toAskAlone);
+      if (plan.failed().size() < batch.candidates().size()) {
+        outage.end();
+      }
+      return plan;
     } finally {
       turn.release();
     }

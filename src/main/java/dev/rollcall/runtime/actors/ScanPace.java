@@ -48,7 +48,7 @@ final class ScanPace {
     } else if (!isInBackoff && urgentScans > 0) {
       return Duration.ZERO;
     }
-    // A strategy that throws for a whole batch may have an outage, and has just been called twice for each actor.
+    // A strategy that throws for a whole batch may have an outage.
     boolean haveAllFailed = !plan.failed().isEmpty() && plan.failed().equals(plan.batch().actors());
     return due.isLast() || haveAllFailed ? poll : poll.dividedBy(WAITING_BATCHES);
   }

@@ -225,9 +225,39 @@ class DeclinedActorsTest {
 
     cluster.pass(POLL.multipliedBy(4));
 
-    assertThat(calls).isBetween(4, 4 * 2 * MigrationQueue.BATCH);
+    assertThat(calls).isBetween(4, 4 * 7);
     strategy = new LeastLoaded();
     assertThat(cluster.until(() -> count(primary) == 1_030)).isLessThanOrEqualTo(POLL.multipliedBy(2));
+  }
+
+  @Test
+  void a_strategy_that_stays_unavailable_is_asked_about_single_actors_with_backoff() {
+    ManualMember primary = cluster.join("n1");
+    cluster.crash(gpuHost(70));
+    strategy = (candidates, loads) -> null;
+    calls = 0;
+    cluster.until(() -> primary.complainsOf(Code.PLACEMENT_FAILED));
+    assertThat(calls).isEqualTo(1 + 6);
+    cluster.pass(POLL.multipliedBy(8));
+
+    calls = 0;
+    cluster.pass(POLL.multipliedBy(16));
+
+    assertThat(calls).isEqualTo(16 + 4 * 6);
+  }
+
+  @Test
+  void the_only_actor_for_which_the_strategy_does_not_throw_gets_its_turn() {
+    ManualMember primary = cluster.join("n1");
+    cluster.crash(gpuHost(0));
+    strategy = (candidates, loads) -> candidates.stream().allMatch(each -> each.actor().value().equals("web1"))
+        ? new LeastLoaded().choose(candidates, loads) : null;
+    cluster.until(() -> primary.complainsOf(Code.PLACEMENT_FAILED));
+    assertThat(count(primary)).isZero();
+
+    primary.setRandom(0.1);
+
+    assertThat(cluster.until(() -> count(primary) == 1)).isLessThanOrEqualTo(POLL.multipliedBy(2));
   }
 
   @Test
