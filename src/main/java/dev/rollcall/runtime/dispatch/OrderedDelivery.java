@@ -10,23 +10,26 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the handlers of the requests that have waited for one worker. They run in order on one thread while they are
- * quick. Otherwise another thread takes over, so that the quick handlers behind a blocked one stay in order. If that
- * does not help, all remaining handlers get their own threads. Slow handlers thus delay the others by 50 ms in all.
+ * Runs the handlers of the requests that have waited for one worker. They run in order on one thread, within a budget
+ * of time that grows with each handler. When that is used up, another thread takes over, so that the quick handlers
+ * behind a blocked one stay in order. If that does not help, all remaining handlers get their own threads.
  */
 @UnderOwner
 final class OrderedDelivery {
-  private static final Duration FIRST_CHECK = Duration.ofMillis(40);
-  private static final Duration NEXT_CHECK = Duration.ofMillis(5);
+  private static final Duration INITIAL_BUDGET = Duration.ofMillis(40);
+  private static final Duration PER_TAKEOVER = Duration.ofMillis(5);
   private static final int MAX_TAKEOVERS = 2;
-  /** A thread whose handlers take no longer on average keeps its turn, so that a long backlog stays in order. */
-  private static final Duration QUICK = Duration.ofNanos(100_000);
+  /** Quick handlers add more to the budget than they use, so that a backlog of any length stays in order. */
+  private static final Duration PER_HANDLER = Duration.ofNanos(100_000);
 
   private final Owner owner;
   private final Executor threads;
   private final Queue<Runnable> handlers;
   /** The number of takeovers so far, which identifies the thread that may begin handlers. */
   private int turn;
+
+  /** When the budget is used up, unless further handlers end. */
+  private long budgetEndNanos;
 
   OrderedDelivery(Owner owner, Executor threads, List<Runnable> handlers) {
     this.owner = owner;
@@ -48,27 +51,36 @@ final class OrderedDelivery {
 
   @UnderOwner(false)
   private void runInOrder(int own) {
-    // The allowance begins only now, because waiting for a thread says nothing about the handlers.
-    owner.change(() -> checkAfter(own == 0 ? FIRST_CHECK : NEXT_CHECK));
-    for (Optional<Runnable> next = take(own); next.isPresent(); next = take(own)) {
+    Optional<Runnable> next = owner.decide(this::begin);
+    while (next.isPresent()) {
       next.get().run();
+      next = owner.decide(() -> own == turn ? takeNext() : Optional.empty());
     }
   }
 
-  @UnderOwner(false)
-  private Optional<Runnable> take(int own) {
-    return owner.decide(() -> own == turn ? Optional.ofNullable(handlers.poll()) : Optional.empty());
+  /** The budget runs only from now on, because waiting for a thread says nothing about the handlers. */
+  private Optional<Runnable> begin() {
+    Duration budget = turn == 0 ? INITIAL_BUDGET : PER_TAKEOVER;
+    budgetEndNanos = owner.nanos() + budget.toNanos();
+    owner.after(budget, this::checkBudget);
+    return Optional.ofNullable(handlers.poll());
   }
 
-  private void checkAfter(Duration allowance) {
-    int before = handlers.size();
-    owner.after(allowance, () -> {
-      if (before - handlers.size() >= allowance.dividedBy(QUICK)) {
-        checkAfter(NEXT_CHECK);
-      } else if (!handlers.isEmpty()) {
-        turn++;
-        submit();
-      }
-    });
+  private Optional<Runnable> takeNext() {
+    budgetEndNanos += PER_HANDLER.toNanos();
+    return Optional.ofNullable(handlers.poll());
+  }
+
+  private void checkBudget() {
+    if (handlers.isEmpty()) {
+      return;
+    }
+    long left = budgetEndNanos - owner.nanos();
+    if (left > 0) {
+      owner.after(Duration.ofNanos(left), this::checkBudget);
+    } else {
+      turn++;
+      submit();
+    }
   }
 }
