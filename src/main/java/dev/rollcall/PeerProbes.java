@@ -70,6 +70,14 @@ public interface PeerProbes extends AutoCloseable {
    */
   Optional<Boolean> answered(NodeId peer);
 
+  /**
+   * Returns whether a peer's probe has reached this incarnation, which shows that its address works. Answers alone do
+   * not show that, because most peers do not probe this process. The default assumes that the address works.
+   */
+  default boolean wasProbed() {
+    return true;
+  }
+
   /** Returns a human-readable description of a local problem that may make probes of healthy peers fail, if any. */
   default Optional<String> complaint() {
     return Optional.empty();

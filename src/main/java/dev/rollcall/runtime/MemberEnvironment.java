@@ -42,6 +42,8 @@ import java.util.function.Supplier;
  * @param supervisor runs all application code
  * @param requiredActors the actors that the member keeps placed
  * @param startTimeout how long the start of an actor may take; empty for no limit
+ * @param strictHandlerOrder whether slow handlers of a worker also run one at a time
+ * @param joinAwaitsProbes whether a join counts only the peers that have answered a probe
  */
 public record MemberEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
@@ -49,7 +51,7 @@ public record MemberEnvironment(
     IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement, boolean balances,
     Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake, Runnable wakeTimer,
     Optional<ActorFactory> actorFactory, Supervisor supervisor, List<ActorId> requiredActors,
-    Optional<Duration> startTimeout) {
+    Optional<Duration> startTimeout, boolean strictHandlerOrder, boolean joinAwaitsProbes) {
   public MemberEnvironment {
     requiredActors = List.copyOf(requiredActors);
   }
@@ -64,6 +66,6 @@ public record MemberEnvironment(
       boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
     this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, purpose -> workers, spare,
         triesAgain, probes, placement, balances, drain, random, wake, wake, Optional.empty(),
-        new Supervisor(failure -> {}), List.of(), Optional.empty());
+        new Supervisor(failure -> {}), List.of(), Optional.empty(), false, false);
   }
 }

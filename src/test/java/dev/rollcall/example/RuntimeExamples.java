@@ -73,7 +73,8 @@ final class RuntimeExamples {
 
   static ClusterMember withProbes(Store store, NodeId node, String host, int port, byte[] secret) throws IOException {
     TcpProbes probes = TcpProbes.open(node, "orders", ProbeSettings.at(host, port).withSecret(ProbeSecret.of(secret)));
-    return ClusterMember.builder("orders", node, store).address(probes.address()).probes(probes).start();
+    return ClusterMember.builder("orders", node, store).address(probes.address()).probes(probes)
+        .joinAwaitsProbes(true).start();
   }
 
   static ClusterMember configure(Store store) {

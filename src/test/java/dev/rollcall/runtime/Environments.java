@@ -51,7 +51,7 @@ public final class Environments {
     return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
         all.actorExecutor(), workers, all.executors(), all.spare(), all.triesAgain(), all.probes(), all.placement(),
         all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(), all.supervisor(),
-        all.requiredActors(), all.startTimeout());
+        all.requiredActors(), all.startTimeout(), all.strictHandlerOrder(), all.joinAwaitsProbes());
   }
 
   private static MemberEnvironment copy(MemberEnvironment all, Optional<ActorFactory> factory,
@@ -60,6 +60,6 @@ public final class Environments {
     return new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
         actorExecutor, all.workers(), executors, all.spare(), all.triesAgain(), all.probes(), all.placement(),
         all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), factory, all.supervisor(), required,
-        timeout);
+        timeout, all.strictHandlerOrder(), all.joinAwaitsProbes());
   }
 }

@@ -9,14 +9,17 @@ import dev.rollcall.LeaderInfo;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,33 @@ class NestedRequestsTest {
       assertThat(Await.result(isPlaced)).isFalse();
     } finally {
       single.shutdown();
+    }
+  }
+
+  /** The extra thread does not help here, so a timed wait must run transactions, although one can outlast it. */
+  @Test
+  void stages_may_wait_with_a_timeout_while_the_strategy_blocks_the_last_request_thread() throws Exception {
+    int count = Purpose.ACTORS.quota() - 1;
+    CountDownLatch allThreadsBusy = new CountDownLatch(count + 1);
+    CountDownLatch answered = new CountDownLatch(count);
+    try (GatedMember other = new GatedMember(builder().placement((candidates, loads) -> {
+      allThreadsBusy.countDown();
+      Await.latch(answered);
+      return Map.of();
+    }))) {
+      Await.result(other.member().join());
+      Actors requests = other.member().actors();
+      other.whileSuspended(() -> {
+        requests.place(OTHER);
+        IntStream.range(0, count).forEach(i -> requests.locate(OTHER).thenRun(() -> {
+          allThreadsBusy.countDown();
+          Await.latch(allThreadsBusy);
+          assertThat(requests.locate(OTHER)).succeedsWithin(Duration.ofSeconds(20));
+          answered.countDown();
+        }));
+      });
+
+      Await.latch(answered);
     }
   }
 

@@ -4,35 +4,48 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.Targets;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures peer probing with this process's incarnation and the peers to probe. A primary or candidate probes all
- * Active nodes; other members probe the nodes that they monitor. Although all nodes probe the primary, the primary must
- * probe them too, to learn whether they receive its answers. During a store outage, the set of peers stays unchanged.
+ * Configures peer probing with this process's incarnation and the peers to probe. A member probes the nodes that it
+ * monitors, including those that are Joining. A primary, a candidate and a join that waits for answers also probe all
+ * Active nodes. Although all nodes probe the primary, the primary must probe them too, to learn whether they receive
+ * its answers. During a store outage, the set of peers stays unchanged.
  */
 public final class ProbeTask extends MemberTask {
   private final PeerProbes probes;
+  private final ProbedReachability reachability;
   private final PollReads reads;
   private long incarnation;
   private boolean probesAll;
   private long viewOfActive = -1;
   private Map<NodeId, String> active = Map.of();
+  private Map<NodeId, String> probed = Map.of();
 
-  public ProbeTask(MemberContext member, PeerProbes probes) {
+  public ProbeTask(MemberContext member, PeerProbes probes, ProbedReachability reachability) {
     super(member);
     this.probes = probes;
+    this.reachability = reachability;
     this.reads = new PollReads(member);
+  }
+
+  /** Returns the probed peers whose latest probe has failed, in either direction. */
+  List<NodeId> unreachable() {
+    return probed.keySet().stream().filter(peer -> !probes.answered(peer).orElse(true)).toList();
   }
 
   @Override
@@ -46,10 +59,10 @@ public final class ProbeTask extends MemberTask {
       deadline.now();
     }
     if (incarnation == 0) {
-      probes.probe(Map.of());
+      probe(Map.of());
       return Deadline.NEVER;
     }
-    boolean all = member.process().believesPrimary() || member.role().isProbing();
+    boolean all = member.process().believesPrimary() || reachability.needsAnswers();
     if (all != probesAll) {
       probesAll = all;
       deadline.now();
@@ -57,7 +70,7 @@ public final class ProbeTask extends MemberTask {
     if (deadline.isDue()) {
       deadline.in(settings.pollInterval());
       try {
-        probes.probe(all ? member.readLenient(this::active) : peers());
+        probe(peers());
       } catch (StoreUnavailableException e) {
         return deadline.left();
       }
@@ -65,14 +78,25 @@ public final class ProbeTask extends MemberTask {
     return deadline.left();
   }
 
+  private void probe(Map<NodeId, String> peers) {
+    probed = peers;
+    probes.probe(peers);
+  }
+
   private Map<NodeId, String> peers() {
+    Keys keys = member.node.keys();
     try (Transaction transaction = member.node.begin()) {
-      return reads.poll(transaction.snapshot(), any -> {},
-          view -> peers(new Registry(view, member.node.keys(), member.damage::found)));
+      Consumer<ReadSet> more = probesAll ? wanted -> wanted.key(keys.viewNumber()) : none -> {};
+      Map<NodeId, String> peers =
+          reads.poll(transaction.snapshot(), more, view -> monitored(new Registry(view, keys, member.damage::found)));
+      if (probesAll) {
+        peers.putAll(active(new Registry(transaction.snapshot(), keys, member.damage::found)));
+      }
+      return peers;
     }
   }
 
-  private Map<NodeId, String> peers(Registry registry) {
+  private Map<NodeId, String> monitored(Registry registry) {
     Map<NodeId, String> peers = new TreeMap<>();
     Set<NodeId> watched = Targets.RING.read(member.node, registry).keySet();
     registry.prefetch(wanted -> watched.forEach(node -> wanted.key(member.node.keys().node(node))));

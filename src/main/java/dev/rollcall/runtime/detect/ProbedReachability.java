@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Decides which peers are reachable. A probed peer is reachable if it answered the latest probe, unless it reports that
  * it cannot reach this node. An unprobed peer is normally reachable until its heartbeats stop. But while this member
- * probes all nodes as a candidate for primary, unprobed peers count as unreachable. Not thread-safe.
+ * probes all nodes, as a candidate for primary or for its join, unprobed peers count as unreachable. Not thread-safe.
  *
  * <p>TLA+: {@code Reaches}.
  */
@@ -26,21 +26,35 @@ public final class ProbedReachability implements Reachability {
   private final PeerProbes probes;
   private final Supplier<Set<NodeId>> silent;
   private final BooleanSupplier isCandidate;
+  private final BooleanSupplier joinAwaitsProbes;
 
   /**
    * @param silent supplies the nodes whose heartbeats have timed out; empty if this member's lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
+   * @param joinAwaitsProbes whether the member is Joining, and is set to wait for probes
    */
-  public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate) {
+  public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate,
+      BooleanSupplier joinAwaitsProbes) {
     this.self = self;
     this.probes = probes;
     this.silent = silent;
     this.isCandidate = isCandidate;
+    this.joinAwaitsProbes = joinAwaitsProbes;
   }
 
   /** Returns whether this member sends probes, rather than relying on heartbeats alone. */
   public boolean hasProbes() {
     return probes.asks();
+  }
+
+  /** Returns whether only the peers that have answered count, so that the member must probe all Active nodes. */
+  boolean needsAnswers() {
+    return isCandidate.getAsBoolean() || (joinAwaitsProbes.getAsBoolean() && hasProbes());
+  }
+
+  /** Returns whether a join waits for proof that its own address works. Until then, it reaches no peer. */
+  public boolean awaitsInboundProbe() {
+    return joinAwaitsProbes.getAsBoolean() && hasProbes() && !probes.wasProbed();
   }
 
   /** Returns whether there is a probe result for each of the given nodes. */
@@ -50,18 +64,21 @@ public final class ProbedReachability implements Reachability {
 
   @Override
   public boolean reaches(NodeId node) {
-    return node.equals(self)
-        || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
+    return node.equals(self) || (!awaitsInboundProbe()
+        && probes.answered(node).orElseGet(() -> !needsAnswers() && !silent.get().contains(node)));
   }
 
   /** Describes the quorum status: how many voting nodes are reachable, and which ones are not. */
   public String describe(Electorate electorate) {
     Collection<NodeId> council = electorate.council(self);
     List<NodeId> unreachable = council.stream().filter(node -> !reaches(node)).toList();
-    String names = unreachable.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(" "));
     return "reaches " + (council.size() - unreachable.size()) + " of " + council.size()
-        + " living nodes, itself included, and "
-        + "needs " + electorate.quorumSize(self) + "; no answer from " + names
-        + (unreachable.size() <= MAX_NAMES ? "" : " and " + (unreachable.size() - MAX_NAMES) + " more");
+        + " living nodes, itself included, and needs " + electorate.quorumSize(self) + "; no answer from "
+        + names(unreachable);
+  }
+
+  static String names(List<NodeId> nodes) {
+    return nodes.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(" "))
+        + (nodes.size() <= MAX_NAMES ? "" : " and " + (nodes.size() - MAX_NAMES) + " more");
   }
 }

@@ -186,7 +186,7 @@ public final class RequestThreads {
     Throwable thrown = member.supervisor.run(task::run);
     current.set(outer);
     if (thrown != null) {
-      member.failures.error("task failed", " executor=\"" + Purpose.ACTORS.label() + "\"", thrown);
+      member.failures.error("task failed", " executor=\"" + executor.name() + "\"", thrown);
     }
   }
 

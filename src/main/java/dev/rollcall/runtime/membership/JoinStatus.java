@@ -63,8 +63,11 @@ final class JoinStatus {
   }
 
   void waitsForQuorum(Electorate electorate) {
-    String council = reachability.describe(electorate);
-    waits(Kind.QUORUM, council, "a quorum: it " + council);
+    String cause = reachability.awaitsInboundProbe()
+        ? "no peer's probe has arrived at its advertised address \"" + member.node.address() + "\" yet. If that lasts, "
+            + "check the address, the firewall and the secret, and that the peers send probes"
+        : "it " + reachability.describe(electorate);
+    waits(Kind.QUORUM, cause, "a quorum: " + cause);
   }
 
   /**

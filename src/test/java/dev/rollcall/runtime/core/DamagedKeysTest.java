@@ -55,7 +55,7 @@ class DamagedKeysTest {
     }
   };
   private final Dispatcher.Threads threads = new Dispatcher.Threads(
-      callbacks::add, Optional.empty(), Runnable::run, purpose -> Runnable::run, Runnable::run);
+      callbacks::add, Optional.empty(), Runnable::run, purpose -> Runnable::run, Runnable::run, false);
   private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
       new Dispatcher(basics, listener, threads, node::reading, () -> {}), () -> {});
   private final DamagedKeys damaged = context.damage;

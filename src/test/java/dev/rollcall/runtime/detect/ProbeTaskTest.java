@@ -1,7 +1,9 @@
 package dev.rollcall.runtime.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
@@ -98,6 +100,13 @@ class ProbeTaskTest {
     assertThat(members[elected].driver().process().believesPrimary()).isFalse();
     assertThat(members[elected].driver().primary()).isPresent();
     assertThat(probes[elected].probed()).hasSizeLessThan(COUNT - 2);
+  }
+
+  @Test
+  void a_member_without_probes_cannot_await_them() {
+    assertThatIllegalStateException()
+        .isThrownBy(ClusterMember.builder("test", NodeId.of("n9"), store).joinAwaitsProbes(true)::start)
+        .withMessage("n9 has joinAwaitsProbes(true), but no probes: set probes(...) too");
   }
 
   private OptionalInt primary() {

@@ -178,4 +178,20 @@ class TcpProbesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TcpProbes.open(A, "or/ders", Members.settings())).withMessageContaining("or/ders");
   }
+
+  @Test
+  void only_a_valid_probe_of_the_current_incarnation_shows_that_the_address_works() throws IOException {
+    TcpProbes a = members.joined(A, Members.longTimeouts());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
+    a.probe(Map.of(C, b.address()));
+    awaitAnswer(a, C, false);
+    assertThat(b.wasProbed()).isFalse();
+
+    a.probe(Map.of(B, b.address()));
+    Await.until("the probe arrives", b::wasProbed);
+    b.become(2);
+
+    assertThat(a.wasProbed()).isFalse();
+    assertThat(b.wasProbed()).isFalse();
+  }
 }

@@ -10,9 +10,9 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -140,7 +140,8 @@ class ViewSyncTest {
     assertThat(alone.driver().health().complaints()).isEmpty();
     alone.advance(POLL);
     assertThat(alone.driver().health().complaints())
-        .containsExactly(new Complaint(Code.NO_PRIMARY, "no primary since 1970-01-01T00:00:02.500Z"));
+        .containsExactly(new Complaint(Code.NO_PRIMARY, "no primary since 1970-01-01T00:00:02.500Z; this node has no "
+            + "quorum: it reaches 1 of 2 living nodes, itself included, and needs 2; no answer from n2"));
     n2.advance(POLL);
     alone.advance(SOON);
     assertThat(alone.driver().health().complaints()).isEmpty();

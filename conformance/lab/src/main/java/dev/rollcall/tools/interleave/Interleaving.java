@@ -225,7 +225,7 @@ final class Interleaving {
           executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
           executor("worker"), this::executor, executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
-          timer::wake, Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()));
+          timer::wake, Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(), false, false));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos, lease, SETTINGS.drainTimeout()));
     }
 

@@ -425,6 +425,11 @@ public final class Fleet {
     return hasProbes(from) && !probes.get(from).answered(to).orElse(true);
   }
 
+  /** Returns whether the probes of any running process arrive at the node. */
+  boolean isProbed(NodeId node) {
+    return probes.entrySet().stream().anyMatch(each -> each.getKey().isRunning() && each.getValue().hasReached(node));
+  }
+
   /** Returns whether one node's probes of another have timed out. */
   boolean hasProbeTimedOut(NodeId from, NodeId to) {
     SimulatedProbes own = probes.get(byNode.get(from));

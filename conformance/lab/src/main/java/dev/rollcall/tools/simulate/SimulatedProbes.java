@@ -43,6 +43,15 @@ public final class SimulatedProbes implements PeerProbes {
     return hasEnded(peer, answers) ? Optional.of(answers && !fleet.hasProbeTimedOut(peer, self)) : Optional.empty();
   }
 
+  @Override
+  public boolean wasProbed() {
+    return fleet.isProbed(self);
+  }
+
+  boolean hasReached(NodeId peer) {
+    return fleet.answers(self, peer) && hasEnded(peer, true);
+  }
+
   boolean hasTimedOut(NodeId peer) {
     return !fleet.answers(self, peer) && hasEnded(peer, false);
   }

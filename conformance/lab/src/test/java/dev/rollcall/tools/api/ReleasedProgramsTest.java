@@ -10,6 +10,7 @@ import dev.rollcall.tools.simulate.Releases;
 import dev.rollcall.tools.simulate.SimulatedPrograms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
@@ -32,18 +33,28 @@ class ReleasedProgramsTest {
       new Case(UserProgram.QueuedRestores.class, "9e963e32", List.of(), "restored: 40"),
       new Case(UserProgram.SlowLockHolders.class, "9e963e32", List.of(), "starts: 3"),
       new Case(UserProgram.FailedPlacements.class, "0df07b70", List.of(), "looked up: 10"),
+      new Case(UserProgram.OptionalLookup.class, "0df07b70", List.of(), "timed out while the store hung"),
       new Case(UserProgram.LeaveWithoutScheduler.class, "0df07b70", List.of(), "host after the leave: n1"));
 
-  /** A program that works since preview 4, and its wrong result on preview 5. */
-  private record Regression(String name, Function<SimulatedPrograms, String> program, String right, String wrong) {}
+  /** A program that runs on preview 4 and later, and the releases on which its result is wrong. */
+  private record Regression(String name, Function<SimulatedPrograms, String> program, String right,
+      Map<String, String> wrong) {}
 
   private static final List<Regression> REGRESSIONS = List.of(
       new Regression("coldBurst", SimulatedPrograms::coldBurst,
-          "answered within 800 ms: 60", "answered within 800 ms: 1"),
-      new Regression("scaleFromZero", SimulatedPrograms::scaleFromZero, "running: 8", "running: 0"),
-      new Regression("busyStore", SimulatedPrograms::busyStore, "succeeded within 5 s: 4", "succeeded within 5 s: 1"),
+          "answered within 800 ms: 60", Map.of("8e6f48c4", "answered within 800 ms: 1")),
+      new Regression("scaleFromZero", SimulatedPrograms::scaleFromZero, "running: 8", Map.of("8e6f48c4", "running: 0")),
+      new Regression("busyStore", SimulatedPrograms::busyStore,
+          "succeeded within 5 s: 4", Map.of("8e6f48c4", "succeeded within 5 s: 1")),
       new Regression("closeWithLookups", SimulatedPrograms::closeWithLookups,
-          "cancelled: 1000, searches: 0", "cancelled: 1000, searches: 1000"));
+          "cancelled: 1000, searches: 0", Map.of("8e6f48c4", "cancelled: 1000, searches: 1000")),
+      new Regression("packing", SimulatedPrograms::packing, "at rest", Map.of("36870d83", "restarts actors")),
+      new Regression("rateLimitedStrategy", SimulatedPrograms::rateLimitedStrategy,
+          "running: 100", Map.of("36870d83", "running: 0")),
+      new Regression("quickHandlers", SimulatedPrograms::quickHandlers,
+          "in order", Map.of("0df07b70", "out of order", "36870d83", "out of order")),
+      new Regression("orderedBacklog", SimulatedPrograms::orderedBacklog,
+          "in order", Map.of("0df07b70", "out of order", "36870d83", "out of order")));
 
   @TestFactory
   List<DynamicTest> a_program_that_one_release_broke_works_on_the_others_and_on_this_build() {
@@ -51,7 +62,7 @@ class ReleasedProgramsTest {
     for (Regression each : REGRESSIONS) {
       for (String release : Releases.COMMITS.subList(Releases.COMMITS.indexOf("0df07b70"), Releases.COMMITS.size())) {
         tests.add(dynamicTest(each.name + " on " + release, () -> assertThat(simulate(each, new EarlierBuild(release)))
-            .isEqualTo(release.equals("8e6f48c4") ? each.wrong : each.right)));
+            .isEqualTo(each.wrong.getOrDefault(release, each.right))));
       }
       tests.add(dynamicTest(each.name + " on this build",
           () -> assertThat(simulate(each, MemberActions.STANDARD)).isEqualTo(each.right)));

@@ -12,6 +12,7 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.StoreLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -187,6 +189,38 @@ public abstract class UserProgram implements Callable<String> {
         return "looked up: " + lookups;
       } finally {
         pool.shutdown();
+      }
+    }
+  }
+
+  /** A stage limits its wait for a lookup in the way that the manual advises, while the store hangs. */
+  public static final class OptionalLookup extends UserProgram {
+    @Override
+    String run() throws Exception {
+      StoreLink link = new StoreLink(store);
+      ExecutorService pool = Executors.newSingleThreadExecutor();
+      CompletableFuture<Void> attached = new CompletableFuture<>();
+      pool.execute(attached::join);
+      try (ClusterMember member = ClusterMember.builder("orders", NodeId.of("n0"), link).workers(pool).start()) {
+        CompletableFuture<String> result = member.actors().locate(SHARD).thenApply(found -> {
+          link.hang();
+          return waitBriefly(member.actors().locate(SHARD));
+        });
+        attached.complete(null);
+        return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      } finally {
+        pool.shutdown();
+      }
+    }
+
+    private static String waitBriefly(CompletableFuture<?> lookup) {
+      try {
+        CompletableFuture.allOf(lookup).get(200, TimeUnit.MILLISECONDS);
+        return "answered";
+      } catch (TimeoutException e) {
+        return "timed out while the store hung";
+      } catch (ExecutionException | InterruptedException e) {
+        return "waited for the store: " + e;
       }
     }
   }

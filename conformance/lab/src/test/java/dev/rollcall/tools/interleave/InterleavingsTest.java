@@ -68,7 +68,8 @@ class InterleavingsTest {
     return MemberFactory.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener,
         all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(),
         all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
-        all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()));
+        all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(),
+        all.strictHandlerOrder(), all.joinAwaitsProbes()));
   }
 
   @Test

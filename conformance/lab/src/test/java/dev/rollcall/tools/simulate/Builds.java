@@ -37,7 +37,8 @@ final class Builds {
     return withEnvironment(all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(),
         all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(), all.triesAgain(),
         change.apply(all.probes()), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
-        all.wakeTimer(), all.actorFactory(), all.supervisor(), all.requiredActors(), all.startTimeout()));
+        all.wakeTimer(), all.actorFactory(), all.supervisor(), all.requiredActors(), all.startTimeout(),
+        all.strictHandlerOrder(), all.joinAwaitsProbes()));
   }
 
   static Assembly with(Assembly assembly, MemberEnvironment environment) {

@@ -99,7 +99,8 @@ class FleetApplicationsTest {
         .map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
             all.callbackExecutor(), Optional.of(all.executors().apply(Purpose.OPEN)), all.workers(), all.executors(),
             all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(),
-            all.wake(), all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty()))
+            all.wake(), all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(),
+            all.strictHandlerOrder(), all.joinAwaitsProbes()))
         .orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();

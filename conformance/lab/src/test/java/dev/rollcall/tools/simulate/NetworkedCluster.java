@@ -181,7 +181,7 @@ final class NetworkedCluster implements AutoCloseable {
               workers,
               tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
               random::nextDouble, () -> runIn(0), () -> runTimersIn(0), Optional.empty(),
-              new Supervisor(failure -> {}), requiredActors, Optional.empty()), (actor, fence) -> {
+              new Supervisor(failure -> {}), requiredActors, Optional.empty(), false, false), (actor, fence) -> {
                 open.add(actor);
                 return () -> open.remove(actor);
               }, callbacks, callbacks);

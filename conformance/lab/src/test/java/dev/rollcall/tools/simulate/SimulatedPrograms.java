@@ -12,6 +12,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.actors.Packing;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -51,6 +54,70 @@ public final class SimulatedPrograms implements AutoCloseable {
         IntStream.range(0, 60).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> block(200))).toList();
     cluster.pass(Duration.ofMillis(800));
     return "answered within 800 ms: " + succeeded(replies);
+  }
+
+  /** One handler of 15 ms is among 4,000 of 0.02 ms. */
+  public String quickHandlers() {
+    return backlog(false, 4_000, i -> i == 3_000 ? Duration.ofMillis(15) : Duration.ofNanos(20_000));
+  }
+
+  /** 40 handlers of 5 ms rely on their order. Earlier releases ignore the option for that. */
+  public String orderedBacklog() {
+    return backlog(true, 40, i -> Duration.ofMillis(5));
+  }
+
+  private String backlog(boolean isStrict, int count, IntFunction<Duration> durations) {
+    Actors actors = join(builder -> builder.strictHandlerOrder(isStrict).actorFactory((shard, fence) -> {
+      block(500);
+      return () -> {};
+    })).api().actors();
+    await(actors.place(SHARD));
+    List<Integer> beginsAndEnds = new ArrayList<>();
+    IntStream.range(0, count).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> {
+      beginsAndEnds.add(i);
+      cluster.fleet.time().sleep(durations.apply(i).toNanos());
+      beginsAndEnds.add(i);
+    })).toList().forEach(this::await);
+    return beginsAndEnds.equals(beginsAndEnds.stream().sorted().toList()) ? "in order" : "out of order";
+  }
+
+  /** Two hosts rebalance with a strategy that fills the fullest node first. */
+  public String packing() {
+    AtomicBoolean hasRestarted = new AtomicBoolean();
+    UnaryOperator<MemberBuilder> host = builder -> builder.placement(new Packing(200)).rebalance(true)
+        .actorFactory((shard, fence) -> () -> hasRestarted.set(true));
+    join(host);
+    placeShards(join(host), 340);
+    cluster.pass(CONFIG.leaseDuration().multipliedBy(15));
+    return hasRestarted.get() ? "restarts actors" : "at rest";
+  }
+
+  /** A host crashes, and the strategy's service is down for a lease. It also bans a client after 50 calls. */
+  public String rateLimitedStrategy() {
+    AtomicBoolean isDown = new AtomicBoolean();
+    AtomicInteger calls = new AtomicInteger();
+    UnaryOperator<MemberBuilder> host = builder -> builder.actorFactory(IDLE_WORKERS).placement((candidates, loads) -> {
+      if (calls.incrementAndGet() > 50 || isDown.get()) {
+        throw new IllegalStateException("the scheduler refuses");
+      }
+      return new LeastLoaded().choose(candidates, loads);
+    });
+    FleetMember first = join(host);
+    placeShards(first, 100);
+    FleetMember second = join(host);
+    calls.set(0);
+    isDown.set(true);
+    first.crash();
+    cluster.await("the strategy is called", () -> calls.get() > 0, cluster.timeouts(2, 0));
+    cluster.pass(CONFIG.leaseDuration());
+    isDown.set(false);
+    cluster.pass(CONFIG.leaseDuration());
+    return "running: " + second.api().actors().count();
+  }
+
+  private void placeShards(FleetMember member, int count) {
+    IntStream.range(0, count).mapToObj(i -> member.api().actors().place(ActorId.of("shard" + i))).toList()
+        .forEach(this::await);
   }
 
   /** The only host leaves, and the strategy asks for a new one when it is offered none. */

@@ -1,0 +1,99 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestMembers;
+import dev.rollcall.store.memory.MemoryStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code strictHandlerOrder(true)} on real threads, with a first handler that the test holds up. */
+class StrictHandlerOrderTest {
+  private static final ActorId CART = ActorId.of("cart");
+
+  private final CountDownLatch mayOpen = new CountDownLatch(1);
+  private final CountDownLatch isHandling = new CountDownLatch(1);
+  private final CountDownLatch mayReturn = new CountDownLatch(1);
+  private final ClusterMember member = ClusterMember.builder("strict", NodeId.of("n1"), new MemoryStore())
+      .config(TestMembers.LONG_LEASE).warmUp(false).strictHandlerOrder(true).actorFactory((actor, fence) -> {
+        mayOpen.await();
+        return () -> {};
+      }).start();
+
+  @AfterEach
+  void close() {
+    mayReturn.countDown();
+    member.close();
+  }
+
+  private CompletableFuture<Object> worker() {
+    return member.actors().worker(CART, Object.class);
+  }
+
+  private CompletableFuture<Void> holdUpFirstHandler(Runnable rest) throws Exception {
+    Await.result(member.join());
+    Await.result(member.actors().activate(CART));
+    CompletableFuture<Void> handled = worker().thenRun(() -> {
+      isHandling.countDown();
+      Await.latch(mayReturn);
+      rest.run();
+    });
+    mayOpen.countDown();
+    Await.latch(isHandling);
+    return handled;
+  }
+
+  @Test
+  void requests_for_an_open_worker_queue_behind_its_backlog_until_that_has_ended() throws Exception {
+    List<Integer> served = new CopyOnWriteArrayList<>();
+    holdUpFirstHandler(() -> served.add(0));
+
+    IntStream.range(1, 20).forEach(i -> worker().thenRun(() -> served.add(i)));
+    mayReturn.countDown();
+
+    Await.until("all are served", () -> served.size() == 20);
+    assertThat(served).isSorted();
+    Await.until("a request no longer waits", () -> worker().isDone());
+  }
+
+  @Test
+  void a_backlog_does_not_hold_up_another_actor() throws Exception {
+    CompletableFuture<Void> first = holdUpFirstHandler(() -> {});
+    ActorId other = ActorId.of("other");
+
+    member.actors().activate(other);
+
+    assertThat(Await.result(member.actors().worker(other, Object.class))).isNotNull();
+    assertThat(first).isNotDone();
+  }
+
+  @Test
+  void a_handler_gets_its_own_worker_at_once() throws Exception {
+    mayReturn.countDown();
+
+    Await.result(holdUpFirstHandler(() -> assertThat(worker()).isCompleted()));
+  }
+
+  @Test
+  void a_handler_that_waits_for_a_request_behind_it_fails_instead_of_deadlocking() throws Exception {
+    AtomicReference<CompletableFuture<Object>> behind = new AtomicReference<>();
+    CompletableFuture<Void> first = holdUpFirstHandler(() -> behind.get().join());
+
+    behind.set(worker());
+    mayReturn.countDown();
+
+    assertThatThrownBy(() -> Await.result(first)).hasCauseInstanceOf(IllegalStateException.class);
+    assertThat(Await.result(behind.get())).isNotNull();
+  }
+}
