@@ -15,6 +15,7 @@ OldestLive(t) ==
 
 -----------------------------------------------------------------------------
 
+(* Auxiliary: the types of leases, steps and watches, for any durations. *)
 StepsAndWatches ==
   /\ lease \in [Processes -> Nat]
   /\ step \in [Processes ->
@@ -39,6 +40,7 @@ WatchedNoLonger(d, t, age) ==
 
 ShowsWholeTicks(moment) == moment % Granularity = 0
 
+(* Auxiliary: the age of a valid lease is a multiple of a tick, and no watch has a negative age. *)
 AgesAreTicks ==
   /\ \A p \in Processes :
        /\ Live(p) => ShowsWholeTicks(lease[p])

@@ -94,6 +94,8 @@ public final class RunPage {
     Instant ended = Files.getLastModifiedTime(file).toInstant();
     page.put("verdict", verdict);
     page.put("ended", ended.toString());
+    page.put("comments", PropertyComments.of(verdict, specDir,
+        name -> own.map(TlcRun::rootModule).or(() -> manifest.entry(name).map(Manifest.Configured::module))));
     List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {

@@ -2,7 +2,6 @@ package dev.rollcall.tools.accept;
 
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
-import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.verify.WitnessFiles;
 import dev.rollcall.tools.membership.FootprintTable;
@@ -42,15 +41,7 @@ public final class ProjectFiles {
     Map<Path, String> texts = new LinkedHashMap<>(DefaultConfigurations.of(specDir, scope.selected()));
     Configurations configurations = Configurations.in(specDir);
     scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
-    Path properties = specDir.resolveSibling(PropertyTables.PAGE);
-    String guarantees = Files.readString(specDir.resolveSibling(PropertyTables.GUARANTEES));
-    texts.put(properties, new PropertyTables(specDir, scope.whole(), guarantees).fill(Files.readString(properties)));
     texts.putAll(footprints(scope));
-    if (scope.isAll()) {
-      Path guide = specDir.resolveSibling("docs/guides/running-checks.md");
-      texts.put(guide, Files.readString(guide).replaceFirst("It checks \\d+ models",
-          "It checks " + scope.whole().modelsOf(ModelSet.QUICK).size() + " models"));
-    }
     return texts;
   }
 

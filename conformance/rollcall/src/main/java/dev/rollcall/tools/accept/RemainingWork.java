@@ -1,28 +1,22 @@
 package dev.rollcall.tools.accept;
 
-import dev.rollcall.Refusal;
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.protocol.schema.KeyKind;
-import dev.rollcall.protocol.schema.Kinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lists what an accepted change still lacks in handwritten files. It only searches for names, so it is advice; the
- * tests of {@code mvn verify} decide.
+ * Lists what an accepted change still lacks in the runtime and the default configurations. It only searches for names,
+ * so it is advice; the tests of {@code mvn verify} decide.
  */
 public final class RemainingWork {
-  private static final String PROTOCOL = "docs/concepts/protocol.md";
-  private static final String FORMATS = "docs/reference/formats.md";
   private static final String RUNTIME = "src/main/java/dev/rollcall/runtime";
 
   private RemainingWork() {}
@@ -37,17 +31,6 @@ public final class RemainingWork {
     Manifest manifest = Manifest.read(specDir);
     List<String> names = actions.stream().map(GuardedAction::name).toList();
     List<String> lines = new ArrayList<>();
-
-    Set<String> manual = words(List.of(specDir.resolveSibling(PROTOCOL), specDir.resolveSibling(PropertyTables.PAGE)));
-    Stream.concat(names.stream(), Arrays.stream(Refusal.values()).map(Refusal::name))
-        .filter(name -> !manual.contains(name)).forEach(name -> lines.add(PROTOCOL + ": describe " + name));
-    manifest.models().stream().flatMap(model -> model.config(specDir).properties().stream()).distinct()
-        .filter(name -> !name.endsWith("TypeOK") && !manual.contains(name))
-        .forEach(name -> lines.add(PropertyTables.PAGE + ": describe " + name + " in a comment above its definition"));
-
-    Set<String> formats = words(List.of(specDir.resolveSibling(FORMATS)));
-    Kinds.all().stream().map(KeyKind::name).filter(name -> !formats.contains(name))
-        .forEach(name -> lines.add(FORMATS + ": show a key under " + name));
 
     try (Stream<Path> files = FileTree.files(specDir.resolveSibling(RUNTIME))) {
       Set<String> runtime = words(files.filter(file -> file.toString().endsWith(".java")).toList());

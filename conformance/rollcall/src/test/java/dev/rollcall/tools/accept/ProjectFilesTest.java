@@ -23,7 +23,7 @@ class ProjectFilesTest {
 
   @BeforeEach
   void copyTheSources() throws IOException {
-    for (String directory : List.of("tla", "docs", "src/test/resources/footprints", "src/main/java")) {
+    for (String directory : List.of("tla", "src/test/resources/footprints", "src/main/java")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           Path target = copy.resolve(ROOT.relativize(file));
@@ -44,35 +44,26 @@ class ProjectFilesTest {
     Path config = edit("tla/MCClusterMembership.cfg", "NoSplitBrain", "");
     Path membership = edit("src/test/resources/footprints/membership.txt", " primary", "");
     Path actors = edit("src/test/resources/footprints/actors.txt", " primary", "");
-    Path guide = edit("docs/guides/running-checks.md", "change. It checks ", "change. It checks 1");
     ProjectFiles files = new ProjectFiles(copy.resolve("tla"), Path.of("../traces"));
 
     assertThat(files.write(List.of("locks"))).isEmpty();
     assertThat(files.write(List.of("Quick"))).containsExactly(config);
     assertThat(files.write(List.of("membership"))).containsExactly(membership);
-    assertThat(files.write(List.of())).containsExactly(actors, guide);
-    assertThat(List.of(config, membership, actors, guide))
+    assertThat(files.write(List.of())).containsExactly(actors);
+    assertThat(List.of(config, membership, actors))
         .allSatisfy(file -> assertThat(file).hasSameTextualContentAs(ROOT.resolve(copy.relativize(file))));
   }
 
   @Test
   void omissions_in_handwritten_files_are_listed() throws IOException {
-    for (String page : List.of("docs/concepts/protocol.md", "docs/reference/properties.md")) {
-      edit(page, "NodeForget", "");
-      edit(page, "MembersForget", "");
-    }
     try (Stream<Path> files = Files.walk(copy.resolve("src/main/java/dev/rollcall/runtime"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         edit(file.toString(), "TakeOver", "");
       }
     }
-    edit("docs/reference/formats.md", "evictions", "");
     Files.delete(copy.resolve("tla/MCClusterMembership.cfg"));
 
     assertThat(RemainingWork.in(copy.resolve("tla"), Protocol.standard().actions())).satisfiesExactly(
-        line -> assertThat(line).endsWith("protocol.md: describe NodeForget"),
-        line -> assertThat(line).endsWith("properties.md: describe MembersForget in a comment above its definition"),
-        line -> assertThat(line).endsWith("formats.md: show a key under evictions"),
         line -> assertThat(line).endsWith("let a member take TakeOver"),
         line -> assertThat(line).contains("MCClusterMembership.cfg", "Copy of model NAME"));
   }

@@ -7,6 +7,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.ClosedSystem;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
@@ -119,14 +120,24 @@ class VocabularyTest {
   }
 
   @Test
-  void the_manual_mentions_every_action_and_every_refusal_reason_and_every_property() throws IOException {
+  void every_property_has_a_comment_for_the_report() {
+    Map<String, Set<String>> byModule = Stream.concat(MANIFEST.models().stream(), MANIFEST.proofs().stream())
+        .collect(Collectors.groupingBy(Manifest.Configured::module,
+            Collectors.flatMapping(entry -> entry.config(SPECS).properties().stream(), Collectors.toSet())));
+    Set<String> undescribed = new TreeSet<>();
+    byModule.forEach((module, names) -> names.stream().filter(name -> !name.endsWith("TypeOK"))
+        .filter(name -> ModuleFiles.definition(SPECS, module, name).orElseThrow().description().isEmpty())
+        .forEach(undescribed::add));
+    assertThat(undescribed).as("properties without a comment directly above their definition").isEmpty();
+  }
+
+  @Test
+  void the_manual_mentions_every_action_and_every_refusal_reason() throws IOException {
     String manual = Files.readString(Path.of("..", "..", "docs", "concepts", "protocol.md"))
         + Files.readString(Path.of("..", "..", "docs", "reference", "properties.md"));
-    Stream<String> properties = MANIFEST.models().stream()
-        .flatMap(model -> model.config(SPECS).properties().stream()).filter(name -> !name.endsWith("TypeOK"));
     assertThat(Stream
         .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream(),
-            Arrays.stream(Refusal.values()).map(Enum::name), properties)
+            Arrays.stream(Refusal.values()).map(Enum::name))
         .flatMap(names -> names).distinct()).allSatisfy(
             name -> assertThat(manual).as("docs/concepts/protocol.md").containsPattern("\\b" + name + "\\b"));
   }
