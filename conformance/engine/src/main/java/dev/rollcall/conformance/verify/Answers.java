@@ -45,14 +45,14 @@ final class Answers {
   private final Manifest manifest;
   private final List<Change> changes;
   private final Advice advice;
-  private final boolean isPort;
+  private final Plan plan;
 
-  Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice, boolean isPort) {
-    this.options = options;
-    this.manifest = manifest;
-    this.changes = changes;
+  Answers(Plan plan, Advice advice) {
+    this.options = plan.options();
+    this.manifest = plan.scope().selected();
+    this.changes = plan.edits().changes();
     this.advice = advice;
-    this.isPort = isPort;
+    this.plan = plan;
   }
 
   /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
@@ -206,12 +206,12 @@ final class Answers {
     if (shown.size() < lines.size()) {
       shown.add("    ...");
     }
-    if (isPort || violatesOnlyProperties(trace)) {
+    if (violatesOnlyProperties(trace)) {
       return shown;
     }
     String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");
     entry.filter(Manifest.OfSystem.class::isInstance).map(Manifest.OfSystem.class::cast)
-        .ifPresent(model -> shown.add("Java class: " + advice.code().apply(model.system(), action)));
+        .flatMap(model -> plan.whereToEdit(model.system(), action, advice)).ifPresent(shown::add);
     return shown;
   }
 

@@ -125,6 +125,10 @@ record JobFindings(
         compared, cached);
   }
 
+  boolean hasSpecError() {
+    return models.stream().anyMatch(Model::isSpecError);
+  }
+
   /** Returns the warnings and the output, by the name of each model, walk and proof. */
   Map<String, List<TlcMessage>> messages() {
     Map<String, List<TlcMessage>> all = new LinkedHashMap<>();

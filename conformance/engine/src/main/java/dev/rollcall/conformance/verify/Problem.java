@@ -18,6 +18,8 @@ record Problem(Kind kind, String subject, String text, String trace) {
     /** TLC finds a violation or an error. */
     VIOLATED,
     UNPROVED,
+    /** The prover cannot handle a property, and the manifest does not leave it to TLC. */
+    UNPROVABLE,
     DIVERGED,
     /** A check cannot be applied: the manifest lacks its entries, or it does not fit the spec. */
     MISCONFIGURED,

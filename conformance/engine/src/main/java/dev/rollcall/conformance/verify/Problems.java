@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.verify;
 
-import dev.rollcall.conformance.prove.report.GapReport;
+import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,12 +9,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects the problems of a run, and stops a fail-fast run once the root cause is found. Missing evidence and
- * outdated generated files never stop the run, so that it reports all of them. After a failed proof, the run continues
- * until TLC has searched for a counterexample. If the code diverges from an edited spec, the spec may be at fault, so
- * the run waits for the first proof. Thread-safe.
+ * Collects the problems of a run, and alone decides what still runs after them.
+ *
+ * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files never stop the
+ * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
+ * counterexample. If an exploration diverges from an edited spec, the spec may be at fault, so the run waits for the
+ * first proof. Thread-safe.
  */
 final class Problems {
+  /** Work that a problem can make pointless before the run stops. */
+  enum Activity {
+    SEARCH_FOR_VIOLATION, PROOF, OTHER_JOB, SIMULATION,
+    /** Requires that the checks have exercised every action and mutant. A failed check ends before it has. */
+    COVERAGE,
+    /** Requires evidence for each guard and theorem, which any check that did not pass may have had. */
+    EVIDENCE
+  }
+
   private final boolean failFast;
   private final Consumer<String> listener;
   private final List<Problem> all = new ArrayList<>();
@@ -36,22 +47,18 @@ final class Problems {
     }
   }
 
-  /** Adds a problem after which even a run without fail-fast stops. */
-  synchronized void abort(Problem problem) {
+  void add(Problem problem) {
     add(List.of(problem));
-    isAborted = true;
   }
 
-  synchronized boolean isAborted() {
-    return isAborted;
+  /** Adds a problem after which even a run without fail-fast stops. */
+  synchronized void abort(Problem problem) {
+    add(problem);
+    isAborted = true;
   }
 
   synchronized void awaitProof(boolean isPending) {
     awaitsProof = isPending;
-  }
-
-  synchronized boolean awaitsProof() {
-    return awaitsProof;
   }
 
   synchronized void modelsChecked() {
@@ -61,12 +68,12 @@ final class Problems {
   /**
    * Returns whether any problem has the given kind or an earlier one. Kinds are ordered from causes to consequences.
    */
-  synchronized boolean hasAnyUpTo(Kind kind) {
+  private boolean hasAnyUpTo(Kind kind) {
     return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
   }
 
   /** Returns whether a fail-fast run has failed, and continues only to determine whether the spec is at fault. */
-  synchronized boolean isFailingFast() {
+  private boolean isFailingFast() {
     return failFast && hasAnyUpTo(Kind.MISCONFIGURED);
   }
 
@@ -76,7 +83,29 @@ final class Problems {
    */
   synchronized boolean shouldStop() {
     return isAborted || (isFailingFast()
-        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof)));
+        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVABLE) ? areModelsChecked : !awaitsProof)));
+  }
+
+  /** Returns the verdict's note on a run that has stopped. */
+  synchronized Verdict.NotRun whyStopped() {
+    return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action"
+        : "the first problem ended the run; --no-fail-fast continues");
+  }
+
+  synchronized boolean allows(Activity activity) {
+    return !shouldStop() && switch (activity) {
+      case SEARCH_FOR_VIOLATION -> true;
+      case PROOF -> !isFailingFast() || awaitsProof;
+      case OTHER_JOB -> !isFailingFast();
+      case SIMULATION -> failFast ? everythingHolds() : !hasAnyUpTo(Kind.DIVERGED);
+      case COVERAGE -> !hasAnyUpTo(Kind.DIVERGED);
+      case EVIDENCE -> !hasAnyUpTo(Kind.MISCONFIGURED);
+    };
+  }
+
+  /** Returns whether every check so far has passed, although generated files may be outdated. */
+  synchronized boolean everythingHolds() {
+    return !hasAnyUpTo(Kind.UNTESTED);
   }
 
   /**
@@ -84,7 +113,7 @@ final class Problems {
    * property unproved.
    */
   synchronized List<Problem> all() {
-    return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && hasAnyUpTo(Kind.VIOLATED)))
+    return all.stream().filter(problem -> !(problem.kind() == Kind.UNPROVABLE && hasAnyUpTo(Kind.VIOLATED)))
         .sorted(Comparator.comparing(Problem::kind)).toList();
   }
 }

@@ -108,7 +108,10 @@ final class ProofJob {
               Tlc.read(entry.runIn(options.specDir())))) + (file.isEmpty() ? "" : "\ncounterexample: " + file) + advice)
               .withTrace(file));
     }
-    problems.addAll(Kind.UNPROVED.of(entry.name(), GapReport.unlisted(entry, proof)));
+    for (GapReport.Mismatch mismatch : GapReport.unlisted(entry, proof)) {
+      Kind kind = mismatch.suggestsWaiver() ? Kind.UNPROVABLE : Kind.UNPROVED;
+      problems.add(kind.of(entry.name(), mismatch.text()));
+    }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
     // Any timeout keeps the result out of the cache, because another run may get further.

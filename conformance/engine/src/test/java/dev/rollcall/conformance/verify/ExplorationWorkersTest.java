@@ -58,7 +58,7 @@ class ExplorationWorkersTest {
     VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1,
         threads, "rollcall", false, false);
     Systems systems = new Systems(Map.of("door", new Implementation(factory, List.of())));
-    return new VerificationJobs(options, systems).explore(door.small(), Optional.of(digest),
+    return new VerificationJobs(Plan.choose(options, systems, List.of())).explore(door.small(), Optional.of(digest),
         ExploreOptions.ALL.withChecks(ClosedExplorer.CHECKS), false, shown -> {});
   }
 

@@ -2,7 +2,6 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class ProblemsTest {
   void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_skip_a_proof() {
     problems.awaitProof(true);
     stopsAfter(Kind.DIVERGED, "step");
-    stopsAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);
+    stopsAfter(Kind.UNPROVABLE, "Safe is not proved");
     assertThat(stopsAfter(Kind.VIOLATED, "trace")).isTrue();
     assertThat(problems.all()).extracting(Problem::text).containsExactly("trace", "step");
   }

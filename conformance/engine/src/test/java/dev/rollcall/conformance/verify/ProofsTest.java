@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
@@ -91,10 +90,9 @@ class ProofsTest {
   private static JobFindings run(Path temp, boolean fresh) {
     VerifyOptions options = options(temp, fresh);
     try {
-      JobScheduler jobs =
-          new JobScheduler(options, new Systems(Map.of("room", new Implementation(Door.factory(), List.of()))),
-              Scope.all(Manifest.read(options.specDir())), (title, count) -> Progress.NONE,
-              new Problems(false, problem -> {}), stage -> {});
+      Systems systems = new Systems(Map.of("room", new Implementation(Door.factory(), List.of())));
+      JobScheduler jobs = new JobScheduler(Plan.choose(options, systems, List.of()), (stage, count) -> Progress.NONE,
+          new Problems(false, problem -> {}), stage -> {});
       jobs.checkSpecEdits();
       for (JobStage stage : JobStage.values()) {
         jobs.run(stage);

@@ -3,7 +3,6 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ class UnpatchedComparisonTest extends DoorVerification {
 
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
-    new JobScheduler(full(), SYSTEMS, Scope.all(door.manifest()), (stage, jobs) -> Progress.NONE, problems,
+    new JobScheduler(Plan.choose(full(), SYSTEMS, List.of()), (stage, jobs) -> Progress.NONE, problems,
         stage -> {})
         .run(JobScheduler.JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();

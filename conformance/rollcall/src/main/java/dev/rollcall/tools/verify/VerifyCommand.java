@@ -7,14 +7,11 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.MessageRow;
-import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.Summary;
-import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.SimulationStage;
-import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
@@ -26,14 +23,12 @@ import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.membership.FdbStores;
-import dev.rollcall.tools.workspace.ConsoleProgress;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,10 +73,6 @@ import picocli.CommandLine.Spec;
         "  scripts/verify --details",
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
-  /** The properties shown in the console summary. */
-  private static final List<String> HEADLINE =
-      ReportCommand.GUARANTEES.stream().limit(2).map(Guarantee::property).toList();
-
   static final class SetOption {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
     boolean quick;
@@ -157,98 +148,132 @@ final class VerifyCommand implements Callable<Integer> {
   /** The messages of a single module. The verdict shows them. */
   private final TlcMessages messages = new TlcMessages();
 
+  /**
+   * What a run verifies: Rollcall's own code, a port, or a single module.
+   *
+   * @param scope what the verdict applies to if the checks do not end
+   * @param headline the properties that get their own line in the summary
+   * @param model the single module's model; empty for a manifest
+   */
+  private record Subject(Verdict.ScopeRow scope, List<String> headline, Optional<TlcRun> model, Checks checks) {}
+
+  private interface Checks {
+    Verdict run(Optional<FdbStores> stores) throws IOException, InterruptedException;
+  }
+
   @Override
   public Integer call() throws Exception {
+    Subject subject = chooseSubject();
+    if (scope.wantsList()) {
+      return ScopeOptions.printList(Manifest.read(workspace.specDir()));
+    }
+    refuseConflictingOptions(subject);
+    if (set.deep) {
+      return new DeepExploration(workspace, Production.systems()).run(scope.names(), Duration.ofMinutes(minutes));
+    }
+    FileChannel lock = workspace.lockOutput();
+    try {
+      return report(subject, check(subject));
+    } finally {
+      lock.close();
+    }
+  }
+
+  private Subject chooseSubject() {
     module.own.reportTo(messages);
     Optional<TlcRun> own = module.own.model(workspace.spec(),
         set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
         "--quick, --full, --deep, --accept, --watch or --store fdb");
     module.exec.refuse("--rare", false);
     module.exec.refuse("--strict-choices", false);
-    if (own.isEmpty() && module.exec.isGiven()) {
-      MembershipPort.requireApplicable(module.exec, scope.names(), workspace.specDir());
+    if (own.isPresent()) {
+      return singleModule(own.get());
     }
-    if (own.isPresent() && (scope.wantsList() || !scope.names().isEmpty())) {
+    return module.exec.isGiven() ? port() : ownCode();
+  }
+
+  private Subject ownCode() {
+    return new Subject(Verdict.ScopeRow.ALL, VerifyConsole.HEADLINE, Optional.empty(),
+        stores -> verify(Production.systems(stores)));
+  }
+
+  private Subject port() {
+    MembershipPort.requireApplicable(module.exec, scope.names(), workspace.specDir());
+    Verdict.ScopeRow program = new Verdict.ScopeRow(scope.names(), List.of(), module.exec.program());
+    return new Subject(program, VerifyConsole.HEADLINE, Optional.empty(), stores -> {
+      try (MembershipPort port = new MembershipPort(module.exec, workspace, module.own)) {
+        return verify(port.systems());
+      }
+    });
+  }
+
+  private Subject singleModule(TlcRun model) {
+    if (scope.wantsList() || !scope.names().isEmpty()) {
       throw new BadInputException("a single module has no systems or models to select; leave out names and --list");
-    } else if (scope.wantsList()) {
-      return ScopeOptions.printList(Manifest.read(workspace.specDir()));
-    } else if (own.isEmpty() && module.skipsExport()) {
+    }
+    return new Subject(Verdict.ScopeRow.ALL, List.of(), Optional.of(model),
+        stores -> module.run(model, workspace, random.seed, () -> messagesOf(model)));
+  }
+
+  private void refuseConflictingOptions(Subject subject) {
+    if (subject.model.isEmpty() && module.skipsExport()) {
       throw new BadInputException("--no-export needs --spec FILE.tla; this run replays the traces that it exports");
     } else if (watch && accept) {
       throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
     } else if (watch) {
       throw new BadInputException(
           "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
+    } else if (set.deep && accept) {
+      throw new BadInputException("--deep does not check the specification, so it can accept nothing");
     }
     scope.requireIn(set.models(), workspace.spec());
-    if (set.deep && accept) {
-      throw new BadInputException("--deep does not check the specification, so it can accept nothing");
-    } else if (set.deep) {
-      return new DeepExploration(workspace, Production.systems()).run(scope.names(), Duration.ofMinutes(minutes));
-    }
-    FileChannel lock = workspace.lockOutput();
-    try {
-      return verify(own);
-    } finally {
-      lock.close();
-    }
   }
 
-  private int verify(Optional<TlcRun> own) throws IOException, InterruptedException {
-    ModelSet models = set.models();
-    Path file = workspace.outDir().resolve("verdict.json");
-    Verdict.ScopeRow subject = own.isEmpty() && module.exec.isGiven()
-        ? new Verdict.ScopeRow(scope.names(), List.of(), module.exec.program()) : Verdict.ScopeRow.ALL;
+  private Verdict check(Subject subject) throws IOException, InterruptedException {
+    String models = set.models().toString();
     // An interrupted run must not leave the previous run's verdict or report behind.
-    Verdict.unfinished(models.toString(), random.seed).withScope(subject).write(file);
+    Verdict.unfinished(models, random.seed).withScope(subject.scope).write(verdictFile());
     Files.deleteIfExists(ReportCommand.page(workspace));
-    Verdict verdict;
     Optional<FdbStores> stores = store.connect();
     try {
-      verdict = own.isPresent() ? withMessages(module.run(own.get(), workspace, random.seed), own)
-          : verify(models, stores);
+      return subject.checks.run(stores);
     } catch (BadSpecException | BadInputException | UnreplayableTraceException e) {
-      Verdict unreadable = withMessages(Verdict.unreadable(models.toString(), random.seed, e.getMessage()), own);
+      Verdict unreadable = Verdict.unreadable(models, random.seed, e.getMessage()).withScope(subject.scope)
+          .withMessages(subject.model.map(this::messagesOf).orElse(List.of()));
       new Summary(unreadable, System.out).printMessages();
-      publish(unreadable.withScope(subject), file, own);
+      publish(unreadable, subject.model);
       throw e;
     } finally {
       stores.ifPresent(FdbStores::close);
     }
+  }
+
+  /** Prints and writes the verdict, and returns the exit code. */
+  private int report(Subject subject, Verdict verdict) throws IOException {
     Summary summary = new Summary(verdict, System.out);
     if (details) {
       summary.print();
     } else {
-      summary.printBrief(own.isPresent() ? List.of() : HEADLINE);
+      summary.printBrief(subject.headline);
     }
-    publish(verdict, file, own);
-    System.out.println("Details: " + file);
-    ReportCommand.write(workspace, module.own, details && own.isEmpty());
+    publish(verdict, subject.model);
+    System.out.println("Details: " + verdictFile());
+    ReportCommand.write(workspace, module.own, details && subject.model.isEmpty());
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
   }
 
-  private Verdict verify(ModelSet models, Optional<FdbStores> stores) throws IOException, InterruptedException {
-    if (!module.exec.isGiven()) {
-      return verify(models, Production.systems(stores));
-    }
-    try (MembershipPort port = new MembershipPort(module.exec, workspace, module.own)) {
-      return verify(models, port.systems());
-    }
-  }
-
-  private Verdict verify(ModelSet models, Systems systems) throws IOException, InterruptedException {
+  private Verdict verify(Systems systems) throws IOException, InterruptedException {
+    ModelSet models = set.models();
     VerifyOptions options = new VerifyOptions(
         workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
         Rollcall.COMMAND, failFast == null ? environment().operator().isInteractive() : failFast,
         fresh || environment().variables().containsKey("CI"), everyTransition);
-    long start = System.nanoTime();
     System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
         scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
-    ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
-    Verification verification = new Verification(options, systems,
-        (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
+    VerifyConsole console = new VerifyConsole(details);
+    Verification verification = new Verification(options, systems, console::progress, console::problem)
         .limitedTo(scope.names())
-        .reporting(stage -> print(stage, start))
+        .reporting(console::passed)
         .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
             List.of("membership", "migration")));
     CompiledSources.ofThisProcess().ifPresent(sources -> verification.watching(sources::edited));
@@ -272,40 +297,22 @@ final class VerifyCommand implements Callable<Integer> {
     return verdict.with(verdict.checkout(), new Verdict.Answer(verdict.answer().kind(), text, ""));
   }
 
-  private Verdict withMessages(Verdict verdict, Optional<TlcRun> own) {
-    return own.map(model -> verdict.withMessages(MessageRow.of(Map.of(model.model(), messages.all())))).orElse(verdict);
+  private List<MessageRow> messagesOf(TlcRun model) {
+    return MessageRow.of(Map.of(model.model(), messages.all()));
   }
 
-  private void publish(Verdict verdict, Path file, Optional<TlcRun> own) throws IOException {
-    verdict.write(file);
+  private Path verdictFile() {
+    return workspace.outDir().resolve("verdict.json");
+  }
+
+  private void publish(Verdict verdict, Optional<TlcRun> own) throws IOException {
+    verdict.write(verdictFile());
     GitHubActions.report(verdict, own.map(TlcRun::specDir).orElseGet(workspace::specDir),
         own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), environment().variables(), System.out);
   }
 
   private CommandEnvironment environment() {
     return Rollcall.environment(command);
-  }
-
-  private void print(StageResult stage, long start) {
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (!details) {
-      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds, stage.stage());
-      return;
-    }
-    List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
-    int others = stage.properties().size() - named.size();
-    List<String> parts = new ArrayList<>();
-    if (!named.isEmpty()) {
-      parts.add(String.join(", ", named));
-    }
-    if (others > 0) {
-      parts.add(TextLayout.count(others, named.isEmpty() ? "property" : "more property"));
-    }
-    String properties =
-        parts.isEmpty() ? ""
-            : "; " + String.join(" and ", parts) + (stage.properties().size() == 1 ? " holds" : " hold");
-    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds, stage.stage(),
-        stage.evidence(), properties);
   }
 
   /** A single model is only a first try of a change, so the suggested command then accepts the whole set. */
@@ -315,12 +322,5 @@ final class VerifyCommand implements Callable<Integer> {
     return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
         + workspace.tracesOption() + workspace.outOption()
         + names.stream().map(name -> " " + name).collect(Collectors.joining());
-  }
-
-  private void print(String problem) {
-    if (details) {
-      ConsoleProgress.clearLine();
-      System.out.println("FAIL " + problem + "\n");
-    }
   }
 }

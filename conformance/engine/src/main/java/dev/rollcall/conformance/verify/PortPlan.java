@@ -1,0 +1,64 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.JobScheduler.JobStage;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The plan for a {@link Port}, which is explored and replays traces. */
+final class PortPlan extends Plan {
+  private final Port port;
+
+  PortPlan(VerifyOptions options, Systems systems, Scope scope, Port port) throws IOException {
+    super(options, systems, scope, SpecEdits.in(scope, options));
+    this.port = port;
+  }
+
+  /** The job has no cache key, because the files on which a port depends are unknown. */
+  @Override
+  List<ExplorationJob> explorationsOf(Manifest.Model model) {
+    return List.of(new ExplorationJob(model.name() + " on the port", JobStage.EXPLORE, List.of(),
+        (jobs, digest, progress) -> jobs.exploreInLockstep(model, progress)));
+  }
+
+  @Override
+  List<SimulationStage> simulationsAmong(List<SimulationStage> available) {
+    return List.of();
+  }
+
+  /** A port has no mutants, and the optional models that it lacks may be the only ones with an action. */
+  @Override
+  List<String> fullyCheckedSystems() {
+    return List.of();
+  }
+
+  @Override
+  List<Verdict.NotRun> notPlanned() {
+    return port.notRun(models(), options().specDir());
+  }
+
+  @Override
+  Verdict.ScopeRow scopeRow(List<String> names) {
+    return new Verdict.ScopeRow(names, scope().leftOut(), port.name());
+  }
+
+  @Override
+  String command(String subcommand) {
+    return port.command(subcommand);
+  }
+
+  @Override
+  Optional<String> whereToEdit(String system, String action, Verification.Advice advice) {
+    return Optional.empty();
+  }
+
+  /** The program has crashed or broken its contract. */
+  @Override
+  Problem unreplayable(String subject, UnreplayableTraceException e) {
+    throw e;
+  }
+}

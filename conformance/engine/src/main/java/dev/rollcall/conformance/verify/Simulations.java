@@ -1,0 +1,86 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.Hash;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.report.Verdict.SimulationRow;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.verify.Problems.Activity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs the {@link SimulationStage}s of a {@link Verification}, and caches their passes. Not thread-safe. */
+final class Simulations {
+  private final VerifyOptions options;
+  private final Scope scope;
+  private final BiFunction<String, Integer, Progress> progress;
+  private final Problems problems;
+  private final Consumer<StageResult> stageListener;
+  private final List<MissedWitnesses> missedWitnesses = new ArrayList<>();
+
+  record PassedStage(SimulationRow row, Map<String, String> missed) {}
+
+  Simulations(Plan plan, BiFunction<String, Integer, Progress> progress, Problems problems,
+      Consumer<StageResult> stageListener) {
+    this.options = plan.options();
+    this.scope = plan.scope();
+    this.progress = progress;
+    this.problems = problems;
+    this.stageListener = stageListener;
+  }
+
+  void run(SimulationStage stage, List<Path> witnesses, VerdictBuilder verdict) throws IOException {
+    Optional<String> whyNot = problems.allows(Activity.SIMULATION) ? stage.whyNot(options)
+        : Optional.of("it builds on the checks that failed");
+    if (whyNot.isPresent()) {
+      verdict.skip(new Verdict.NotRun(stage.name(), whyNot.get()));
+      return;
+    }
+    try {
+      simulate(stage, witnesses, verdict);
+    } catch (SpecErrorException e) {
+      problems.add(Problem.Kind.MISCONFIGURED.of(stage.name(),
+          stage.name() + ": it does not apply to a simulated run: " + ModelCheck.describe(e.error())));
+    }
+  }
+
+  private void simulate(SimulationStage stage, List<Path> witnesses, VerdictBuilder verdict) throws IOException {
+    ResultCache cache = new ResultCache(options.keptDir());
+    Supplier<String> key = () -> new CacheKeys(options.specDir())
+        .withCodeAndSpec(stage.name(), options.set(), scope.wholeSystems(), Hash.of(witnesses.toArray()));
+    String before = key.get();
+    Optional<PassedStage> cached = options.fresh() ? Optional.empty() : cache.find(before, PassedStage.class);
+    SimulationStage.Result result = cached.isPresent()
+        ? new SimulationStage.Result(cached.get().row(), Optional.empty(), cached.get().missed())
+        : stage.run(options, witnesses, jobs -> progress.apply(stage.name(), jobs));
+    verdict.addSimulation(result.row(), cached.isPresent());
+    if (result.failure().isPresent()) {
+      problems.add(Problem.Kind.DIVERGED.of(stage.name(), stage.name() + ": " + result.failure().get()));
+      return;
+    }
+    if (before.equals(key.get())) {
+      cache.put(before, new PassedStage(result.row(), result.missed()));
+    }
+    MissedWitnesses missed = new MissedWitnesses(options.tracesDir(), stage.name(), scope, result.missed());
+    problems.add(missed.unexplained());
+    missed.notCompared().ifPresent(verdict::skip);
+    missedWitnesses.add(missed);
+    if (problems.everythingHolds()) {
+      stageListener.accept(new StageResult(stage.name(), result.row().evidence(), Set.of()));
+    }
+  }
+
+  List<MissedWitnesses> missedWitnesses() {
+    return missedWitnesses;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
+import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.verify.StageResult;
+import dev.rollcall.tools.workspace.ConsoleProgress;
+import dev.rollcall.tools.workspace.ConsoleProgress.Verbosity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints what a verification finds while it runs. Thread-safe. */
+final class VerifyConsole {
+  /** The properties shown in the console summary. */
+  static final List<String> HEADLINE =
+      ReportCommand.GUARANTEES.stream().limit(2).map(Guarantee::property).toList();
+
+  private final long start = System.nanoTime();
+  private final boolean details;
+
+  VerifyConsole(boolean details) {
+    this.details = details;
+  }
+
+  Progress progress(String stage, int jobs) {
+    return ConsoleProgress.open(stage, jobs, details ? Verbosity.FULL : Verbosity.BRIEF);
+  }
+
+  void passed(StageResult stage) {
+    if (!details) {
+      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds(), stage.stage());
+      return;
+    }
+    List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
+    int others = stage.properties().size() - named.size();
+    List<String> parts = new ArrayList<>();
+    if (!named.isEmpty()) {
+      parts.add(String.join(", ", named));
+    }
+    if (others > 0) {
+      parts.add(TextLayout.count(others, named.isEmpty() ? "property" : "more property"));
+    }
+    String properties =
+        parts.isEmpty() ? ""
+            : "; " + String.join(" and ", parts) + (stage.properties().size() == 1 ? " holds" : " hold");
+    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds(), stage.stage(),
+        stage.evidence(), properties);
+  }
+
+  void problem(String problem) {
+    if (details) {
+      ConsoleProgress.clearLine();
+      System.out.println("FAIL " + problem + "\n");
+    }
+  }
+
+  private double seconds() {
+    return (System.nanoTime() - start) / 1e9;
+  }
+}
