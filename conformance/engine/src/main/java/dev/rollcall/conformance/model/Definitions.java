@@ -3,6 +3,7 @@ package dev.rollcall.conformance.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,22 @@ public final class Definitions {
 
   private Definitions() {}
 
-  /** @param text the definition's name with its location or the kind of change, for display */
-  public record Change(Path module, String name, String text) {}
+  /**
+   * A definition that differs from its accepted version.
+   *
+   * @param text the definition's name with its location or the kind of change, for display
+   * @param accepted the recorded hash; empty for a new definition
+   */
+  public record Change(Path module, String name, String text, String accepted) {
+    public boolean isNew() {
+      return accepted.isEmpty();
+    }
+
+    /** Returns whether this version of the module's definitions has the accepted text. */
+    public boolean isAcceptedIn(List<Definition> version) {
+      return hashes(version).path(name).asText().equals(accepted);
+    }
+  }
 
   /** Returns the definitions that were changed, added or removed. Returns an empty list if no hashes are recorded. */
   public static List<Change> changed(Path specDir) throws IOException {
@@ -31,12 +46,15 @@ public final class Definitions {
       for (Path module : ModuleFiles.in(specDir)) {
         String file = String.valueOf(module.getFileName());
         JsonNode before = accepted.path(file);
-        ObjectNode now = hashes(module);
-        ModuleFiles.definitions(module).stream().filter(each -> !now.get(each.name()).equals(before.get(each.name())))
+        List<Definition> definitions = ModuleFiles.definitions(module);
+        ObjectNode now = hashes(definitions);
+        definitions.stream().filter(each -> !now.get(each.name()).equals(before.get(each.name())))
             .forEach(each -> changes.add(new Change(module, each.name(), each.name() + " ("
-                + (before.has(each.name()) ? "" : "new, ") + file + ", line " + (each.start() + 1) + ")")));
+                + (before.has(each.name()) ? "" : "new, ") + file + ", line " + (each.start() + 1) + ")",
+                before.path(each.name()).asText())));
         before.properties().stream().filter(each -> !now.has(each.getKey()))
-            .forEach(each -> changes.add(new Change(module, each.getKey(), each.getKey() + " (removed)")));
+            .forEach(each -> changes.add(
+                new Change(module, each.getKey(), each.getKey() + " (removed)", each.getValue().asText())));
       }
     }
     return changes;
@@ -45,13 +63,14 @@ public final class Definitions {
   /** Records the hashes of the current definitions, and returns the file. */
   public static Path write(Path specDir) throws IOException {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
-    ModuleFiles.in(specDir).forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(module)));
+    ModuleFiles.in(specDir)
+        .forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(ModuleFiles.definitions(module))));
     return Pins.write(specDir.resolve(FILE), all);
   }
 
-  private static ObjectNode hashes(Path module) {
+  private static ObjectNode hashes(List<Definition> definitions) {
     ObjectNode hashes = JsonNodeFactory.instance.objectNode();
-    ModuleFiles.definitions(module).forEach(each -> {
+    definitions.forEach(each -> {
       String code = String.join("", each.code().subList(each.start(), each.end())).replaceAll("\\s", "");
       hashes.put(each.name(), Hash.of(hashes.path(each.name()).asText() + code).substring(0, DIGITS));
     });

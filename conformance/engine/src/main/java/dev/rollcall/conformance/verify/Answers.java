@@ -222,9 +222,7 @@ final class Answers {
   List<String> behaviour(List<Problem> outdated, JobFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct()
         .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
-    List<String> lines = new ArrayList<>();
-    outdated.stream().filter(each -> each.subject().equals(Claims.FILE))
-        .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), "    ")));
+    List<String> lines = changedClaims(outdated);
     lines.addAll(changedDefinitions());
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
@@ -265,6 +263,17 @@ final class Answers {
     }
     outdated.stream().filter(each -> each.subject().equals(MissedWitnesses.SUBJECT))
         .forEach(witness -> lines.addAll(wrapped(witness.text())));
+    return lines;
+  }
+
+  /** Lists the changed claims, if any, and then the edits that explain them. */
+  private List<String> changedClaims(List<Problem> outdated) {
+    List<String> lines = new ArrayList<>();
+    outdated.stream().filter(each -> each.subject().equals(Claims.FILE)).flatMap(each -> each.text().lines().limit(1))
+        .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), INDENT)));
+    if (!lines.isEmpty()) {
+      lines.addAll(new DefinitionEdits(options.specDir()).describe(changes, manifest));
+    }
     return lines;
   }
 

@@ -114,6 +114,40 @@ class ClaimsTest {
     assertThat(changes("Max = 2", "Max=2")).isEmpty();
   }
 
+  private Claims withTuples(String inner, String bound) throws IOException {
+    return claims(text -> text.replace("PROPERTY Safe", "PROPERTIES Grows Stays").replace("WF_used", "WF_vars")
+        .replace("Take ==", String.join("\n", "VARIABLE spare", "inner == " + inner, "vars == <<inner>>",
+            "Grows == [][used' > used]_vars", "Stays == [][used' < " + bound + "]_vars", "Take ==")));
+  }
+
+  @Test
+  void claims_that_changed_only_through_vars_are_one_line_after_the_weakened_one() throws IOException {
+    Claims.write(directory, Map.of("A", withTuples("<<used>>", "5")));
+    Map<String, Claims> pinned = Claims.read(directory);
+    Claims now = withTuples("<<used, spare>>", "6");
+    String summary = "2 changed only through vars or another tuple of variables";
+    assertThat(now.since(pinned.get("A"))).containsExactly("changed PROPERTY Stays", summary);
+    assertThat(Claims.changes(pinned, Map.of("A", now)))
+        .containsExactly("changed PROPERTY Stays, in A", summary + "\nPROPERTY Grows; fairness WF_vars(Give)");
+  }
+
+  @Test
+  void a_tuple_of_other_expressions_is_part_of_the_claim() throws IOException {
+    assertThat(withTuples("<<used > 1>>", "5").since(withTuples("<<used > 2>>", "5")))
+        .contains("changed PROPERTY Grows");
+  }
+
+  @Test
+  void the_pins_of_an_earlier_release_stay_valid_and_list_every_change() throws IOException {
+    Claims same = withTuples("<<used>>", "5");
+    Claims.write(directory, Map.of("A", same));
+    Path file = directory.resolve(Claims.FILE);
+    Files.writeString(file, Files.readString(file).replaceAll("/\\p{XDigit}{12}", ""));
+    Claims pinned = Claims.read(directory).get("A");
+    assertThat(same.since(pinned)).isEmpty();
+    assertThat(withTuples("<<used, spare>>", "5").since(pinned)).hasSize(3).contains("changed PROPERTY Grows");
+  }
+
   @Test
   void an_override_of_an_infix_operator_is_a_claim() throws IOException {
     assertThat(Claims.of(meaning(text -> text), "CONSTANTS \\o <- Twice ++ <- Small").hashes())

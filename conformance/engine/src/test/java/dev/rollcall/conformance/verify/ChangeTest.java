@@ -354,7 +354,7 @@ class ChangeTest extends DoorVerification {
     assertThat(answer.kind()).isEqualTo("changed");
     String claim = "Claim: changed PROPERTY UsesNeverFall, in Larger, Small";
     assertThat(answer.text()).startsWith("Everything holds, but what is claimed changed.\n" + claim)
-        .doesNotContain("Witness traces").endsWith("To accept it: ACCEPT");
+        .contains("\n  + UsesNeverFall == ").doesNotContain("Witness traces").endsWith("To accept it: ACCEPT");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text()).startsWith(claim)
         .contains("claims.json");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();

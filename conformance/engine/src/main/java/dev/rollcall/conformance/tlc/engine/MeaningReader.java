@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.DecimalNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LevelConstants;
@@ -20,14 +22,25 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 
 /** Hashes SANY's syntax tree. {@link TreeReader} does not serve, because it drops what the prover cannot use. */
-record MeaningReader(FastTool tool, SourceText source) {
+final class MeaningReader {
+  private final FastTool tool;
+  private final SourceText source;
+  private final Map<String, String> withoutTuples = new TreeMap<>();
+
+  MeaningReader(FastTool tool, SourceText source) {
+    this.tool = tool;
+    this.source = source;
+  }
+
   Meaning read() {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     Meaning meaning = new Meaning(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(),
-        new TheoremReader(tool, source).read());
+        new TheoremReader(tool, source).read(), withoutTuples);
     Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
         .forEach(symbol -> meaning.definitions().put(symbol.getName().toString(), hash(symbol)));
     Stream.of(root.getOpDefs()).forEach(each -> addFairness(each.getBody(),
@@ -52,13 +65,40 @@ record MeaningReader(FastTool tool, SourceText source) {
   }
 
   private String hash(SemanticNode node) {
+    String hash = hash(node, MeaningReader::isBuiltIn);
+    withoutTuples.put(hash, hash(node, definition -> isBuiltIn(definition) || isTuple(definition.getBody())));
+    return hash;
+  }
+
+  /** @param isOpaque the definitions that count only by their name and parameters */
+  private static String hash(SemanticNode node, Predicate<OpDefNode> isOpaque) {
     StringBuilder text = new StringBuilder();
-    write(node, new IdentityHashMap<>(), text);
+    write(node, isOpaque, new IdentityHashMap<>(), text);
     return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }
 
+  /** The bodies in standard modules are placeholders, which differ between versions of TLC. */
+  private static boolean isBuiltIn(OpDefNode definition) {
+    return definition.getBody() == null || definition.getSource().getOriginallyDefinedInModuleNode().isStandard();
+  }
+
+  /** Returns whether a formula is a tuple of one or more variables or such tuples, or the name of one. */
+  private static boolean isTuple(SemanticNode formula) {
+    if (!(formula instanceof OpApplNode use && use.getOperator() instanceof OpDefNode called)) {
+      return false;
+    } else if (BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_tup) {
+      return use.getArgs().length > 0 && Stream.of(use.getArgs()).allMatch(part -> isVariable(part) || isTuple(part));
+    }
+    return called.getArity() == 0 && !called.getInRecursive() && isTuple(called.getBody());
+  }
+
+  private static boolean isVariable(SemanticNode formula) {
+    return formula instanceof OpApplNode use && use.getOperator().getKind() == ASTConstants.VariableDeclKind;
+  }
+
   /** Serializes a tree. A node that was written before appears as its number, so recursive definitions terminate. */
-  private void write(SemanticNode node, IdentityHashMap<SemanticNode, Integer> seen, StringBuilder text) {
+  private static void write(SemanticNode node, Predicate<OpDefNode> isOpaque,
+      IdentityHashMap<SemanticNode, Integer> seen, StringBuilder text) {
     if (node == null || seen.putIfAbsent(node, seen.size()) != null) {
       text.append('#').append(seen.get(node));
       return;
@@ -78,12 +118,10 @@ record MeaningReader(FastTool tool, SourceText source) {
     } else if (node instanceof OpDefNode definition && definition.getBody() != null) {
       parts.addAll(List.of(definition.getParams()));
     }
-    // The bodies in standard modules are placeholders, which differ between versions of TLC.
-    if (!(node instanceof OpDefNode definition && (definition.getBody() == null
-        || definition.getSource().getOriginallyDefinedInModuleNode().isStandard()))) {
+    if (!(node instanceof OpDefNode definition && isOpaque.test(definition))) {
       Overrides.parts(node).forEach(parts::add);
     }
-    parts.forEach(part -> write(part, seen, text));
+    parts.forEach(part -> write(part, isOpaque, seen, text));
     text.append(')');
   }
 }
