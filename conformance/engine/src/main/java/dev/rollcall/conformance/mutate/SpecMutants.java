@@ -57,8 +57,8 @@ public final class SpecMutants {
         return ModelCheck.describe(result.outcome());
       }
       return "survived: TLC found nothing wrong in " + count(result.stats().distinct(), "state")
-          + ". Either the guard is "
-          + "redundant, or a property is missing or vacuous";
+          + ". The model " + mutant.cfg() + " may be too small for the guard to matter: try larger bounds or more "
+          + "faults. Otherwise the guard is redundant, or a property is missing or vacuous";
     }
   }
 

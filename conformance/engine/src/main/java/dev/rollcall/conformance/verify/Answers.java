@@ -128,21 +128,25 @@ final class Answers {
     return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(trace.header().notes().get("kind"));
   }
 
-  /** Lists all missing evidence, however much, because each omission would cost another run. Groups it by remedy. */
+  /**
+   * Lists all missing evidence, however much, because each omission would cost another run. Groups it by the first line
+   * of its remedy. Later lines may differ, as entries to paste do, and each is shown once.
+   */
   private List<String> missingEvidence(List<Problem> problems, JobFindings found) {
-    Map<List<String>, List<String>> byRemedy = new LinkedHashMap<>();
+    Map<List<String>, List<List<String>>> byRemedy = new LinkedHashMap<>();
     for (Problem problem : problems) {
       if (problem.kind().isMissingEvidence()) {
         List<String> text = problem.text().lines().toList();
-        byRemedy.computeIfAbsent(text.subList(1, text.size()), any -> new ArrayList<>()).add(text.get(0));
+        byRemedy.computeIfAbsent(text.stream().skip(1).limit(1).toList(), any -> new ArrayList<>()).add(text);
       }
     }
     List<String> lines = new ArrayList<>(List.of("Evidence is missing:"));
-    byRemedy.forEach((remedy, findings) -> {
-      findings.forEach(finding -> lines.addAll(TextLayout.wrap("- " + finding, WIDTH, "  ")));
-      remedy.stream().flatMap(line -> TextLayout.wrap(line, WIDTH - INDENT.length()).stream())
+    for (List<List<String>> texts : byRemedy.values()) {
+      texts.forEach(text -> lines.addAll(TextLayout.wrap("- " + text.get(0), WIDTH, "  ")));
+      texts.stream().flatMap(text -> text.stream().skip(1)).distinct()
+          .flatMap(line -> TextLayout.wrap(line, WIDTH - INDENT.length()).stream())
           .forEach(line -> lines.add(INDENT + line));
-    });
+    }
     lines.addAll(changedDefinitions());
     lines.addAll(conformance(found));
     return lines;

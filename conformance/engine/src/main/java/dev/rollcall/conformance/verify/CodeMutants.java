@@ -72,7 +72,7 @@ public final class CodeMutants {
       }
     }
     progress.done(system);
-    String survived = "survived the quick models with \"mutants\": true: " + tried;
+    String survived = "survived the quick models with \"mutants\": true: " + tried + ", which may be too small";
     return implementation.mutants().stream().map(Implementation.Mutant::name)
         .map(name -> new Verdict.MutantRow(name, killed.containsKey(name), killed.getOrDefault(name, survived),
             List.of()))

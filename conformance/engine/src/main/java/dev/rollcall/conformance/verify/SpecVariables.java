@@ -41,6 +41,10 @@ final class SpecVariables {
         .collect(Collectors.toSet());
   }
 
+  static boolean mentions(Expression formula, Symbol variable) {
+    return new SpecVariables().mentioned(formula, ANYWHERE).contains(variable);
+  }
+
   /** Describes why a spec cannot be loaded, or else each place where its initial state or an action omits a variable. */
   static Stream<String> omissions(TlcRun run) {
     try {

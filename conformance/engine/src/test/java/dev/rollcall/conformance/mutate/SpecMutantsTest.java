@@ -47,7 +47,8 @@ class SpecMutantsTest {
   void a_mutant_is_checked_only_against_its_declared_property() {
     SpecMutants.Result verdict = run("Acquire.free", "UsesAreLimited");
     assertThat(verdict.killed()).isFalse();
-    assertThat(verdict.finding()).startsWith("survived: TLC found nothing wrong in ").contains("vacuous");
+    assertThat(verdict.finding()).startsWith("survived: TLC found nothing wrong in ")
+        .contains("may be too small", "vacuous");
   }
 
   @Test

@@ -32,7 +32,7 @@ class CodeMutantsTest {
     List<MutantRow> rows = run(DoorSpec.in(temp));
     assertThat(rows).extracting(MutantRow::killed).containsExactly(true, false);
     assertThat(rows.get(0).by()).endsWith(" in Small");
-    assertThat(rows.get(1).by()).contains("survived", "[Small]");
+    assertThat(rows.get(1).by()).contains("survived", "[Small]", "may be too small");
   }
 
   @Test
