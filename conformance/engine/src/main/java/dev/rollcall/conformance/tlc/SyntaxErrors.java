@@ -1,6 +1,10 @@
 package dev.rollcall.conformance.tlc;
 
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -17,6 +21,7 @@ public final class SyntaxErrors {
   private static final Pattern EXPECTED = Pattern.compile("Was expecting \"([^\n]*)\"");
   private static final Pattern OPEN_COMMENT = Pattern.compile("open comment starting around line (\\d+)");
   private static final Pattern UNREADABLE_TOKEN = Pattern.compile("\\(\\*|[\";`?\\P{Print}]|\".*`[^']*");
+  private static final Pattern MODULE_HEADER = Pattern.compile("---- *MODULE");
   private static final int MAX_ASCII = 127;
 
   private SyntaxErrors() {}
@@ -43,6 +48,26 @@ public final class SyntaxErrors {
         : "unexpected \"" + token.group(1) + "\"" + (expected.find() ? ", expected \"" + expected.group(1) + "\"" : "")
             + ". Look here and just before for a missing or extra operator or bracket, or a misaligned /\\ or \\/";
     return Optional.of(at(file, Integer.parseInt(token.group(2)), Integer.parseInt(token.group(3)), problem));
+  }
+
+  /** Reports a file in which no module begins. The parser skips all text before a module, and then crashes. */
+  public static Optional<SpecError> withoutModule(Path file) {
+    try {
+      return withoutModule(file.toFile().getName(), TextFile.decodeLeniently(Files.readAllBytes(file)));
+    } catch (IOException e) {
+      // The parser's own message covers a file that cannot be read.
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<SpecError> withoutModule(String file, String text) {
+    if (MODULE_HEADER.matcher(text).find()) {
+      return Optional.empty();
+    }
+    String problem = text.contains("\0") ? "the file is not UTF-8 text. Save it as UTF-8"
+        : (text.isBlank() ? "the file is empty" : "the file has no module") + ". Begin it with the line ---- MODULE "
+            + file.replace(".tla", "") + " ----, and end it with a line of ====";
+    return Optional.of(at(file, 1, 0, problem));
   }
 
   private static String unreadable(String details) {

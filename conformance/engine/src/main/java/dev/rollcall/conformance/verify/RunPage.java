@@ -16,7 +16,9 @@ import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
@@ -78,7 +80,11 @@ public final class RunPage {
     this.specDir = model.specDir();
     this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
     this.own = Optional.of(model);
-    this.text = new SpecText(ModuleFiles.of(specDir, model.rootModule()));
+    List<Path> modules = ModuleFiles.of(specDir, model.rootModule());
+    // The page only quotes the modules, so TLC may never parse them.
+    modules.stream().flatMap(module -> SyntaxErrors.withoutModule(module).stream())
+        .forEach(error -> model.messages().accept(TlcMessage.warning(error.message())));
+    this.text = new SpecText(modules);
     this.page = new ReportPage(List.of());
   }
 

@@ -60,6 +60,14 @@ class ConfigurationsTest {
   }
 
   @Test
+  void an_empty_base_is_named_as_the_cause_of_an_error() {
+    door.with("Base.cfg", "");
+
+    assertThatThrownBy(() -> with("CONFIG One EXTENDS Base", "  WITHOUT I").text("One.cfg"))
+        .hasMessageContaining("its base Base.cfg is empty");
+  }
+
+  @Test
   void an_override_cannot_drop_the_properties_after_a_misspelt_keyword() {
     for (String entry : List.of("CONSTANT A = {1}", "SPECIFICATION Spec")) {
       door.with("Base.cfg", entry, "INVARIANTT I");

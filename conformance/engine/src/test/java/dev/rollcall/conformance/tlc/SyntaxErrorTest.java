@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that syntax errors are reported with a location, a cause and a remedy. */
 class SyntaxErrorTest {
@@ -46,6 +49,33 @@ class SyntaxErrorTest {
     assertThat(message(" x = 0 (* open", CONFIG)).contains("Inner.tla", "the file ends");
     assertThat(message(" x = (0", CONFIG)).startsWith("Inner.tla, line 4, column 1: syntax error: unexpected")
         .doesNotContain("Exception");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      Outer.tla | ''              | the file is empty. Begin it with the line ---- MODULE Outer ----
+      Outer.tla | '  '            | the file is empty
+      Outer.tla | (* a comment *) | the file has no module
+      Inner.tla | ''              | the file is empty. Begin it with the line ---- MODULE Inner ----
+      Inner.tla | VARIABLE x      | the file has no module
+      Outer.cfg | ''              | the configuration is empty
+      Outer.cfg | (* a comment *) | the configuration is empty
+      """)
+  void an_empty_file_is_named_with_what_it_needs(String file, String text, String problem) throws IOException {
+    TlcRun run = run(" x = 0", CONFIG);
+    Files.writeString(directory.resolve(file), text);
+
+    assertThat(Specs.error(Tlc.check(run)).message()).startsWith(file).contains(problem);
+    assertThatThrownBy(() -> Tlc.evaluate(run, Evaluator::spec)).hasMessageContaining(problem);
+  }
+
+  @Test
+  void a_module_in_utf16_is_not_mistaken_for_an_empty_one() throws IOException {
+    TlcRun run = run(" x = 0", CONFIG);
+    Path inner = directory.resolve("Inner.tla");
+    Files.writeString(inner, Files.readString(inner), StandardCharsets.UTF_16);
+
+    assertThat(Specs.error(Tlc.check(run)).message()).startsWith("Inner.tla").endsWith("Save it as UTF-8");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -25,6 +26,8 @@ public final class SpecErrors {
       Pattern.compile("configuration file at line (\\d+)", Pattern.CASE_INSENSITIVE);
   private static final Pattern UNDEFINED_IN_CONFIG =
       Pattern.compile("(\\S+) specified in the configuration file\\s+is not defined");
+  /** The parser announces each file. Newer versions append its URL. */
+  private static final Pattern PARSING = Pattern.compile("(?m)^Parsing file (.+?\\.tla)(?: \\(.*\\))?$");
   private static final Pattern UNPARSED = Pattern.compile("Could not parse module (\\w+)");
   private static final Pattern NO_MODULE = Pattern.compile("Cannot find source file for module (\\w+)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
@@ -52,7 +55,16 @@ public final class SpecErrors {
     if (error instanceof SpecErrorException described) {
       return described.error();
     }
+    Optional<SpecError> empty = last(PARSING, output).map(Path::of).flatMap(SyntaxErrors::withoutModule);
+    if (empty.isPresent()) {
+      return empty.get();
+    }
     String message = message(error);
+    if (message.contains("configuration file") && LoadedSpec.word(run, any -> true).isEmpty()) {
+      String config = run.configFile().getFileName().toString();
+      return new SpecError(config + ": the configuration is empty. Name the behaviour with SPECIFICATION, or with INIT "
+          + "and NEXT, and give each CONSTANT a value", Optional.of(config), 0, 0, List.of());
+    }
     Matcher inConfig = IN_CONFIG.matcher(message);
     if (inConfig.find()) {
       return new SpecError(
