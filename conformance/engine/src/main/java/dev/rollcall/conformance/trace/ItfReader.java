@@ -72,6 +72,7 @@ public final class ItfReader implements TraceStream {
     private Set<String> vars;
     private Set<String> constants = Set.of();
     private Optional<Value.Int> loop = Optional.empty();
+    private boolean hasCounterexample;
 
     Header(ItfInput in) {
       this.in = in;
@@ -86,7 +87,10 @@ public final class ItfReader implements TraceStream {
       in.expect(JsonToken.START_OBJECT, A_TRACE);
       Header header = new Header(in);
       if (!header.read()) {
-        throw in.fail("there is no \"states\"", "Expected " + A_TRACE);
+        throw header.hasCounterexample
+            ? in.fail("this is not ITF, but a file from TLC's -dumpTrace json", "Give it to 'rollcall replay' or "
+                + "'rollcall report', or find the counterexample with 'rollcall check', which writes ITF")
+            : in.fail("there is no \"states\"", "Expected " + A_TRACE);
       }
       return header;
     }
@@ -99,6 +103,7 @@ public final class ItfReader implements TraceStream {
           continue;
         }
         in.inside(key);
+        hasCounterexample |= key.equals(TlcDump.COUNTEREXAMPLE);
         switch (key) {
           case "#meta" -> readMeta();
           case "vars" -> vars = names(key);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.exec.Answer.MalformedException;
 import dev.rollcall.conformance.trace.ItfLine;
+import dev.rollcall.conformance.trace.RandomDamage;
 import dev.rollcall.conformance.trace.Value;
-import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,6 @@ class AnswerTest {
   private static final String LINE = """
       {"refused":"é","environment":["Tick"],"snapshots":true,"snapshot":[1,{"#tup":[]}],\
       "state":{"n":{"#bigint":"-7"},"s":{"#set":["a",false]},"f":{"#map":[[1,{"x":2}]]}}}""";
-  private static final String[] PIECES = {"{", "}", "[", "]", ",", ":", "\"", "\\", "null", "1.5", "1e999", "-", "\r",
-      "\"#set\"", "\"#map\"", "\"#bigint\"", "\"state\"", "\\ud800", "\uFEFF", "[".repeat(400), "9".repeat(2_000)};
 
   private static Answer parse(String line) throws MalformedException {
     return Answer.parse(line.getBytes(UTF_8));
@@ -56,7 +54,7 @@ class AnswerTest {
     int runs = 5_000;
     for (int seed = 0; seed < runs; seed++) {
       try {
-        Value state = Value.recOf(Answer.parse(damaged(new Random(seed))).state().orElse(Map.of()));
+        Value state = Value.recOf(Answer.parse(RandomDamage.of(LINE, new Random(seed))).state().orElse(Map.of()));
         assertThat(ItfLine.read(ItfLine.write(Map.of("state", state)))).containsEntry("state", state);
       } catch (MalformedException e) {
         rejected++;
@@ -65,23 +63,5 @@ class AnswerTest {
       }
     }
     assertThat(rejected).isBetween(runs / 2, runs - 100);
-  }
-
-  private static byte[] damaged(Random random) {
-    byte[] line = LINE.getBytes(UTF_8);
-    for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
-      int from = random.nextInt(line.length + 1);
-      int to = Math.min(line.length, from + random.nextInt(random.nextInt(10) == 0 ? 200 : 4));
-      ByteArrayOutputStream edited = new ByteArrayOutputStream();
-      edited.write(line, 0, from);
-      switch (random.nextInt(3)) {
-        case 0 -> edited.write(random.nextInt(256));
-        case 1 -> edited.writeBytes(PIECES[random.nextInt(PIECES.length)].getBytes(UTF_8));
-        default -> {}
-      }
-      edited.write(line, to, line.length - to);
-      line = edited.toByteArray();
-    }
-    return line;
   }
 }

@@ -5,6 +5,8 @@ import dev.rollcall.conformance.report.ReportPage.Style;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfLimits;
+import dev.rollcall.conformance.trace.ItfOptions;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
@@ -43,7 +45,9 @@ import picocli.CommandLine.Parameters;
             + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates.",
         "",
         "For traces of your own specification, add --spec FILE.tla. With --exec, it first replays the traces on that "
-            + "program. If one diverges, the page shows the program's state next to the specification's."},
+            + "program. If one diverges, the page shows the program's state next to the specification's.",
+        "",
+        GivenTraces.HELP},
     footer = {
         "", Rollcall.EXIT_CODES + " Without --exec, 0 means only that the page was written. "
             + ExecOptions.EXIT_CODES,
@@ -113,21 +117,40 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   private int showTraces() throws IOException, InterruptedException {
-    List<Path> traces = Workspace.traces(files);
-    if (traces.isEmpty() || !traces.stream().allMatch(file -> file.toString().endsWith(ItfWriter.SUFFIX))) {
-      throw new BadInputException("with --exec or --spec FILE.tla, give traces (*" + ItfWriter.SUFFIX + ")");
-    }
+    List<TraceSource> traces = given().sources(traceFiles());
     RunPage page = newPage(workspace, own);
-    Optional<Path> divergence = !exec.isGiven() ? Optional.empty()
-        : new ProgramCheck(exec, workspace, own).replay(traces.stream().map(TraceSource::file).toList(), "");
-    for (Path file : divergence.map(List::of).orElse(traces)) {
-      page.add(file.toFile().getName().replace(ItfWriter.SUFFIX, ""), RunPage.read(file), "Traces");
+    Optional<Path> divergence =
+        exec.isGiven() ? new ProgramCheck(exec, workspace, own).replay(traces, "") : Optional.empty();
+    for (TraceSource trace : divergence.map(TraceSource::file).map(List::of).orElse(traces)) {
+      page.add(title(Path.of(trace.name())), GivenTraces.read(trace), "Traces");
     }
     if (!page.brokenGuard().isEmpty()) {
       System.out.println("Broken guard: " + page.brokenGuard());
     }
     System.out.println("Report: " + page.write(workspace.outDir().resolve("traces.html")));
     return Rollcall.exitCode(divergence.isEmpty());
+  }
+
+  private List<Path> traceFiles() throws IOException {
+    String advice = "with --exec or --spec FILE.tla, give traces (*" + ItfWriter.SUFFIX + ", or from -dumpTrace json)";
+    List<Path> traces = Workspace.traces(files);
+    if (traces.isEmpty()) {
+      throw new BadInputException(advice);
+    }
+    for (Path file : traces) {
+      if (!GivenTraces.isTrace(file)) {
+        throw new BadInputException(file + " is not a trace: " + advice);
+      }
+    }
+    return traces;
+  }
+
+  private GivenTraces given() {
+    return new GivenTraces(workspace, own, ItfOptions.DEFAULT, ItfLimits.DEFAULT);
+  }
+
+  private static String title(Path file) {
+    return file.toFile().getName().replaceAll("(\\.itf)?\\.jsonl?$", "");
   }
 
   /** Creates an empty HTML report for the module or directory given with --spec. */
@@ -168,10 +191,9 @@ final class ReportCommand implements Callable<Integer> {
   private Path play() throws IOException {
     RunPage page = newPage(workspace);
     for (Path file : files) {
-      String name = file.toFile().getName();
-      Trace trace = name.endsWith(ItfWriter.SUFFIX) ? RunPage.read(file)
-          : name.endsWith(".json") ? simulated(file) : journal(file);
-      page.add(name.replaceAll("(\\.itf)?\\.jsonl?$", ""), trace, "Traces");
+      Trace trace = GivenTraces.isTrace(file) ? GivenTraces.read(given().source(file))
+          : file.toString().endsWith(".json") ? simulated(file) : journal(file);
+      page.add(title(file), trace, "Traces");
     }
     return page.write(workspace.outDir().resolve("traces.html"));
   }

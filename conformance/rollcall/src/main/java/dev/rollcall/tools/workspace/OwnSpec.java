@@ -90,8 +90,12 @@ public final class OwnSpec {
 
   /** Builds a command line that repeats this run's options for the specification and the output directory. */
   public String command(String name, Workspace workspace) {
-    return Shell.rollcall() + " " + name + workspace.specOption() + (cfg == null ? "" : Shell.option("--cfg", cfg))
-        + Stream.of(libraries.paths).map(path -> Shell.option("--library", path)).reduce("", String::concat)
-        + workspace.outOption();
+    return Shell.rollcall() + " " + name + options(workspace) + workspace.outOption();
+  }
+
+  /** Formats the options that select this run's specification. */
+  public String options(Workspace workspace) {
+    return workspace.specOption() + (cfg == null ? "" : Shell.option("--cfg", cfg))
+        + Stream.of(libraries.paths).map(path -> Shell.option("--library", path)).reduce("", String::concat);
   }
 }
