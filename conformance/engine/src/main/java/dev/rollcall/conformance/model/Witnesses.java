@@ -56,9 +56,14 @@ public final class Witnesses {
    * scenario at the expected depth. A shorter trace may therefore go unnoticed.
    */
   public Result follow(Manifest.Witness witness, Trace earlier) {
-    List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
-    Result followed = result(witness, Tlc.check(query(witness).along(steps)));
+    Result followed = along(witness, earlier);
     return followed.passed() ? followed : find(witness);
+  }
+
+  /** Has TLC take the steps of a stored trace, and no others. */
+  public Result along(Manifest.Witness witness, Trace earlier) {
+    List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
+    return result(witness, Tlc.check(query(witness).along(steps)));
   }
 
   private static Result result(Manifest.Witness witness, CheckResult result) {

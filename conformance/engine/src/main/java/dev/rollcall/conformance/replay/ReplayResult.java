@@ -60,7 +60,7 @@ public sealed interface ReplayResult {
     }
 
     /** Returns whether another divergence has the same kind and action, possibly at another step. */
-    boolean resembles(Diverged other) {
+    public boolean resembles(Diverged other) {
       return kind == other.kind
           && tried.isPresent() == other.tried.isPresent()
           && failingAction().equals(other.failingAction());

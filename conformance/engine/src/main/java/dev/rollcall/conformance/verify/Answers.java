@@ -49,7 +49,7 @@ final class Answers {
 
   Answers(Plan plan, Advice advice) {
     this.options = plan.options();
-    this.manifest = plan.scope().selected();
+    this.manifest = plan.scope().whole();
     this.changes = plan.edits().changes();
     this.advice = advice;
     this.plan = plan;
@@ -276,7 +276,7 @@ final class Answers {
     outdated.stream().filter(each -> each.subject().equals(Claims.FILE)).flatMap(each -> each.text().lines().limit(1))
         .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), INDENT)));
     if (!lines.isEmpty()) {
-      lines.addAll(new DefinitionEdits(options.specDir()).describe(changes, manifest));
+      lines.addAll(new DefinitionEdits(options.specDir()).describe(changes, plan.scope().selected()));
     }
     return lines;
   }

@@ -18,6 +18,12 @@ final class PortPlan extends Plan {
     this.port = port;
   }
 
+  /** A port's replay is no cheaper than a small model, because TLC must load the configuration of each trace. */
+  @Override
+  List<Manifest.Witness> committedWitnesses() {
+    return scope().selected().witnesses();
+  }
+
   /** The job has no cache key, because the files on which a port depends are unknown. */
   @Override
   List<ExplorationJob> explorationsOf(Manifest.Model model) {

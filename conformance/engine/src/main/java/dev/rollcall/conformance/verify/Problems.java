@@ -29,6 +29,7 @@ final class Problems {
   private final boolean failFast;
   private final Consumer<String> listener;
   private final List<Problem> all = new ArrayList<>();
+  private Consumer<String> causeListener = text -> {};
   private boolean awaitsProof;
   private boolean areModelsChecked;
   private boolean isAborted;
@@ -39,11 +40,21 @@ final class Problems {
     this.listener = listener;
   }
 
+  synchronized void onLikelyCause(Consumer<String> receiver) {
+    causeListener = receiver;
+  }
+
   /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
   synchronized void add(Collection<Problem> found) {
-    if (!shouldStop()) {
-      all.addAll(found);
-      found.forEach(problem -> listener.accept(problem.text()));
+    if (shouldStop()) {
+      return;
+    }
+    for (Problem problem : found) {
+      listener.accept(problem.text());
+      if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
+        causeListener.accept(problem.text());
+      }
+      all.add(problem);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessages;
@@ -10,10 +12,11 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.WalkOptions;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rejects a spec that does not parse or omits a variable, before every job fails on it. */
 final class SpecCheck {
@@ -42,16 +45,52 @@ final class SpecCheck {
     }
   }
 
-  /** Lists all omitted variables in all modules. TLC reports only the first, and without its line. */
+  /**
+   * Looks for omitted variables in the modules that an edit reaches, without waiting for TLC to find one. The manifest
+   * must opt in, because TLC accepts an omission in a branch that is never taken.
+   *
+   * @throws BadSpecException if there are any
+   */
+  void requireNoOmissionsInEdits() throws IOException {
+    if (!plan.scope().whole().theoremsNeedEvidence() || !plan.edits().exist()) {
+      return;
+    }
+    List<Manifest.Configured> edited = roots().filter(entry -> plan.edits().mayAffect(entry.module())).toList();
+    ResultCache cache = new ResultCache(options.keptDir());
+    CacheKeys keys = new CacheKeys(options.specDir());
+    String key = Hash.of("no omissions", keys.ofAllModules(), edited.stream().map(keys::of).toList(),
+        simulations.stream().map(SimulationStage::name).toList());
+    if (options.fresh() || cache.find(key, Boolean.class).isEmpty()) {
+      requireNoOmissionsIn(edited);
+      cache.put(key, true);
+    }
+  }
+
+  /**
+   * Lists all omitted variables after an error of TLC, which reports only the first, and without its line.
+   *
+   * @throws BadSpecException if there are any
+   */
   void requireNoOmissions() throws IOException {
+    requireNoOmissionsIn(roots().toList());
+  }
+
+  /** Returns one entry for each root module of the selected systems, in any set. */
+  private Stream<Manifest.Configured> roots() {
+    Scope scope = plan.scope();
+    Manifest ofSystems = Scope.of(scope.selected().systems(), scope.whole(), options.specDir()).selected();
+    Map<String, Manifest.Configured> byModule = new LinkedHashMap<>();
+    ofSystems.entries().forEach(entry -> byModule.putIfAbsent(entry.module(), entry));
+    return byModule.values().stream();
+  }
+
+  private void requireNoOmissionsIn(List<Manifest.Configured> entries) throws IOException {
     List<TlcRun> runs = new ArrayList<>();
-    plan.scope().selected().models().forEach(model -> runs.add(model.runIn(options.specDir())));
+    entries.forEach(entry -> runs.add(entry.runIn(options.specDir())));
     for (SimulationStage stage : simulations) {
       runs.addAll(stage.whyNot(options).isEmpty() ? stage.specifications(options) : List.of());
     }
-    Set<String> modules = new HashSet<>();
-    String omissions = runs.stream().filter(run -> modules.add(run.rootModule())).flatMap(SpecVariables::omissions)
-        .distinct().collect(Collectors.joining("\n"));
+    String omissions = runs.stream().flatMap(SpecVariables::omissions).distinct().collect(Collectors.joining("\n"));
     if (!omissions.isEmpty()) {
       throw new BadSpecException(omissions);
     }

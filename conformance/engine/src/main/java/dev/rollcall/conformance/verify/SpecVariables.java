@@ -12,6 +12,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,15 +21,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the variables that formulas mention, without evaluating them. The results only improve messages, because a
- * formula can mention a variable without determining it. Not thread-safe.
+ * Finds the variables that formulas mention, without evaluating them. A formula can mention a variable without
+ * determining it, which only TLC detects. Not thread-safe.
  */
 final class SpecVariables {
   private static final Set<String> ANYWHERE = Set.of();
   private static final Set<String> DETERMINED = Set.of("'", "UNCHANGED");
   private static final Set<String> UNCHANGED = Set.of("UNCHANGED");
 
-  private final Map<Map.Entry<Symbol, Set<String>>, Set<Symbol>> ofDefinitions = new HashMap<>();
+  /** The results of {@link #mentioned}, which each variable needs again. */
+  private final Map<Set<String>, IdentityHashMap<Expression, Set<Symbol>>> cached = new HashMap<>();
 
   private SpecVariables() {}
 
@@ -45,10 +47,10 @@ final class SpecVariables {
     return new SpecVariables().mentioned(formula, ANYWHERE).contains(variable);
   }
 
-  /** Describes why a spec cannot be loaded, or else each place where its initial state or an action omits a variable. */
+  /** Describes why a spec cannot be loaded, or each place where its initial state or an action omits a variable. */
   static Stream<String> omissions(TlcRun run) {
     try {
-      return new SpecVariables().omissions(Tlc.read(run));
+      return new SpecVariables().omissions(Tlc.read(run.withoutProperties()));
     } catch (SpecErrorException e) {
       return Stream.of(ModelCheck.describe(e.error())
           .replaceFirst("(?s)Parsing or .*?Substitution missing for symbol (\\w+).*", "the INSTANCE does not set $1"));
@@ -76,7 +78,7 @@ final class SpecVariables {
 
   /** Describes each branch of an action that leaves the variable undetermined; {@code owner} is its definition. */
   private Stream<String> omitting(Expression action, Symbol variable, String owner) {
-    List<Expression> parts = action.parts().filter(part -> !mentioned(part, DETERMINED).isEmpty()).toList();
+    List<Expression> parts = withoutConditions(action).filter(part -> !mentioned(part, DETERMINED).isEmpty()).toList();
     if (action instanceof Use use && use.args().stream().noneMatch(arg -> mentioned(arg, ANYWHERE).contains(variable))
         && use.symbol().body() != null) {
       return omitting(use.symbol().body(), variable, use.symbol().name());
@@ -95,16 +97,32 @@ final class SpecVariables {
         : Stream.of(action.at() + ": " + owner + " neither sets " + variable + " nor lists it as UNCHANGED");
   }
 
+  /** Returns the parts of an action except its condition or bounds, which may read a primed variable. */
+  private static Stream<Expression> withoutConditions(Expression action) {
+    if (!(action instanceof Apply apply)) {
+      return action.parts();
+    }
+    // The arm OTHER of a CASE is a pair without a condition.
+    boolean hasCondition = is(action, "$IfThenElse") || (is(action, "$Pair") && apply.args().size() == 2);
+    return apply.args().stream().skip(hasCondition ? 1 : 0);
+  }
+
   /** Returns the variables and parameters in a formula. If operators are given, only those in their operands. */
   private Set<Symbol> mentioned(Expression formula, Set<String> under) {
+    IdentityHashMap<Expression, Set<Symbol>> known = cached.computeIfAbsent(under, any -> new IdentityHashMap<>());
+    Set<Symbol> found = known.get(formula);
+    if (found == null) {
+      found = collect(formula, under);
+      known.put(formula, found);
+    }
+    return found;
+  }
+
+  private Set<Symbol> collect(Expression formula, Set<String> under) {
     Set<Symbol> found = new HashSet<>();
     Map<Symbol, Expression> substitutes = new HashMap<>();
     if (formula instanceof Use use && use.symbol().body() != null) {
-      Map.Entry<Symbol, Set<String>> key = Map.entry(use.symbol(), under);
-      if (!ofDefinitions.containsKey(key)) {
-        ofDefinitions.put(key, mentioned(use.symbol().body(), under));
-      }
-      found.addAll(ofDefinitions.get(key));
+      found.addAll(mentioned(use.symbol().body(), under));
       for (int i = 0; i < use.args().size(); i++) {
         substitutes.put(use.symbol().params().get(i), use.args().get(i));
         found.addAll(mentioned(use.args().get(i), under));

@@ -69,11 +69,16 @@ public final class SuiteReplayer {
     ReplaySuite.Summary summary = suite.run(traces, (done, steps, failures) -> progress.at(name,
         String.format(Locale.ROOT, "%,d of %s, %s", done, count(traces.size(), "trace"), count(steps, "step"))));
     progress.done(name);
+    add(name, note, summary);
+    return summary.passed() ? List.of()
+        : List.of(Problem.Kind.DIVERGED.of(name, described(name, summary)).withTrace(prefix(name)));
+  }
+
+  /** Counts a suite that has been replayed. */
+  void add(String name, String note, ReplaySuite.Summary summary) {
     coverage.add(summary.coverage());
     rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),
         summary.refusals(), summary.elapsed().toMillis() / 1e3, note));
-    return summary.passed() ? List.of()
-        : List.of(Problem.Kind.DIVERGED.of(name, described(name, summary)).withTrace(prefix(name)));
   }
 
   private String described(String suite, ReplaySuite.Summary summary) throws IOException {

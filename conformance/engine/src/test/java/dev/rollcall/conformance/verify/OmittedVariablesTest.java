@@ -2,9 +2,13 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Definitions;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a verification lists every place at which a new variable is missing. */
@@ -44,6 +48,33 @@ class OmittedVariablesTest extends DoorVerification {
 
     assertThatThrownBy(this::verify).isInstanceOf(BadSpecException.class)
         .hasMessage("Door.tla, line 24: Release neither sets uses nor lists it as UNCHANGED");
+  }
+
+  @Test
+  void an_edit_with_an_omission_that_tlc_would_not_reach_fails_only_if_the_manifest_opts_in() throws IOException {
+    keepOneSpecMutant();
+    addModule("Forced", "EXTENDS Door", "Force == holder' = {}", "Whole == Init /\\ [][Next \\/ Force]_vars");
+    Definitions.write(door.directory());
+    door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    assertThat(verify().problems()).isEmpty();
+
+    door.replacing("models.json", "\"models\":", "\"theoremsNeedEvidence\": true, \"models\":");
+    Verification ofOneModel = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
+        (stage, jobs) -> fail("the stage %s has started", stage), problem -> {}).limitedTo(List.of("Small"));
+
+    assertThatThrownBy(ofOneModel::run).isInstanceOf(BadSpecException.class)
+        .hasMessage("Forced.tla, line 3: Force neither sets uses nor lists it as UNCHANGED");
+  }
+
+  @Test
+  void a_condition_or_bound_that_reads_a_primed_variable_is_not_a_branch() {
+    addModule("Lit", "EXTENDS Door", "VARIABLE light",
+        "If == IF holder' = {} THEN light' = 0 ELSE light' = 1",
+        "Case == CASE holder' = {} -> light' = 0 [] OTHER -> light' = 1",
+        "Some == \\E c \\in holder' : light' = 1",
+        "Whole == Init /\\ light = 0 /\\ [][Next /\\ (If \\/ Case \\/ Some)]_<<vars, light>>");
+
+    assertThat(omissions("Lit")).isEmpty();
   }
 
   @Test

@@ -3,7 +3,9 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.verify.Problem.Kind;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a fail-fast run stops as soon as the root cause of a failure is known, and no earlier. */
@@ -27,6 +29,18 @@ class ProblemsTest {
     assertThat(stopsAfter(Kind.DIVERGED, "step")).isFalse();
     problems.awaitProof(false);
     assertThat(problems.shouldStop()).isTrue();
+  }
+
+  @Test
+  void the_first_failure_and_each_likelier_cause_are_announced_at_once() {
+    List<String> announced = new ArrayList<>();
+    Problems continuing = new Problems(false, text -> {});
+    continuing.onLikelyCause(announced::add);
+
+    Stream.of(Kind.OUTDATED, Kind.DIVERGED, Kind.DIVERGED, Kind.UNTESTED, Kind.VIOLATED)
+        .forEach(kind -> continuing.add(kind.of("", kind.name())));
+
+    assertThat(announced).containsExactly("DIVERGED", "VIOLATED");
   }
 
   @Test

@@ -270,10 +270,11 @@ final class VerifyCommand implements Callable<Integer> {
         fresh || environment().variables().containsKey("CI"), everyTransition);
     System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
         scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
-    VerifyConsole console = new VerifyConsole(details);
+    VerifyConsole console = new VerifyConsole(details, options.failFast());
     Verification verification = new Verification(options, systems, console::progress, console::problem)
         .limitedTo(scope.names())
         .reporting(console::passed)
+        .alerting(console::failed)
         .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
             List.of("membership", "migration")));
     CompiledSources.ofThisProcess().ifPresent(sources -> verification.watching(sources::edited));

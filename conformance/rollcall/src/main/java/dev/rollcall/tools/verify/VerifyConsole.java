@@ -18,9 +18,11 @@ final class VerifyConsole {
 
   private final long start = System.nanoTime();
   private final boolean details;
+  private final boolean failFast;
 
-  VerifyConsole(boolean details) {
+  VerifyConsole(boolean details, boolean failFast) {
     this.details = details;
+    this.failFast = failFast;
   }
 
   Progress progress(String stage, int jobs) {
@@ -52,6 +54,15 @@ final class VerifyConsole {
     if (details) {
       ConsoleProgress.clearLine();
       System.out.println("FAIL " + problem + "\n");
+    }
+  }
+
+  /** A fail-fast run is about to explain the failure, but any other may continue for minutes. */
+  void failed(String cause) {
+    if (!details) {
+      ConsoleProgress.clearLine();
+      String shown = failFast ? cause.lines().findFirst().orElse("") : cause.stripTrailing();
+      System.err.printf(Locale.ROOT, "  %6.1f s  failed: %s%n", seconds(), shown);
     }
   }
 

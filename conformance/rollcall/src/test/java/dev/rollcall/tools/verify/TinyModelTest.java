@@ -39,9 +39,23 @@ class TinyModelTest {
     assertThat(brief.out()).contains("FAIL The specification is wrong: this set has no witness",
         "\nNOT VERIFIED (quick)", "FoundationDB not run")
         .doesNotContain("Model checking (TLC)");
+    assertThat(brief.err()).contains(" s  failed: this set has no witness");
     assertThat((brief.err() + brief.out()).lines()).hasSizeLessThanOrEqualTo(40);
     assertThat(run("verify", "--quick", "--no-fail-fast", "--details").out()).contains("Model checking (TLC)",
         "FAIL this set has no witness", "\nNOT VERIFIED (quick)");
+  }
+
+  @Test
+  void check_prints_a_counterexample_before_the_counts_of_the_actions() throws IOException {
+    Path module = specs.resolve("MCClusterMembership.tla");
+    Files.writeString(module, Files.readString(module).replaceFirst("\n====", "\nNoViews == viewNumber = 0$0"));
+    Path config = specs.resolve("Tiny.cfg");
+    Files.writeString(config, Files.readString(config) + "  NoViews\n");
+
+    CommandRun ofModule = CommandRun.of("check", "--spec=" + module, "--cfg=" + config, "--out=" + temp.resolve("out"));
+
+    assertThat(Stream.of(run("check", "Tiny"), ofModule)).allSatisfy(check -> assertThat(check.out())
+        .containsSubsequence("FAIL Tiny", "NoViews is violated", ".itf.json", "never taken"));
   }
 
   @Test
