@@ -30,14 +30,15 @@ class StepPropertiesTest {
   @TempDir
   private Path temp;
 
-  /** Returns, for each action property, the first specification mutant that violates it. */
+  /** Returns the first specification mutant that violates each action property, and those of a partial outage. */
   static Stream<Manifest.Mutant> mutants() {
     StepProperties all =
         new StepProperties(new ModelConstants(List.of(), Map.of(), 1, Set.of(), Set.of(), Set.of(), 1, 1));
     List<Manifest.Mutant> mutants = Manifest.read(SPEC).mutants();
-    return all.names().stream().map(property -> mutants.stream()
+    Stream<Manifest.Mutant> firsts = all.names().stream().map(property -> mutants.stream()
         .filter(mutant -> mutant.violates().equals(property) && mutant.module().startsWith("MC")).findFirst()
         .orElseThrow(() -> new AssertionError("no mutant breaks " + property)));
+    return Stream.concat(firsts, mutants.stream().filter(mutant -> mutant.name().endsWith(".cut")));
   }
 
   @ParameterizedTest(name = "{0}")
