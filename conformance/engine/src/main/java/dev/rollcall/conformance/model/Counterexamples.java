@@ -42,10 +42,18 @@ public final class Counterexamples {
     Trace trace = new Trace(header, violated.counterexample().steps());
     Path file = file(model, violated, Files.createDirectories(directory));
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
-    String end = violated.counterexample().stuttering() ? "\n      then it stutters forever"
-        : violated.counterexample().loopStart().stream().mapToObj(start -> "\n      then back to state " + start)
-            .findFirst().orElse("");
-    return Optional.of(text(trace) + end + "\ncounterexample: " + file);
+    return Optional.of(text(trace) + continuation(violated.counterexample()) + "\ncounterexample: " + file);
+  }
+
+  /** Returns the line that says how an infinite counterexample continues; empty for a finite one. */
+  private static String continuation(Outcome.Counterexample counterexample) {
+    if (counterexample.stuttering()) {
+      return "\n      then it stutters forever";
+    } else if (counterexample.loopStart().isEmpty()) {
+      return "";
+    }
+    return "\n      then back to state " + counterexample.loopStart().getAsInt()
+        + counterexample.loopLabel().map(label -> " by " + label.step()).orElse("");
   }
 
   /** Formats the steps of a trace, each with the variables that it changes. */

@@ -86,7 +86,7 @@ class SingleModuleTest {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
         "NotTwo is violated after 2 steps", "initial state: {x=0}", "x: 1 -> 2");
     configure("PROPERTY Settles");
-    expect(run("check"), 1, "Settles is violated", "then back to state 0");
+    expect(run("check"), 1, "Settles is violated", "then back to state 0 by ");
     write("spec/Ring.tla", RING.replace(" /\\ WF_x(Next)", ""));
     configure("PROPERTY Returns");
     expect(run("check"), 1, "Returns is violated", "then it stutters forever");
