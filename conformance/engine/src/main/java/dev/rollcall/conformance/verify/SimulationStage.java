@@ -46,10 +46,17 @@ public interface SimulationStage {
    * @param failure a one-line summary, followed by details; empty if the stage passed
    * @param missed for each witness that was not reached, the first step that was not taken. Each needs the line
    *     {@code WITNESS: REASON} in {@code missed-by-STAGE.txt} beside the traces, if that file exists
+   * @param taken the actions that the implementation took while it followed the witnesses
    */
-  record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed) {
+  record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed, Set<String> taken) {
     public Result {
       missed = Map.copyOf(missed);
+      taken = Set.copyOf(taken);
+    }
+
+    /** Creates the result of a stage that does not observe actions. */
+    public Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed) {
+      this(row, failure, missed, Set.of());
     }
 
     /** Creates the result of a stage that has missed no witness. */

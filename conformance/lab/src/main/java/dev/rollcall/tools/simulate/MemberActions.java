@@ -48,6 +48,7 @@ public record MemberActions(Protocol protocol, ActorActions actors) implements M
   @Override
   public Started start(Assembly assembly) {
     RunningMember member = assembly.start(protocol, actors);
-    return new Started(member, member::process);
+    return new Started(member, member::process,
+        request -> member.request(request.actionIn(protocol).orElseThrow().getClass(), request.target().orElse(null)));
   }
 }

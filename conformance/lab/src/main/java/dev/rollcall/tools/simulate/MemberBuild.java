@@ -2,7 +2,9 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.RunningMember.Assembly;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A version of Rollcall that simulated processes can run: the current build or an earlier release. */
@@ -10,11 +12,17 @@ import java.util.function.Supplier;
 public interface MemberBuild {
   Started start(Assembly assembly);
 
+  /** Returns the membership actions that its members take. */
+  default Protocol protocol() {
+    return Protocol.standard();
+  }
+
   /**
    * A running member.
    *
    * @param api what an application gets
    * @param state reads the protocol state behind it
+   * @param requests requests an action, whichever method of the API stands for it
    */
-  record Started(ClusterMember api, Supplier<ProcessState> state) {}
+  record Started(ClusterMember api, Supplier<ProcessState> state, Consumer<ActionRequest> requests) {}
 }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,9 +84,10 @@ public final class MembersStage implements SimulationStage {
    * @param origin names the witness or seed that the schedule comes from
    * @param journal the recorded events; empty if the run had no journal
    * @param missed the first step that the members did not take, by witness; empty if there is none
+   * @param taken the actions that the members took; empty unless they followed a witness
    */
   private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal,
-      Map<String, String> missed) {
+      Map<String, String> missed, Set<String> taken) {
     Schedule schedule() {
       return result.schedule();
     }
@@ -164,7 +166,7 @@ public final class MembersStage implements SimulationStage {
         + (scenarios.isEmpty() ? "" : "; " + count(scenarios.size(), "scenario"));
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
         runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
-        failure, missed);
+        failure, missed, runs.stream().flatMap(run -> run.taken().stream()).collect(Collectors.toSet()));
   }
 
   private List<GuaranteeScenario> scenarios(int seeds) {
@@ -199,9 +201,11 @@ public final class MembersStage implements SimulationStage {
     WitnessSchedule derived = new WitnessSchedule(witness, Math.abs((long) name.hashCode()), build);
     Simulation simulation = new Simulation(derived.schedule(), build, false);
     Supplier<Optional<String>> firstMiss = derived.firstMissIn(simulation);
+    Set<String> taken = new HashSet<>();
+    simulation.fleet().afterEachStep((member, action) -> taken.add(action));
     simulation.keepJournal();
     return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()),
-        firstMiss.get().map(step -> Map.of(name, step)).orElse(Map.of()));
+        firstMiss.get().map(step -> Map.of(name, step)).orElse(Map.of()), taken);
   }
 
   private Run run(String origin, Schedule schedule, boolean keepsJournal) {
@@ -210,7 +214,7 @@ public final class MembersStage implements SimulationStage {
       simulation.keepJournal();
     }
     return new Run(origin, simulation.run(), keepsJournal ? Optional.of(simulation.journal()) : Optional.empty(),
-        Map.of());
+        Map.of(), Set.of());
   }
 
   private static Violation first(Run run) {

@@ -79,6 +79,10 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
       return (ActorId) argument;
     }
 
+    ActionRequest request() {
+      return (ActionRequest) argument;
+    }
+
     /** Returns the nodes on the other side of a partition. An empty list means all other nodes. */
     @SuppressWarnings("unchecked")
     List<NodeId> peers() {

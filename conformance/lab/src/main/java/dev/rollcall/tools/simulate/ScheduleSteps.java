@@ -71,6 +71,8 @@ public final class ScheduleSteps {
       case CAMPAIGN -> each(entry, member -> true, member -> fleet.elections().campaign(member, entry.actor()));
       case RESIGN -> each(entry, member -> true, member -> fleet.elections().resign(member, entry.actor()));
       case PRIMARY_RESIGN -> each(entry, FleetMember::isPrimary, member -> member.request(member.api()::resign));
+      case REQUEST -> each(entry, FleetMember::isRunning,
+          member -> member.request(() -> member.simulated().request(entry.request())));
       case PLACE_ACTOR ->
           each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
       case CALL_API -> each(entry, FleetMember::isRunning, member -> {

@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
+import dev.rollcall.protocol.Protocol;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public enum ScheduledAction {
   CAMPAIGN(0, Argument.ELECTION),
   RESIGN(0, Argument.ELECTION),
   PRIMARY_RESIGN(0),
+  REQUEST(0, Argument.REQUEST),
   CALL_API(0, Argument.CALLS),
   SLOW_CALLBACKS(0, Argument.TIME),
   FAIL_CALLBACKS(0, Argument.RATE),
@@ -119,6 +121,8 @@ public enum ScheduledAction {
     DRIFT("a number from -0.9 to 10", false, json -> number(json, -0.9, 10)),
     /** How far the wall clock jumps; back if negative. */
     OFFSET("a duration from -PT24H to PT24H", false, json -> duration(json, Duration.ofDays(-1), Duration.ofDays(1))),
+    REQUEST("an action that is taken on request, such as PrimaryResign, and then its target node if it has one", false,
+        json -> ActionRequest.parse(text(json), Protocol.standard())),
     ACTOR("the name of an actor", false, json -> ActorId.of(text(json))),
     ELECTION("the name of an election", false, json -> ActorId.of(text(json)));
 

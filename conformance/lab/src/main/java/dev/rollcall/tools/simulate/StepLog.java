@@ -1,31 +1,35 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.JournalReader;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.store.Versionstamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** The protocol steps of a fleet that keeps a journal, with a cursor that only moves forward. Not thread-safe. */
 final class StepLog {
-  /** The actions that have another node as their target. */
-  static final Set<String> TARGETED = Set.of("DetectFailure", "MarkNodeFailed", "NodeForget");
-
   private final Fleet fleet;
+  private final Protocol protocol;
   private final List<Step> steps = new ArrayList<>();
   private int cursor;
 
   /** @param machine the index of the acting member in the fleet */
   record Step(String action, int machine, Optional<NodeId> target) {}
 
-  StepLog(Fleet fleet) {
+  StepLog(Fleet fleet, Protocol protocol) {
     this.fleet = fleet;
+    this.protocol = protocol;
     fleet.afterEachStep((member, action) -> steps.add(new Step(action, fleet.members().indexOf(member),
-        TARGETED.contains(action) ? latestTarget(member, action) : Optional.empty())));
+        hasTarget(action) ? latestTarget(member, action) : Optional.empty())));
+  }
+
+  /** Returns whether the action has another node as its target. */
+  boolean hasTarget(String action) {
+    return protocol.actions().stream().anyMatch(each -> each.name().equals(action) && each.hasTarget());
   }
 
   private Optional<NodeId> latestTarget(FleetMember member, String action) {

@@ -11,6 +11,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.membership.TraceConstants;
@@ -48,6 +49,7 @@ final class WitnessSchedule {
   private static final int CALLS = 3;
 
   private final boolean isOfElections;
+  private final Protocol protocol;
   private final Simulation trial;
   private final Fleet fleet;
   private final List<Entry> entries = new ArrayList<>();
@@ -75,9 +77,10 @@ final class WitnessSchedule {
     Duration forgetAfter = contains(states, FORGETTING) ? SHORT_RETENTION : Schedule.Members.DEFAULT.forgetAfter();
     Schedule empty = new Schedule(seed, votes, MembershipConfig.builder().votes(votes).build(), true, Duration.ZERO,
         List.of(calls, allNodes), LINKS, new Schedule.Members(forgetAfter, true));
+    this.protocol = build.protocol();
     this.trial = new Simulation(empty, build, false);
     this.fleet = trial.fleet();
-    this.taken = new StepLog(fleet);
+    this.taken = new StepLog(fleet, protocol);
     // Stop at each step, so that the trace's next fault comes before the members' next step.
     fleet.afterEachStep((member, action) -> fleet.time().stop());
     // Random choices depend on the number of nodes, so the schedule needs as many to repeat the trial run.
@@ -104,7 +107,7 @@ final class WitnessSchedule {
 
   /** Watches a run of the schedule. The result names the first step that the members have not taken, if any. */
   Supplier<Optional<String>> firstMissIn(Simulation simulation) {
-    StepLog repeated = new StepLog(simulation.fleet());
+    StepLog repeated = new StepLog(simulation.fleet(), protocol);
     return () -> firstMiss
         .or(() -> repeated.repeats(taken) ? Optional.empty() : Optional.of("a step that only the trial run took"));
   }
@@ -181,11 +184,13 @@ final class WitnessSchedule {
       // A member releases an actor that it cannot start.
       take(ScheduledAction.FAIL_CALLBACKS, member.node(), 1.0);
     }
-    if (!isArrival) {
-      request(action, member.node(), params);
+    Optional<NodeId> target = taken.hasTarget(action) ? Optional.of(node(params.get(1).toString())) : Optional.empty();
+    ActionRequest request = new ActionRequest(action, target);
+    if (request.actionIn(protocol).isPresent()) {
+      take(ScheduledAction.REQUEST, member.node(), request);
+    } else if (!isArrival) {
+      callApi(action, member.node(), params);
     }
-    Optional<NodeId> target =
-        StepLog.TARGETED.contains(action) ? Optional.of(node(params.get(1).toString())) : Optional.empty();
     boolean isTaken = await(() -> taken.skipPast(step -> step.action().equals(action) && step.target().equals(target)
         && (isArrival || OF_ANY_MEMBER.contains(action) || fleet.members().get(step.machine()) == member)));
     if (action.equals("ReleaseActor")) {
@@ -218,8 +223,8 @@ final class WitnessSchedule {
     processes.putIfAbsent(process, fleet.member(node));
   }
 
-  /** Makes the application's request that leads to the action, if the action needs one. */
-  private void request(String action, NodeId node, List<Value> params) {
+  /** Makes the call that leads to the action, if it is one step of a longer operation, such as a leave. */
+  private void callApi(String action, NodeId node, List<Value> params) {
     ActorId name = ActorId.of(params.size() > 1 && params.get(1) instanceof Value.Str text ? text.toString() : "a1");
     switch (action) {
       case "NodeJoin" -> {
@@ -228,7 +233,6 @@ final class WitnessSchedule {
         }
       }
       case "NodeLeave", "HandOverActors" -> take(ScheduledAction.NODE_LEAVE, node, null);
-      case "PrimaryResign" -> take(ScheduledAction.PRIMARY_RESIGN, node, null);
       case "ActivateActor", "TakeDueActor" -> take(isOfElections ? CAMPAIGN : ACTIVATE_ACTOR, node, name);
       case "DeactivateActor" -> take(isOfElections ? ScheduledAction.RESIGN : DEACTIVATE_ACTOR, node, name);
       case "PlaceActor" -> take(ScheduledAction.PLACE_ACTOR, node, name);

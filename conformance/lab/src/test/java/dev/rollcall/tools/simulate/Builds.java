@@ -51,7 +51,7 @@ final class Builds {
     return assembly -> {
       MemberBuild.Started real = MemberActions.STANDARD.start(assembly);
       return new MemberBuild.Started(
-          replacing(ClusterMember.class, real.api(), method, replacement.apply(real)), real.state());
+          replacing(ClusterMember.class, real.api(), method, replacement.apply(real)), real.state(), real.requests());
     };
   }
 

@@ -82,7 +82,9 @@ public final class EarlierBuild implements MemberBuild {
           case "hashCode" -> System.identityHashCode(proxy);
           case "equals" -> proxy == arguments[0];
           default -> throw new UnsupportedOperationException(method.getName());
-        }), driver::process);
+        }), driver::process, request -> {
+          throw new UnsupportedOperationException("an earlier release cannot take the request " + request);
+        });
   }
 
   private static <T> T woken(Platform platform, T result) {

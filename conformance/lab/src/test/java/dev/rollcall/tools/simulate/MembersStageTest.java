@@ -9,19 +9,31 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.Attempt;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.RequestedAction;
+import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -68,6 +80,7 @@ class MembersStageTest {
 
     assertThat(result.failure()).isEmpty();
     assertThat(result.row().note()).isEqualTo("1 of 1 witness reached; 1 journal");
+    assertThat(result.taken()).contains("ElectPrimary").doesNotContain("PrimaryResign");
   }
 
   @Test
@@ -82,8 +95,9 @@ class MembersStageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"FailedRecordIsForgotten", "ForgottenActorComesBack", "ReleasedActorMoves"})
-  void members_forget_and_release_in_a_schedule_that_can_be_saved(String witness) throws IOException {
+  @ValueSource(strings = {"FailedRecordIsForgotten", "ForgottenActorComesBack", "ReleasedActorMoves",
+      "PrimaryResignsAndSuccessorIsElected"})
+  void members_forget_release_and_resign_in_a_schedule_that_can_be_saved(String witness) throws IOException {
     WitnessSchedule derived =
         new WitnessSchedule(ItfReader.readAll(TRACES.resolve(witness + ".itf.json")), 1, MemberActions.STANDARD);
     Schedule saved = ScheduleFile.read("saved.json", ScheduleFile.write(derived.schedule()));
@@ -94,6 +108,49 @@ class MembersStageTest {
     assertThat(saved).isEqualTo(derived.schedule());
     assertThat(simulation.run().violations()).isEmpty();
     assertThat(firstMiss.get()).isEmpty();
+  }
+
+  /** A resignation with a target. */
+  private static final class ResignFor extends RequestedAction {
+    ResignFor() {
+      super("ResignFor", "resign");
+    }
+
+    @Override
+    public boolean hasTarget() {
+      return true;
+    }
+
+    @Override
+    protected ProcessState effect(Attempt attempt) {
+      attempt.registry().putPrimary(attempt.registry().primary().vacate());
+      return inFlight(attempt.process());
+    }
+
+    @Override
+    public ProcessState inFlight(ProcessState before) {
+      return before.withoutPrimaryRole();
+    }
+  }
+
+  @Test
+  void members_take_a_request_that_the_simulator_does_not_know() throws IOException {
+    List<ProtocolAction> actions = new ArrayList<>(Protocol.standard().actions());
+    actions.add(new ResignFor());
+    MemberBuild build = new MemberActions(new Protocol(actions, new Settlement()), ActorActions.STANDARD);
+    Trace joined = ItfReader.readAll(TRACES.resolve("SecondNodeJoins.itf.json"));
+    List<TraceState> states = new ArrayList<>(joined.states());
+    Map<String, Value> params = new TreeMap<>(Map.of("d", Value.of("n1"), "t", Value.of("n2")));
+    states.add(new TraceState(states.size(), "ResignFor", params, states.get(joined.steps()).vars()));
+
+    WitnessSchedule derived = new WitnessSchedule(new Trace(joined.header(), states), 1, build);
+    Simulation simulation = new Simulation(derived.schedule(), build, false);
+    simulation.keepJournal();
+    Supplier<Optional<String>> firstMiss = derived.firstMissIn(simulation);
+
+    assertThat(simulation.run().violations()).isEmpty();
+    assertThat(firstMiss.get()).isEmpty();
+    assertThat(ScheduleFile.write(derived.schedule())).contains("\"request\":\"ResignFor n2\"");
   }
 
   @Test

@@ -74,6 +74,8 @@ class ScheduleFileTest {
       "{'at':'1s','action':'NodeCrash'} | s.json, entry 1: at is \"1s\"; give a duration from PT0S to PT720H",
       "{'at':'PT1S','action':'SlowStore'} | s.json, entry 1: latency is missing; give a duration from PT0.001S to PT1M",
       "{'at':'PT1S','action':'DriftClock','drift':11} | s.json, entry 1: drift is 11; give a number from -0.9 to 10",
+      "{'at':'PT1S','action':'Request','request':'NodeJoin'} | s.json, entry 1: request is \"NodeJoin\"; give an ",
+      "{'at':'PT1S','action':'Request','request':'PrimaryResign n2'} | s.json, entry 1: request is ",
       "7 | s.json, entry 1: action is missing; give one of "})
   void the_error_for_an_invalid_schedule_entry_says_where_it_is_and_how_to_fix_it(String entry, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + "\"entries\":[" + entry.replace('\'', '"') + "]}"))
