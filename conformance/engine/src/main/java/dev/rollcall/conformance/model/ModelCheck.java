@@ -136,10 +136,10 @@ public final class ModelCheck {
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
-  /** Returns transition counts by action; empty without conformance, since no implementation takes those steps. */
+  /** Returns transition counts by action; empty if the model is no evidence of conformance or liveness. */
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
     SortedMap<String, Long> taken = new TreeMap<>();
-    if (model.conformance()) {
+    if (model.conformance() || model.liveness()) {
       result.coverage().forEach(row -> taken.merge(row.action(), row.taken(), Long::sum));
     }
     return taken;

@@ -43,7 +43,8 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
     Predicate<Proof> coversAny = proof -> models.stream().map(Model::name).anyMatch(proof.covers()::contains);
     return new Scope(names, manifest, new Manifest(models, filter(manifest.walks(), belongs),
         filter(manifest.witnesses(), belongs), filter(manifest.mutants(), belongs),
-        filter(manifest.proofs(), coversAny.or(belongs)), manifest.theoremsNeedEvidence(), manifest.exemptions()));
+        filter(manifest.proofs(), coversAny.or(belongs)), manifest.theoremsNeedEvidence(),
+        manifest.actionsNeedEvidence(), manifest.exemptions()));
   }
 
   private static <T> List<T> filter(List<T> entries, Predicate<? super T> isKept) {

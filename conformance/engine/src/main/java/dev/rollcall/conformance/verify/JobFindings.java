@@ -47,10 +47,11 @@ record JobFindings(
   /**
    * The result of model checking, before it is compared with the recorded counts and digest.
    *
+   * @param conformance whether the implementation is explored against the model
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
-  record Model(String system, Verdict.ModelRow row, Pin pin, boolean isSpecError, List<TlcMessage> messages,
-      List<Problem> problems) implements Finding {}
+  record Model(String system, boolean conformance, Verdict.ModelRow row, Pin pin, boolean isSpecError,
+      List<TlcMessage> messages, List<Problem> problems) implements Finding {}
 
   /**
    * The result of exploring the implementation within the bounds of a model.
@@ -61,11 +62,12 @@ record JobFindings(
    * @param refused the number of refused steps, by action and reason
    * @param kills for each mutant and check, the first step at which the check killed the mutant
    * @param effects how well the exploration tested each action's store writes
+   * @param faulted the actions that met an injected store failure
    */
   record Explored(
       String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
       Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> kills,
-      EffectCoverage effects, List<Problem> problems)
+      EffectCoverage effects, List<String> faulted, List<Problem> problems)
       implements Finding {}
 
   /** The result of checking a model on an unpatched TLC, or a mutant's counterexample on the unmutated spec. */
@@ -150,10 +152,11 @@ record JobFindings(
     return properties;
   }
 
-  /** Returns the number of transitions of each action, summed over all models. */
+  /** Returns the number of transitions of each action, summed over the models with conformance. */
   Map<String, Long> taken() {
     Map<String, Long> taken = new TreeMap<>();
-    models.forEach(model -> model.pin().actions().forEach((action, count) -> taken.merge(action, count, Long::sum)));
+    models.stream().filter(Model::conformance)
+        .forEach(model -> model.pin().actions().forEach((action, count) -> taken.merge(action, count, Long::sum)));
     return taken;
   }
 

@@ -109,9 +109,9 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_liveness_model_does_not_count_towards_action_coverage() {
+  void a_liveness_model_records_the_actions_that_it_enables() {
     assertThat(verdict(false, row("Acquire", 3)).pin().actions()).isEqualTo(Map.of("Acquire", 3L));
-    assertThat(verdict(true, row("Acquire", 5), row("FairNext", 0)).pin().actions()).isEmpty();
+    assertThat(verdict(true, row("Acquire", 5)).pin().actions()).isEqualTo(Map.of("Acquire", 5L));
   }
 
   @Test

@@ -17,7 +17,7 @@ class JobFindingsTest {
   }
 
   private static JobFindings.Model model(String system, Map<String, Long> taken) {
-    return new JobFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1),
+    return new JobFindings.Model(system, true, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1),
         new Pin(1, 1, 1, "", "", new TreeMap<>(taken), new TreeMap<>()), false, List.of(),
         List.of());
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResultCacheTest {
-  private static final JobFindings.Model MODEL = new JobFindings.Model("door",
+  private static final JobFindings.Model MODEL = new JobFindings.Model("door", true,
       new Verdict.ModelRow("Small", "2 nodes", true, true, "", List.of("Safe"), 21, 24, 9, 1.25),
       new Pin(21, 24, 9, "00ff", "ab", new TreeMap<>(Map.of("Acquire", 12L)), new TreeMap<>()), false, List.of(),
       List.of());

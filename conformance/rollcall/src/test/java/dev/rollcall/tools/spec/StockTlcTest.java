@@ -68,6 +68,7 @@ class StockTlcTest {
   @Test
   void a_verification_requires_evidence_for_each_theorem() {
     assertThat(manifest.theoremsNeedEvidence()).isTrue();
+    assertThat(manifest.actionsNeedEvidence()).isTrue();
   }
 
   @Test
