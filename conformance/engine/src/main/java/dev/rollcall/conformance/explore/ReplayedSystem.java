@@ -97,6 +97,11 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
 
     @Override
+    public Set<String> protocolActions() {
+      return plain instanceof ExplorableSystem.Factory full ? full.protocolActions() : Set.of();
+    }
+
+    @Override
     public Set<String> actWithoutStore() {
       return plain instanceof ExplorableSystem.Factory full ? full.actWithoutStore() : Set.of();
     }

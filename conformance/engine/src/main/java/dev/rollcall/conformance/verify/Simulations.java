@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs the {@link SimulationStage}s of a {@link Verification}, and caches their passes. Not thread-safe. */
 final class Simulations {
@@ -27,8 +28,9 @@ final class Simulations {
   private final Problems problems;
   private final Consumer<StageResult> stageListener;
   private final List<MissedWitnesses> missedWitnesses = new ArrayList<>();
+  private final List<SimulationStage.Result> passed = new ArrayList<>();
 
-  record PassedStage(SimulationRow row, Map<String, String> missed) {}
+  record PassedStage(SimulationRow row, Map<String, String> missed, Set<String> taken) {}
 
   Simulations(Plan plan, BiFunction<String, Integer, Progress> progress, Problems problems,
       Consumer<StageResult> stageListener) {
@@ -61,7 +63,7 @@ final class Simulations {
     String before = key.get();
     Optional<PassedStage> cached = options.fresh() ? Optional.empty() : cache.find(before, PassedStage.class);
     SimulationStage.Result result = cached.isPresent()
-        ? new SimulationStage.Result(cached.get().row(), Optional.empty(), cached.get().missed())
+        ? new SimulationStage.Result(cached.get().row(), Optional.empty(), cached.get().missed(), cached.get().taken())
         : stage.run(options, witnesses, jobs -> progress.apply(stage.name(), jobs));
     verdict.addSimulation(result.row(), cached.isPresent());
     if (result.failure().isPresent()) {
@@ -69,8 +71,9 @@ final class Simulations {
       return;
     }
     if (before.equals(key.get())) {
-      cache.put(before, new PassedStage(result.row(), result.missed()));
+      cache.put(before, new PassedStage(result.row(), result.missed(), result.taken()));
     }
+    passed.add(result);
     MissedWitnesses missed = new MissedWitnesses(options.tracesDir(), stage.name(), scope, result.missed());
     problems.add(missed.unexplained());
     missed.notCompared().ifPresent(verdict::skip);
@@ -78,6 +81,12 @@ final class Simulations {
     if (problems.everythingHolds()) {
       stageListener.accept(new StageResult(stage.name(), result.row().evidence(), Set.of()));
     }
+  }
+
+  /** Returns the actions that the stages took; empty if no stage has passed. */
+  Optional<Set<String>> taken() {
+    return passed.isEmpty() ? Optional.empty()
+        : Optional.of(passed.stream().flatMap(result -> result.taken().stream()).collect(Collectors.toSet()));
   }
 
   List<MissedWitnesses> missedWitnesses() {

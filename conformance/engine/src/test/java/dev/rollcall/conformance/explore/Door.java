@@ -60,6 +60,11 @@ public final class Door implements ClosedSystem {
       }
 
       @Override
+      public Set<String> protocolActions() {
+        return Set.of("Acquire", "Release");
+      }
+
+      @Override
       public Map<String, Set<String>> refusalReasons() {
         Set<String> ofRelease =
             all.contains(Flaw.PROMISES_MORE) ? Set.of("NOT_INSIDE", "STUCK_INSIDE") : Set.of("NOT_INSIDE");

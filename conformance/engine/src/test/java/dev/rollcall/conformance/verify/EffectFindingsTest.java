@@ -20,12 +20,12 @@ class EffectFindingsTest {
   private static JobFindings.Explored explored(String model, boolean isMet, String killer) {
     return new JobFindings.Explored("door", new Verdict.ExplorationRow(model, true, 1, 0, 0, 0, 0, 0, 0, 0), "",
         Map.of(),
-        Map.of(), Map.of(), new EffectCoverage(Map.of(SITUATION, isMet), Map.of(MUTANT, killer)), List.of());
+        Map.of(), Map.of(), new EffectCoverage(Map.of(SITUATION, isMet), Map.of(MUTANT, killer)), List.of(), List.of());
   }
 
   private static EffectFindings findings(
       List<JobFindings.Explored> models, Map<String, String> impossible, String... exempt) {
-    Manifest manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of(), false,
+    Manifest manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of(), false, false,
         Stream.of(exempt).map(name -> new Manifest.Exemption(name, "door", Evidence.writes, "nobody enters")).toList());
     return new EffectFindings("door", models, new Exemptions(manifest, "door", Evidence.writes), impossible);
   }

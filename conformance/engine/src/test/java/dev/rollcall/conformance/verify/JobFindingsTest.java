@@ -38,7 +38,7 @@ class JobFindingsTest {
     EffectCoverage ofOwnActions = new EffectCoverage(Map.of(EffectCoverage.withAnotherNode("Place"), false), Map.of());
     JobFindings.Explored explored = new JobFindings.Explored("actors",
         new Verdict.ExplorationRow("M", true, 1, 0, 0, 0, 0, 0, 0, 0), "", Map.of(), Map.of(), Map.of(), ofOwnActions,
-        List.of());
+        List.of(), List.of());
     JobFindings found = new JobFindings(List.of(model("actors", Map.of("Place", 0L, "Join", 0L))), List.of(explored),
         List.of(), List.of(), List.of(), List.of(), 0, List.of());
 

@@ -25,7 +25,8 @@ class ResultCacheTest {
       new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), "00ff", Map.of("Acquire", 12L),
       Map.of("Acquire", Map.of("OCCUPIED", 3L)),
       Map.of("Acquire.free", Map.of(Check.REFUSAL, "Acquire(c1)")),
-      new EffectCoverage(Map.of("Acquire alone", true), Map.of("Acquire.wipes-uses", "Acquire(c1)")), List.of());
+      new EffectCoverage(Map.of("Acquire alone", true), Map.of("Acquire.wipes-uses", "Acquire(c1)")),
+      List.of("Acquire"), List.of());
 
   @TempDir
   private Path temp;

@@ -110,10 +110,10 @@ class MembersStageTest {
     assertThat(firstMiss.get()).isEmpty();
   }
 
-  /** A resignation with a target. */
-  private static final class ResignFor extends RequestedAction {
-    ResignFor() {
-      super("ResignFor", "resign");
+  /** A request with a target, which rewrites a record unchanged. */
+  private static final class Greet extends RequestedAction {
+    Greet() {
+      super("Greet", "greet");
     }
 
     @Override
@@ -123,25 +123,20 @@ class MembersStageTest {
 
     @Override
     protected ProcessState effect(Attempt attempt) {
-      attempt.registry().putPrimary(attempt.registry().primary().vacate());
-      return inFlight(attempt.process());
-    }
-
-    @Override
-    public ProcessState inFlight(ProcessState before) {
-      return before.withoutPrimaryRole();
+      attempt.registry().putPrimary(attempt.registry().primary());
+      return attempt.process();
     }
   }
 
   @Test
   void members_take_a_request_that_the_simulator_does_not_know() throws IOException {
     List<ProtocolAction> actions = new ArrayList<>(Protocol.standard().actions());
-    actions.add(new ResignFor());
+    actions.add(new Greet());
     MemberBuild build = new MemberActions(new Protocol(actions, new Settlement()), ActorActions.STANDARD);
     Trace joined = ItfReader.readAll(TRACES.resolve("SecondNodeJoins.itf.json"));
     List<TraceState> states = new ArrayList<>(joined.states());
     Map<String, Value> params = new TreeMap<>(Map.of("d", Value.of("n1"), "t", Value.of("n2")));
-    states.add(new TraceState(states.size(), "ResignFor", params, states.get(joined.steps()).vars()));
+    states.add(new TraceState(states.size(), "Greet", params, states.get(joined.steps()).vars()));
 
     WitnessSchedule derived = new WitnessSchedule(new Trace(joined.header(), states), 1, build);
     Simulation simulation = new Simulation(derived.schedule(), build, false);
@@ -150,7 +145,7 @@ class MembersStageTest {
 
     assertThat(simulation.run().violations()).isEmpty();
     assertThat(firstMiss.get()).isEmpty();
-    assertThat(ScheduleFile.write(derived.schedule())).contains("\"request\":\"ResignFor n2\"");
+    assertThat(ScheduleFile.write(derived.schedule())).contains("\"request\":\"Greet n2\"");
   }
 
   @Test
