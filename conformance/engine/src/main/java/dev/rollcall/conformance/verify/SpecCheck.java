@@ -52,7 +52,7 @@ final class SpecCheck {
    * @throws BadSpecException if there are any
    */
   void requireNoOmissionsInEdits() throws IOException {
-    if (!plan.scope().whole().theoremsNeedEvidence() || !plan.edits().exist()) {
+    if (!plan.scope().whole().actionsNeedEvidence() || !plan.edits().exist()) {
       return;
     }
     List<Manifest.Configured> edited = roots().filter(entry -> plan.edits().mayAffect(entry.module())).toList();

@@ -58,7 +58,7 @@ class OmittedVariablesTest extends DoorVerification {
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     assertThat(verify().problems()).isEmpty();
 
-    door.replacing("models.json", "\"models\":", "\"theoremsNeedEvidence\": true, \"models\":");
+    door.replacing("models.json", "\"models\":", "\"actionsNeedEvidence\": true, \"models\":");
     Verification ofOneModel = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
         (stage, jobs) -> fail("the stage %s has started", stage), problem -> {}).limitedTo(List.of("Small"));
 
