@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.detect;
 
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +100,8 @@ public final class ProbeTask extends MemberTask {
 
   private Map<NodeId, String> monitored(Registry registry) {
     Map<NodeId, String> peers = new TreeMap<>();
-    Set<NodeId> watched = Targets.RING.read(member.node, registry).keySet();
+    Set<NodeId> watched = new TreeSet<>(Targets.RING.read(member.node, registry).keySet());
+    watched.addAll(furtherJoiningNodes(registry));
     registry.prefetch(wanted -> watched.forEach(node -> wanted.key(member.node.keys().node(node))));
     for (NodeId node : watched) {
       NodeRecord record = registry.<@Nullable NodeRecord>readable(() -> registry.record(node), null);
@@ -107,6 +110,21 @@ public final class ProbeTask extends MemberTask {
       }
     }
     return peers;
+  }
+
+  /** If none of the successors is a member, extends them up to one. So some member probes each Joining node. */
+  private Set<NodeId> furtherJoiningNodes(Registry registry) {
+    MembershipView view = member.process().view();
+    if (!view.contains(member.self)) {
+      return Set.of();
+    }
+    int successors = member.config.successors();
+    for (int count = successors;; count *= 2) {
+      Set<NodeId> following = registry.successors(member.self, count).keySet();
+      if (following.size() < count || following.stream().anyMatch(view::contains)) {
+        return count == successors ? Set.of() : following;
+      }
+    }
   }
 
   /** Returns the addresses of the Active nodes, which are cached until the view changes. */

@@ -63,11 +63,17 @@ final class JoinStatus {
   }
 
   void waitsForQuorum(Electorate electorate) {
-    String cause = reachability.awaitsInboundProbe()
-        ? "no peer's probe has arrived at its advertised address \"" + member.node.address() + "\" yet. If that lasts, "
-            + "check the address, the firewall and the secret, and that the peers send probes"
-        : "it " + reachability.describe(electorate);
-    waits(Kind.QUORUM, cause, "a quorum: " + cause);
+    if (reachability.awaitsInboundProbe()) {
+      waitsForInboundProbe();
+    } else {
+      String council = reachability.describe(electorate);
+      waits(Kind.QUORUM, council, "a quorum: it " + council);
+    }
+  }
+
+  void waitsForInboundProbe() {
+    waits(Kind.QUORUM, "", "a quorum: no peer's probe has arrived at its advertised address \"" + member.node.address()
+        + "\" yet. If that lasts, check the address, the firewall and the secret, and that the peers send probes");
   }
 
   /**

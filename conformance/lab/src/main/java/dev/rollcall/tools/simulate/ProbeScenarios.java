@@ -87,6 +87,38 @@ final class ProbeScenarios extends ClusterScript {
     await(viewIs(second).and(primaryAmong(second)), RECOVERY.plus(PROBING));
   }
 
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_that_was_kept_out_does_not_take_over_when_the_others_restart() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(n1), List.of(wrong));
+    wrong.join();
+    pass(LEASE.multipliedBy(2).plus(POLL));
+
+    either(n1::leave, n1::crash);
+
+    keep(not(wrong.isInView()), FAILURE_TIMEOUT.plus(PROBING));
+    ScriptedMember restarted = secondProcessOf(n1);
+    await(restarted.isPrimary(), RECOVERY);
+    heal(List.of(restarted), List.of(wrong));
+    await(wrong.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_sound_node_joins_although_all_that_monitor_it_are_kept_out() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    List<ScriptedMember> wrong = Stream.generate(() -> awaitingOutsider(run().fleet().add())).limit(4).toList();
+    ScriptedMember sound = awaitingOutsider(run().fleet().add());
+    partition(wrong, List.of(n1, sound));
+    wrong.forEach(ScriptedMember::join);
+    pass(POLL);
+
+    sound.join();
+
+    await(viewIs(List.of(n1, sound)), PROBING);
+    heal(wrong, List.of(n1, sound));
+  }
+
   private ScriptedMember awaitingOutsider(FleetMember machine) {
     return run().start(machine, WorkKind.LISTENER, AWAITS_PROBES);
   }
