@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
@@ -95,5 +96,28 @@ class StrictHandlerOrderTest {
 
     assertThatThrownBy(() -> Await.result(first)).hasCauseInstanceOf(IllegalStateException.class);
     assertThat(Await.result(behind.get())).isNotNull();
+  }
+
+  @Test
+  void a_blocked_handler_of_a_closed_worker_holds_up_neither_refusals_nor_the_next_worker() throws Exception {
+    CompletableFuture<Void> first = holdUpFirstHandler(() -> {});
+    CompletableFuture<Object> behind = worker();
+
+    Await.result(member.actors().deactivate(CART));
+    assertThatThrownBy(() -> Await.result(behind)).hasCauseInstanceOf(ActorRefusedException.class);
+    Await.result(member.actors().activate(CART));
+
+    assertThat(Await.result(worker())).isNotNull();
+    assertThat(first).isNotDone();
+  }
+
+  @Test
+  void a_handler_does_not_inherit_the_interrupt_of_the_one_before() throws Exception {
+    holdUpFirstHandler(() -> Thread.currentThread().interrupt());
+    CompletableFuture<Boolean> isInterrupted = worker().thenApply(any -> Thread.interrupted());
+
+    mayReturn.countDown();
+
+    assertThat(Await.result(isInterrupted)).isFalse();
   }
 }
