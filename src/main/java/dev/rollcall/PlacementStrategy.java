@@ -26,8 +26,8 @@ import java.util.TreeMap;
  * </ul>
  *
  * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for
- * up to six single actors, and once one gets an answer, for each half of the others. If none does, or after a poll
- * interval, the remaining actors fail together. So omit the actors that cannot be placed, rather than throw for many.
+ * up to seven single actors, the last of which may be from an earlier call. Once one gets an answer, it is repeated for
+ * each half of the others. If none does, or after a poll interval, the remaining actors fail together.
  */
 @FunctionalInterface
 public interface PlacementStrategy {

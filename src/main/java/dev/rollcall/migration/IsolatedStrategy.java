@@ -57,8 +57,12 @@ final class IsolatedStrategy {
       List<MigrationCandidate> candidates, List<NodeLoad> loads, Throwable thrown) {
     List<MigrationCandidate> rest = new ArrayList<>(candidates);
     for (MigrationCandidate single : toAskAlone.apply(candidates)) {
-      rest.remove(single);
       Map<ActorId, NodeId> chosen = choose(List.of(single), loads);
+      if (!rest.remove(single)) {
+        // This actor is from an earlier call, and needs no host.
+        chosen.clear();
+        failures.remove(single.actor());
+      }
       if (rest.isEmpty()) {
         return chosen;
       } else if (hasAnswered) {

@@ -55,8 +55,9 @@ public final class ActorContext {
         yieldTurn();
         return search.isAhead();
       }, outage::toAskAlone);
-      if (plan.failed().size() < batch.candidates().size()) {
-        outage.end();
+      if (!batch.loads().isEmpty()) {
+        batch.candidates().stream().filter(each -> plan.failure(each.actor()).isEmpty()).findFirst()
+            .ifPresent(outage::end);
       }
       return plan;
     } finally {

@@ -8,9 +8,11 @@ import dev.rollcall.store.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Limits the calls that tell a strategy that is unavailable from one that throws for particular actors. Asking about
@@ -28,6 +30,9 @@ final class StrategyOutage {
   /** The actors of the calls that have thrown since the current backoff began. */
   private final Set<ActorId> failed = new HashSet<>();
 
+  /** An actor for which the strategy has answered, and should do so again if it is available. */
+  private Optional<MigrationCandidate> answered = Optional.empty();
+
   StrategyOutage(MemberClock clock, Duration poll) {
     this.random = clock.random();
     this.backoff = new Backoff(poll.multipliedBy(FIRST_POLLS), poll.multipliedBy(MAX_POLLS), random);
@@ -35,11 +40,12 @@ final class StrategyOutage {
   }
 
   /**
-   * Returns a few actors of a call that threw; none if all have failed before and the backoff has not ended. Both ends
-   * are included, because similar names sort together. The others vary, so that each actor gets its turn.
+   * Returns a few actors to ask about after a call threw. Its ends are among them, because similar names sort together.
+   * During a backoff, there are no random ones, and none at all if all actors of the call have failed before.
    */
   List<MigrationCandidate> toAskAlone(List<MigrationCandidate> candidates) {
-    if (!retry.isAhead()) {
+    boolean isInBackoff = retry.isAhead();
+    if (!isInBackoff) {
       failed.clear();
       retry.in(backoff.next());
     }
@@ -47,13 +53,15 @@ final class StrategyOutage {
       return List.of();
     }
     int last = candidates.size() - 1;
-    double offset = random.getAsDouble();
-    IntStream inner = IntStream.range(0, INNER_ACTORS).map(i -> 1 + (int) ((i + offset) * (last - 1) / INNER_ACTORS));
-    return IntStream.concat(IntStream.of(0, last), inner).distinct().mapToObj(candidates::get).toList();
+    IntStream inner = IntStream.range(0, isInBackoff ? 0 : INNER_ACTORS)
+        .map(part -> 1 + (int) ((part + random.getAsDouble()) * (last - 1) / INNER_ACTORS));
+    Stream<MigrationCandidate> ofCall = IntStream.concat(IntStream.of(0, last), inner).mapToObj(candidates::get);
+    return Stream.concat(ofCall, answered.stream()).distinct().toList();
   }
 
-  /** Records that the strategy has answered. */
-  void end() {
+  /** Ends the outage, because the strategy has answered for this actor. */
+  void end(MigrationCandidate candidate) {
+    answered = Optional.of(candidate);
     failed.clear();
     backoff.reset();
     retry.off();

@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +259,27 @@ class DeclinedActorsTest {
     primary.setRandom(0.1);
 
     assertThat(cluster.until(() -> count(primary) == 1)).isLessThanOrEqualTo(POLL.multipliedBy(2));
+  }
+
+  @Test
+  void an_earlier_answer_shows_that_a_strategy_that_throws_for_nearly_all_actors_is_available() {
+    ManualMember requester = requester(Decline.THROWS::choose);
+    placeTogether(requester, "earlier");
+    String[] actors = IntStream.range(0, 100).mapToObj(i -> i == 1 ? "web" : "gpu" + i).toArray(String[]::new);
+
+    assertThat(placeTogether(requester, actors).get(1)).isCompleted();
+  }
+
+  @Test
+  void new_requests_during_a_backoff_cost_four_calls_and_do_not_fail_one_for_a_placed_actor() {
+    ManualMember requester = requester(cluster.strategy);
+    placeTogether(requester, "earlier");
+    strategy = (candidates, loads) -> null;
+    placeTogether(requester, "a", "b");
+    calls = 0;
+
+    assertThat(placeTogether(requester, "earlier", "c", "d", "e", "f", "g").get(0)).isCompleted();
+    assertThat(calls).isEqualTo(4);
   }
 
   @Test
