@@ -122,8 +122,8 @@
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/><Class name="dev.rollcall.comparison.server.Loopback"/>
   </Match>
-  <!-- Checkout runs git with fixed arguments, without a shell. -->
-  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.report.Checkout"/></Match>
+  <!-- Callers pass fixed subcommands of git, and no shell reads the arguments. -->
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.report.Git"/></Match>
   <!-- The user names the implementation to check, and no shell reads the command. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.exec.Connection"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
@@ -140,6 +140,7 @@
   </Match>
   <!-- The compared hashes are cache keys, not secrets. -->
   <Match>
-    <Bug pattern="UNSAFE_HASH_EQUALS"/><Class name="dev.rollcall.conformance.verify.Meanings"/><Method name="load"/>
+    <Bug pattern="UNSAFE_HASH_EQUALS"/>
+    <Class name="~dev\.rollcall\.conformance\.verify\.(Meanings|Overwrites)"/><Method name="load"/>
   </Match>
 </FindBugsFilter>
