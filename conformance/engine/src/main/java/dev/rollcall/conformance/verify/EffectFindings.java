@@ -49,7 +49,7 @@ final class EffectFindings {
     coverage.situations().keySet().stream().filter(goal -> isMissing(goal) && isRequired(goal, excludes))
         .forEach(goal -> problems.add("the implementation of " + system + " never took " + goal
             + " in this set, so an extra write would go unnoticed\nShow it in " + MODEL
-            + ", unless an invariant excludes it.\n" + exemptions.advice(goal)));
+            + ", unless a guard or an invariant excludes it.\n" + exemptions.advice(goal)));
     coverage.mutants().keySet().stream().filter(this::isMissing)
         .forEach(mutant -> problems.add("implementation mutant " + mutant + " (" + system + ") " + SURVIVED
             + "\nThe models may be too small: kill it in " + MODEL + ".\nIf it drops a write that the specification "
