@@ -180,9 +180,15 @@ final class WitnessSchedule {
       return await(() -> member.process().view().equals(new Registry(trial.contents(), fleet.keys()).view()));
     }
     boolean isArrival = action.equals("ActivateActor") && contains(states.subList(1, index), PLACING);
-    if (index + 1 < states.size() && states.get(index + 1).action().equals("ReleaseActor")) {
+    if (isFollowedBy(index, "ReleaseActor")) {
       // A member releases an actor that it cannot start.
       take(ScheduledAction.FAIL_CALLBACKS, member.node(), 1.0);
+    } else if (action.equals("ActivateActor") && isFollowedBy(index, "ElectPrimary")) {
+      // An election takes about as long as an activation, so the candidate must wait for its turn.
+      NodeId candidate = node(states.get(index + 1).params().values().iterator().next().toString());
+      if (!candidate.equals(member.node())) {
+        take(ScheduledAction.NODE_PAUSE, candidate, null);
+      }
     }
     Optional<NodeId> target = taken.hasTarget(action) ? Optional.of(node(params.get(1).toString())) : Optional.empty();
     ActionRequest request = new ActionRequest(action, target);
@@ -197,6 +203,10 @@ final class WitnessSchedule {
       take(ScheduledAction.HEAL_CALLBACKS, member.node(), null);
     }
     return isTaken;
+  }
+
+  private boolean isFollowedBy(int index, String action) {
+    return index + 1 < states.size() && states.get(index + 1).action().equals(action);
   }
 
   private FleetMember machine(String process) {
