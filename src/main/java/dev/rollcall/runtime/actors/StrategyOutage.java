@@ -56,7 +56,10 @@ final class StrategyOutage {
     IntStream inner = IntStream.range(0, isInBackoff ? 0 : INNER_ACTORS)
         .map(part -> 1 + (int) ((part + random.getAsDouble()) * (last - 1) / INNER_ACTORS));
     Stream<MigrationCandidate> ofCall = IntStream.concat(IntStream.of(0, last), inner).mapToObj(candidates::get);
-    return Stream.concat(ofCall, answered.stream()).distinct().toList();
+    // That actor may be in this call too, coming from another host. Its result must then count.
+    Optional<MigrationCandidate> known = answered.map(
+        earlier -> candidates.stream().filter(each -> each.actor().equals(earlier.actor())).findAny().orElse(earlier));
+    return Stream.concat(ofCall, known.stream()).distinct().toList();
   }
 
   /** Ends the outage, because the strategy has answered for this actor. */

@@ -283,6 +283,20 @@ class DeclinedActorsTest {
   }
 
   @Test
+  void a_leaving_member_waits_for_an_unavailable_strategy_that_has_placed_its_actors() {
+    cluster.join("n1");
+    ManualMember host = cluster.join("n9");
+    place(host, "web", 10);
+    cluster.until(() -> count(host) == 10);
+    strategy = (candidates, loads) -> null;
+
+    CompletableFuture<Void> left = host.driver().leave();
+    cluster.pass(POLL.multipliedBy(8));
+
+    assertThat(left).isNotDone();
+  }
+
+  @Test
   void a_request_does_not_wait_until_the_primary_has_halved_a_batch() throws InterruptedException {
     ManualMember primary = cluster.join("n1");
     cluster.crash(gpuHost(4));
