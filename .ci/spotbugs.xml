@@ -15,7 +15,7 @@
   <!-- The components of a member refer to each other. None of their packages is exported. -->
   <Match>
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
-    <Class name="~dev\.rollcall\.runtime\.(loop|ownership|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
+    <Class name="~dev\.rollcall\.runtime\.(loop|ownership|dispatch|core|view|detect|primary|actors|placement|election|membership|observer)\..*"/>
   </Match>
   <!-- A wrapper keeps the object that it forwards to. -->
   <Match><Bug pattern="EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.store\.forwarding\..*"/></Match>

@@ -190,6 +190,7 @@ class ArchitectureTest {
       List.of(".core"),
       List.of(".view", ".detect"),
       List.of(".primary", ".actors", ".election", ".observer"),
+      List.of(".placement"),
       List.of(".membership"),
       List.of("")));
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Detects actors that wait too long to be moved or activated. It reuses the results of existing scans. It tracks only
  * the first waiting actor, until a scan no longer finds that actor. Not thread-safe.
  */
-final class WaitingActors {
+public final class WaitingActors {
   private final MemberBasics member;
   private final String waitFor;
   private final Duration tooLong;
@@ -25,14 +25,14 @@ final class WaitingActors {
   private record Waiting(ActorId actor, long sinceNanos, String why) {}
 
   /** @param waitFor the awaited event as worded in health messages, such as "moved" */
-  WaitingActors(MemberBasics member, String waitFor) {
+  public WaitingActors(MemberBasics member, String waitFor) {
     this.member = member;
     this.waitFor = waitFor;
     this.tooLong = Duration.ofNanos(TimeUnit.NANOSECONDS.convert(member.settings.drainTimeout()))
         .plus(member.config.leaseDuration().multipliedBy(2));
   }
 
-  void waits(ActorId actor, String why) {
+  public void waits(ActorId actor, String why) {
     Waiting before = first;
     if (before == null || before.actor.equals(actor)) {
       first = new Waiting(actor, before == null ? member.clock.now() : before.sinceNanos, why);
@@ -48,7 +48,7 @@ final class WaitingActors {
    * @param isLast whether the batch completes a full scan
    * @param waiting the number of actors known to be waiting
    */
-  void polled(boolean isLast, long waiting) {
+  public void polled(boolean isLast, long waiting) {
     count = waiting;
     if (isLast) {
       first = seenAgain ? first : other;
@@ -58,14 +58,14 @@ final class WaitingActors {
   }
 
   /** Stops tracking the waiting actors, because this member is no longer responsible for them. */
-  void forget() {
+  public void forget() {
     first = null;
     seenAgain = false;
     other = null;
   }
 
   /** Returns a health issue if actors have waited too long. */
-  Optional<Complaint> complaint() {
+  public Optional<Complaint> complaint() {
     Waiting longest = first;
     if (longest == null || member.clock.since(longest.sinceNanos).compareTo(tooLong) <= 0) {
       return Optional.empty();

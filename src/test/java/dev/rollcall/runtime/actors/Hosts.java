@@ -7,8 +7,8 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeState;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.protocol.schema.Hosting;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.memory.MemoryStore;
@@ -21,25 +21,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster in virtual time for placement tests, whose members can be made to fail actor starts. */
-final class Hosts {
-  static final MemberSettings SETTINGS = ManualMember.SETTINGS.withForgetAfter(Duration.ofMinutes(10));
-  static final Duration POLL = SETTINGS.pollInterval();
-  static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+public final class Hosts {
+  public static final MemberSettings SETTINGS = ManualMember.SETTINGS.withForgetAfter(Duration.ofMinutes(10));
+  public static final Duration POLL = SETTINGS.pollInterval();
+  public static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   /** Assigns all actors to the node with the highest id, ignoring earlier start failures. */
-  static final PlacementStrategy HIGHEST = (candidates, loads) -> loads.isEmpty() ? Map.of()
+  public static final PlacementStrategy HIGHEST = (candidates, loads) -> loads.isEmpty() ? Map.of()
       : candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, candidate -> loads.lastKey()));
 
-  final MemoryStore store = new MemoryStore();
-  final HookedLink link = new HookedLink(store);
-  final List<ManualMember> members = new ArrayList<>();
-  PlacementStrategy strategy = new LeastLoaded();
+  public final MemoryStore store = new MemoryStore();
+  public final HookedLink link = new HookedLink(store);
+  public final List<ManualMember> members = new ArrayList<>();
+  public PlacementStrategy strategy = new LeastLoaded();
 
-  ManualMember join(String id) {
+  public ManualMember join(String id) {
     return join(id, Hosting.ANY);
   }
 
-  ManualMember join(String id, Hosting hosting) {
+  public ManualMember join(String id, Hosting hosting) {
     return join(new ManualMember(id, link, hosting, SETTINGS, strategy, Runnable::run));
   }
 
@@ -50,20 +50,20 @@ final class Hosts {
     return join(member);
   }
 
-  ManualMember join(ManualMember member) {
+  public ManualMember join(ManualMember member) {
     members.add(member);
     member.driver().join();
     until(() -> member.driver().state() == NodeState.ACTIVE);
     return member;
   }
 
-  void leave(ManualMember member) {
+  public void leave(ManualMember member) {
     member.driver().leave();
     until(() -> member.driver().state() == NodeState.LEFT);
     members.remove(member);
   }
 
-  void crash(ManualMember member) {
+  public void crash(ManualMember member) {
     member.driver().close();
     members.remove(member);
   }
@@ -82,37 +82,37 @@ final class Hosts {
   }
 
   /** Places actors one after another, and returns their nodes. */
-  static List<String> place(ManualMember requester, String prefix, int count) {
+  public static List<String> place(ManualMember requester, String prefix, int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> requester.driver().actors().place(ActorId.of(prefix + i)).join().host().node().value()).toList();
   }
 
-  static long starts(ManualMember member) {
+  public static long starts(ManualMember member) {
     return member.listener().events().stream().filter(event -> event.startsWith("activated ")).count();
   }
 
-  static int count(ManualMember member) {
+  public static int count(ManualMember member) {
     return member.driver().actors().count();
   }
 
-  long stops() {
+  public long stops() {
     return members.stream().flatMap(member -> member.listener().events().stream())
         .filter(event -> event.startsWith("deactivated ")).count();
   }
 
-  int running() {
+  public int running() {
     return members.stream().mapToInt(Hosts::count).sum();
   }
 
-  void pass(Duration time) {
+  public void pass(Duration time) {
     ManualMember.advance(time, members.toArray(ManualMember[]::new));
   }
 
-  Duration until(BooleanSupplier condition) {
+  public Duration until(BooleanSupplier condition) {
     return ManualMember.timeUntil(condition, POLL.dividedBy(8), members.toArray(ManualMember[]::new));
   }
 
-  ClusterStatus status() {
+  public ClusterStatus status() {
     return new StatusReader(store, "test").read().orElseThrow();
   }
 }

@@ -19,7 +19,7 @@ class JoinStatusTest {
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
   private final RecordingLogger log = new RecordingLogger();
   private final JoinStatus status =
-      n1.part(log, (member, reachability, actors) -> new JoinStatus(member, reachability));
+      n1.part(log, (member, reachability, placement) -> new JoinStatus(member, reachability));
 
   private void waitsForIncarnation(long incarnation) {
     status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, "", Optional.empty(), Tags.NONE));

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember.Assembly;
-import dev.rollcall.runtime.actors.Packing;
+import dev.rollcall.runtime.placement.Packing;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.lang.reflect.Field;
 import java.time.Duration;

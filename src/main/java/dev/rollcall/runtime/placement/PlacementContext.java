@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.PlacementStrategy;
@@ -13,8 +13,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
-/** The collaborators shared by the classes that place and run a member's actors. Thread-safe. */
-public final class ActorContext {
+/** The collaborators shared by the classes that place actors. Thread-safe. */
+public final class PlacementContext {
   final ActorActions actions;
   final ActorDirectory directory;
   /** Whether a request is retried after the given number of failed attempts. */
@@ -26,7 +26,8 @@ public final class ActorContext {
   private final PlacementStrategy strategy;
   private final StrategyOutage outage;
 
-  public ActorContext(MemberContext member, ActorActions actions, PlacementStrategy strategy, IntPredicate triesAgain) {
+  public PlacementContext(
+      MemberContext member, ActorActions actions, PlacementStrategy strategy, IntPredicate triesAgain) {
     NodeContext node = member.node;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());

@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -268,9 +268,9 @@ class MigrationTaskTest {
   @Test
   void the_migration_log_reports_an_unknown_number_of_remaining_actors_during_an_outage() {
     RecordingLogger log = new RecordingLogger();
-    MigrationTask task = n1.part(log, (member, reachability, actors) -> {
+    MigrationTask task = n1.part(log, (member, reachability, placement) -> {
       member.take(NodeJoin.class, outcome -> {});
-      return new MigrationTask(member, actors);
+      return new MigrationTask(member, placement);
     });
     link.cut();
     task.run();

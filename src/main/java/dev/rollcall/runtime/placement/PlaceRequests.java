@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
@@ -10,7 +10,6 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
-import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.migration.PlacementView;
@@ -50,14 +49,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>TLA+: {@code PlaceActor}.
  */
-final class PlaceRequests {
+public final class PlaceRequests {
   private static final int BATCH = 500;
 
   private static final Set<Refusal> TRANSIENT =
       EnumSet.of(Refusal.NOT_VACANT, Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
   private final MemberContext member;
-  private final ActorContext context;
+  private final PlacementContext context;
   private final Supplier<ProcessState> process;
   private final Placer placer;
   private final Owner owner;
@@ -68,7 +67,8 @@ final class PlaceRequests {
   @UnderOwner
   private boolean isBusy;
 
-  PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context, OwnershipTable table) {
+  public PlaceRequests(
+      MemberContext member, Supplier<ProcessState> process, PlacementContext context, OwnershipTable table) {
     this.member = member;
     this.context = context;
     this.process = process;
@@ -134,7 +134,7 @@ final class PlaceRequests {
     }
   }
 
-  void place(ActorId actor, Reply<Placement> answer) {
+  public void place(ActorId actor, Reply<Placement> answer) {
     owner.change(() -> add(new Request(actor, answer)));
   }
 
@@ -145,7 +145,7 @@ final class PlaceRequests {
   }
 
   /** Returns a health issue if the strategy has been running for longer than a lease duration. */
-  Optional<Complaint> complaint() {
+  public Optional<Complaint> complaint() {
     return placer.complaint();
   }
 

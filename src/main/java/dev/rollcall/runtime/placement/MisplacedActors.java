@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
@@ -8,6 +8,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
+import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.core.MemberContext;
 import java.util.Collection;
 import java.util.Collections;

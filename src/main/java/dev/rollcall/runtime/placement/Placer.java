@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
@@ -46,7 +46,7 @@ final class Placer {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   private final MemberContext member;
-  private final ActorContext context;
+  private final PlacementContext context;
   private final Supplier<ProcessState> process;
   private final PlacementRetry retry;
   private volatile Call call =
@@ -59,7 +59,7 @@ final class Placer {
   private Optional<Complaint> failure = Optional.empty();
   private volatile boolean hasFailedInPass;
 
-  Placer(MemberContext member, ActorContext context, Supplier<ProcessState> process) {
+  Placer(MemberContext member, PlacementContext context, Supplier<ProcessState> process) {
     this.member = member;
     this.context = context;
     this.process = process;

@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import static dev.rollcall.runtime.actors.Hosts.LEASE;
 import static dev.rollcall.runtime.actors.Hosts.POLL;
@@ -17,6 +17,7 @@ import dev.rollcall.Placement;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.actors.Hosts;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;

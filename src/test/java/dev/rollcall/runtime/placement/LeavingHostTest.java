@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import static dev.rollcall.runtime.actors.Hosts.LEASE;
 import static dev.rollcall.runtime.actors.Hosts.count;
@@ -15,6 +15,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.actors.Hosts;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
@@ -10,6 +10,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
@@ -61,6 +62,7 @@ public final class BalanceTask extends MemberTask {
 
   private final boolean balances;
   private final ActorPolicy actors;
+  private final PlacementContext context;
   private final Placer placer;
   private final MisplacedActors misplaced;
   private final HostChurn churn;
@@ -73,11 +75,12 @@ public final class BalanceTask extends MemberTask {
   /** Rebalancing waits until this deadline for new hosts to start their first actor. */
   private final Deadline triedUntil = clock.deadline();
 
-  public BalanceTask(MemberContext member, ActorPolicy actors, boolean balances) {
+  public BalanceTask(MemberContext member, ActorPolicy actors, PlacementContext context, boolean balances) {
     super(member);
     this.balances = balances;
     this.actors = actors;
-    this.placer = new Placer(member, actors.context(), member::process);
+    this.context = context;
+    this.placer = new Placer(member, context, member::process);
     this.misplaced = new MisplacedActors(member, actors, placer);
     this.churn = new HostChurn(member);
   }
@@ -91,7 +94,7 @@ public final class BalanceTask extends MemberTask {
       return Deadline.NEVER;
     }
     MembershipView view = member.process().view();
-    if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
+    if (!deadline.isSet() || (!churn.knows(view) && !actors.table().hasClaims())) {
       // A member without actors has nothing to rebalance, so it need not read the records of new members.
       churn.skipTo(view);
       beginAgainIn(pause());
@@ -201,11 +204,11 @@ public final class BalanceTask extends MemberTask {
     if (trial(plan).isPresent() || away * OVERLOAD_DIVISOR >= plan.batch().candidates().size()) {
       placer.passEnded();
       Map<ActorId, NodeId> moves = scheduleRound(plan, misplaced::mayShed);
-      if (actors.context().hasCustomStrategy()) {
+      if (context.hasCustomStrategy()) {
         misplaced.sheds(moves.keySet(), plan.batch(), loads);
       }
       actors.rebalance(moves, plan.limits());
-    } else if (actors.context().hasCustomStrategy()) {
+    } else if (context.hasCustomStrategy()) {
       misplaced.search(loads, this::searched);
     } else {
       rest();

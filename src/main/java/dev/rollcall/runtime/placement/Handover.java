@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
@@ -10,6 +10,7 @@ import dev.rollcall.migration.HandOverActors;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
+import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
@@ -40,12 +41,12 @@ public final class Handover {
   private boolean done;
   private boolean foundNoRoom;
 
-  public Handover(MemberContext member, ActorPolicy actors) {
+  public Handover(MemberContext member, ActorPolicy actors, PlacementContext context) {
     this.member = member;
     this.actors = actors;
-    this.placer = new Placer(member, actors.context(), member::process);
+    this.placer = new Placer(member, context, member::process);
     this.limit = member.clock.deadline();
-    this.done = !actors.hasClaims();
+    this.done = !actors.table().hasClaims();
   }
 
   /**

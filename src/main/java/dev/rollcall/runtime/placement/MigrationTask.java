@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
@@ -13,6 +13,7 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.migration.PlacementPlan;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.runtime.actors.WaitingActors;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.core.StepRunner;
@@ -55,7 +56,7 @@ public final class MigrationTask extends MemberTask {
     record Refused(Refusal reason) implements BatchResult {}
   }
 
-  public MigrationTask(MemberContext member, ActorContext context) {
+  public MigrationTask(MemberContext member, PlacementContext context) {
     super(member);
     this.placer = new Placer(member, context, member::process);
     this.waiting = new WaitingActors(member, "moved");

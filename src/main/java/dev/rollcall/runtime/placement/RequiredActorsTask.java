@@ -1,16 +1,17 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
-import dev.rollcall.runtime.actors.RequiredActorsClaim.Duty;
+import dev.rollcall.runtime.actors.MemberActors;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.OwnershipTable;
+import dev.rollcall.runtime.placement.RequiredActorsClaim.Duty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

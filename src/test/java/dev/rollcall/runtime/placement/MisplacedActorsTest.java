@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import static dev.rollcall.runtime.actors.Hosts.LEASE;
 import static dev.rollcall.runtime.actors.Hosts.count;
@@ -14,6 +14,7 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.actors.Hosts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

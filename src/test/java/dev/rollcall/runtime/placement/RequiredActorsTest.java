@@ -1,4 +1,4 @@
-package dev.rollcall.runtime.actors;
+package dev.rollcall.runtime.placement;
 
 import static dev.rollcall.runtime.actors.Hosts.LEASE;
 import static dev.rollcall.runtime.actors.Hosts.POLL;
@@ -14,6 +14,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.actors.Hosts;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
