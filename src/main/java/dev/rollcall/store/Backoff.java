@@ -31,9 +31,27 @@ public final class Backoff {
 
   /** Records a failure and returns the delay before the next attempt. */
   public Duration next() {
-    double doubled = first.toNanos() * Math.pow(2, failures);
+    Duration limit = doubled(first, failures, longest);
     failures = Math.min(failures + 1, MAX_DOUBLINGS);
-    return Duration.ofNanos((long) (Math.min(doubled, (double) longest.toNanos()) * random.getAsDouble()));
+    return Duration.ofNanos((long) (limit.toNanos() * random.getAsDouble()));
+  }
+
+  /**
+   * Returns {@code first}, doubled the given number of times, but at most {@code longest}. This is the backoff without
+   * jitter, for callers that count failures themselves.
+   *
+   * @throws IllegalArgumentException if {@code times} is negative
+   */
+  public static Duration doubled(Duration first, int times, Duration longest) {
+    if (times < 0) {
+      throw new IllegalArgumentException("times is " + times + ", but must not be negative");
+    }
+    Duration delay = first;
+    for (int i = 0; i < times && delay.compareTo(longest) < 0; i++) {
+      // Compare before adding, because the sum may overflow.
+      delay = delay.compareTo(longest.minus(delay)) < 0 ? delay.plus(delay) : longest;
+    }
+    return delay.compareTo(longest) < 0 ? delay : longest;
   }
 
   /** Resets the upper limit to its initial value. */

@@ -1,8 +1,10 @@
 package dev.rollcall.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
@@ -37,5 +39,18 @@ class BackoffTest {
   void no_backoff_delay_exceeds_the_maximum(@ForAll @DoubleRange(min = 0, max = 0.99) double random) {
     Backoff any = new Backoff(LONGEST.multipliedBy(2), LONGEST, () -> random);
     assertThat(any.next()).isBetween(Duration.ZERO, LONGEST);
+  }
+
+  @Test
+  void a_delay_without_jitter_doubles_up_to_the_maximum_and_never_overflows() {
+    assertThat(IntStream.range(0, 5).mapToObj(times -> Backoff.doubled(FIRST, times, LONGEST).toMillis()))
+        .containsExactly(10L, 20L, 40L, 75L, 75L);
+    Duration forever = Duration.ofSeconds(Long.MAX_VALUE);
+    assertThat(Backoff.doubled(FIRST, Integer.MAX_VALUE, forever)).isEqualTo(forever);
+  }
+
+  @Test
+  void a_negative_number_of_doublings_is_rejected() {
+    assertThatThrownBy(() -> Backoff.doubled(FIRST, -1, LONGEST)).hasMessage("times is -1, but must not be negative");
   }
 }

@@ -8,6 +8,7 @@ import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Backoff;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -125,8 +126,8 @@ public final class RejoinDelay {
   }
 
   private Duration left(Failures failures) {
-    long doublings = Math.min(failures.count() - FAILURES_WITHOUT_DELAY - 1, MAX_DOUBLINGS);
-    Duration delay = shorter(maxDelay, member.config.failureTimeout().multipliedBy(1L << doublings));
+    int doublings = (int) Math.min(failures.count() - FAILURES_WITHOUT_DELAY - 1, MAX_DOUBLINGS);
+    Duration delay = Backoff.doubled(member.config.failureTimeout(), doublings, maxDelay);
     Duration since = Duration.ofMillis(Math.max(0, nowMillis() - failures.atMillis()));
     return since.compareTo(delay) > 0 ? Duration.ZERO : delay.minus(since);
   }
@@ -142,9 +143,5 @@ public final class RejoinDelay {
 
   private long nowMillis() {
     return member.node.wallClock().millis();
-  }
-
-  private static Duration shorter(Duration a, Duration b) {
-    return a.compareTo(b) < 0 ? a : b;
   }
 }

@@ -9,6 +9,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.store.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,8 +125,8 @@ final class RestartDelay {
     if (failures == 0) {
       return Duration.ZERO;
     }
-    Duration delay = member.settings.pollInterval().multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
-    return member.clock.about(delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF);
+    int doublings = Math.min(failures - 1, MAX_DOUBLINGS);
+    return member.clock.about(Backoff.doubled(member.settings.pollInterval(), doublings, MAX_BACKOFF));
   }
 
   void moved(ActorId actor, long epoch) {
