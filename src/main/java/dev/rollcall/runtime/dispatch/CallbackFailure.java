@@ -14,12 +14,16 @@ public record CallbackFailure(String summary, Throwable thrown, long atNanos) {
     return new CallbackFailure(summary, thrown, owner.nanos());
   }
 
-  /** Returns the health issue. An exception's message is application code too, so it may throw. */
   public Complaint issue(Complaint.Code code) {
+    return new Complaint(code, summary + ": " + describe(thrown));
+  }
+
+  /** Returns the exception's class and message. The message is application code too, so it may throw. */
+  public static String describe(Throwable thrown) {
     try {
-      return new Complaint(code, summary + ": " + thrown);
+      return thrown.toString();
     } catch (RuntimeException e) {
-      return new Complaint(code, summary + ": " + thrown.getClass().getName());
+      return thrown.getClass().getName();
     }
   }
 

@@ -56,11 +56,14 @@ public final class MigrationTask extends MemberTask {
     record Refused(Refusal reason) implements BatchResult {}
   }
 
-  public MigrationTask(MemberContext member, PlacementContext context) {
+  /** @param failureHere returns why an actor last failed on this member */
+  public MigrationTask(
+      MemberContext member, PlacementContext context, Function<ActorId, Optional<String>> failureHere) {
     super(member);
     this.placer = new Placer(member, context, member::process);
     this.waiting = new WaitingActors(member, "moved");
-    this.restartDelay = new RestartDelay(member, actors -> context.directory.locate(actors, member.damage::found));
+    this.restartDelay =
+        new RestartDelay(member, actors -> context.directory.locate(actors, member.damage::found), failureHere);
     this.queue = newQueue();
     this.pace = new ScanPace(settings.pollInterval());
   }

@@ -37,6 +37,7 @@ final class RestartDelay {
 
   private final MemberBasics member;
   private final Function<List<ActorId>, Map<ActorId, Placement>> locate;
+  private final Function<ActorId, Optional<String>> failureHere;
   private final Map<ActorId, Restart> restarts = new HashMap<>();
   private Optional<Complaint> complaint = Optional.empty();
 
@@ -44,19 +45,30 @@ final class RestartDelay {
    * The backoff state of an actor that failed to start.
    *
    * @param failedAt the nodes on which the actor has failed; reset once it has failed on all nodes
-   * @param failures the number of consecutive failures
    * @param atNanos the earliest time at which the actor may be moved
    * @param seenNanos when the actor was last moved or seen waiting for a host
    * @param hosts the healthy, eligible hosts at the time when the actor was last seen waiting
    * @param movedEpoch the epoch in which the actor was moved after its latest failure, or 0 if it has not moved
    */
   private record Restart(
-      Set<NodeId> failedAt, int failures, long atNanos, long seenNanos, Set<NodeId> hosts, long movedEpoch) {}
+      Set<NodeId> failedAt, Streak streak, long atNanos, long seenNanos, Set<NodeId> hosts, long movedEpoch) {}
 
-  /** @param locate reads the placements of these actors */
-  RestartDelay(MemberBasics member, Function<List<ActorId>, Map<ActorId, Placement>> locate) {
+  /**
+   * The consecutive failures of an actor.
+   *
+   * @param includesSelf whether one was on this member. If not, a cause that this member remembers is out of date
+   */
+  private record Streak(int failures, NodeId lastNode, boolean includesSelf) {}
+
+  /**
+   * @param locate reads the placements of these actors
+   * @param failureHere returns why an actor last failed on this member
+   */
+  RestartDelay(MemberBasics member, Function<List<ActorId>, Map<ActorId, Placement>> locate,
+      Function<ActorId, Optional<String>> failureHere) {
     this.member = member;
     this.locate = locate;
+    this.failureHere = failureHere;
   }
 
   /** Returns the actors that need a host and are not in backoff, each with the nodes on which it failed. */
@@ -102,23 +114,25 @@ final class RestartDelay {
 
   private Restart found(NodeId node, Set<NodeId> hosts, @Nullable Restart before) {
     long now = member.clock.now();
+    boolean isSelf = node.equals(member.self);
     if (!hosts.isEmpty() && !hosts.contains(node)) {
       // The node on which the start failed is itself failing or gone, so reset the actor's backoff.
-      return new Restart(Set.of(node), 1, now, now, hosts, 0);
+      return new Restart(Set.of(node), new Streak(1, node, isSelf), now, now, hosts, 0);
     } else if (before != null && before.movedEpoch == 0 && before.failedAt.contains(node)) {
       long at = before.hosts.containsAll(hosts) ? before.atNanos : now;
-      return new Restart(before.failedAt, before.failures, at, now, hosts, 0);
+      return new Restart(before.failedAt, before.streak, at, now, hosts, 0);
     }
     Set<NodeId> failedAt = new HashSet<>(before == null ? Set.of() : before.failedAt);
     failedAt.add(node);
     if (failedAt.containsAll(hosts)) {
       failedAt.retainAll(Set.of(node));
     }
-    int failures = before == null ? 1 : before.failures + 1;
+    int failures = before == null ? 1 : before.streak.failures + 1;
+    Streak streak = new Streak(failures, node, isSelf || (before != null && before.streak.includesSelf));
     boolean isAlone = Set.of(node).containsAll(hosts);
     Duration wait =
         before == null || before.hosts.containsAll(hosts) ? delay(isAlone ? failures : failures - 1) : Duration.ZERO;
-    return new Restart(Set.copyOf(failedAt), failures, now + wait.toNanos(), now, hosts, 0);
+    return new Restart(Set.copyOf(failedAt), streak, now + wait.toNanos(), now, hosts, 0);
   }
 
   private Duration delay(int failures) {
@@ -131,7 +145,7 @@ final class RestartDelay {
 
   void moved(ActorId actor, long epoch) {
     restarts.computeIfPresent(actor,
-        (a, r) -> new Restart(r.failedAt, r.failures, r.atNanos, member.clock.now(), r.hosts, epoch));
+        (a, r) -> new Restart(r.failedAt, r.streak, r.atNanos, member.clock.now(), r.hosts, epoch));
   }
 
   /**
@@ -141,11 +155,21 @@ final class RestartDelay {
   void scanCompleted() {
     restarts.values().removeIf(restart -> !isWithin(MAX_BACKOFF.multipliedBy(2), restart));
     List<Map.Entry<ActorId, Restart>> failing = restarts.entrySet().stream()
-        .filter(each -> each.getValue().failures > 1 && isWithin(member.config.failureTimeout(), each.getValue()))
-        .toList();
-    complaint = failing.stream().max(Map.Entry.comparingByValue(Comparator.comparingInt(Restart::failures)))
+        .filter(each -> each.getValue().streak.failures > 1)
+        .filter(each -> isWithin(member.config.failureTimeout(), each.getValue())).toList();
+    complaint = failing.stream().max(Comparator.comparingInt(each -> each.getValue().streak.failures))
         .map(worst -> new Complaint(Code.ACTOR_START_FAILED, "actors cannot be started (" + failing.size() + "); "
-            + worst.getKey() + " has failed " + worst.getValue().failures + " times"));
+            + describe(worst.getKey(), worst.getValue().streak)));
+  }
+
+  /** The store has no exceptions, so for a failure on another member, this can only say where to look. */
+  private String describe(ActorId actor, Streak streak) {
+    String failures = actor + " has failed " + streak.failures + " times, last on " + streak.lastNode;
+    Optional<String> cause = streak.includesSelf ? failureHere.apply(actor) : Optional.empty();
+    if (cause.isPresent() && streak.lastNode.equals(member.self)) {
+      return failures + ", where " + cause.get();
+    }
+    return failures + " (see its log)" + cause.map(why -> "; earlier on " + member.self + ", " + why).orElse("");
   }
 
   private boolean isWithin(Duration time, Restart restart) {

@@ -52,6 +52,18 @@ class FailureLogTest {
   }
 
   @Test
+  void a_limited_number_of_subjects_is_logged_once_each_per_interval() {
+    for (int interval = 1; interval <= 2; interval++) {
+      for (int i = 0; i < 100; i++) {
+        String actor = "shard" + i / 2;
+        log.warn("worker failed", actor, " actor=" + actor + " interval=" + interval, thrownHere());
+      }
+      assertThat(logger.lines()).hasSize(interval * FailureLog.MAX_SUBJECTS).doesNotHaveDuplicates();
+      nowNanos += FailureLog.PAUSE.toNanos();
+    }
+  }
+
+  @Test
   void a_member_that_waits_only_for_a_wake_up_never_reports_a_pause() {
     ManualMember n1 = new ManualMember("n1", new MemoryStore());
     assertThat(n1.driver().run()).isEqualTo(Deadline.NEVER);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -270,7 +271,7 @@ class MigrationTaskTest {
     RecordingLogger log = new RecordingLogger();
     MigrationTask task = n1.part(log, (member, reachability, placement) -> {
       member.take(NodeJoin.class, outcome -> {});
-      return new MigrationTask(member, placement);
+      return new MigrationTask(member, placement, actor -> Optional.empty());
     });
     link.cut();
     task.run();

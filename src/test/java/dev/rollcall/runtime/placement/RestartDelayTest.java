@@ -16,6 +16,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,7 +32,8 @@ class RestartDelayTest {
 
   private final ManualMember primary = new ManualMember("n1", new MemoryStore());
   private final RestartDelay delay = new RestartDelay(primary.core(), actors -> actors.stream()
-      .collect(Collectors.toMap(actor -> actor, actor -> new Placement(new ActorHost(NODES[0], 2), this.epoch))));
+      .collect(Collectors.toMap(actor -> actor, actor -> new Placement(new ActorHost(NODES[0], 2), this.epoch))),
+      actor -> Optional.of("it threw"));
   /** The epoch of the failed actors. This test moves actors in epoch 1, so a higher epoch means that they ran since. */
   private long epoch = 1;
   private int failures;
@@ -115,15 +117,15 @@ class RestartDelayTest {
     failsAgain(A);
     failsAgain(B);
     assertThat(delay.complaint()).map(Complaint::text)
-        .contains("actors cannot be started (2); b has failed 3 times");
+        .contains("actors cannot be started (2); b has failed 3 times, last on n2 (see its log)");
     failsAgain(A);
     failsAgain(A);
     assertThat(delay.complaint()).map(Complaint::text)
-        .contains("actors cannot be started (2); a has failed 4 times");
+        .contains("actors cannot be started (2); a has failed 4 times, last on n1, where it threw");
     primary.pauseFor(TIMEOUT);
     delay.scanCompleted();
     assertThat(delay.complaint()).map(Complaint::text)
-        .contains("actors cannot be started (1); a has failed 4 times");
+        .contains("actors cannot be started (1); a has failed 4 times, last on n1, where it threw");
     primary.pauseFor(Duration.ofMillis(1));
     delay.scanCompleted();
     assertThat(delay.complaint()).isEmpty();

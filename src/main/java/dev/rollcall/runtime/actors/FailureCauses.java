@@ -1,0 +1,35 @@
+package dev.rollcall.runtime.actors;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.rollcall.ActorId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Remembers why actors have failed on this member, until they start here again. It keeps text, because an exception may
+ * refer to much of the application's memory. Thread-safe.
+ */
+final class FailureCauses {
+  /** Beyond this number of actors, the oldest failure is forgotten. */
+  static final int CAPACITY = 1_000;
+
+  @GuardedBy("this")
+  private final Map<ActorId, String> causes = new LinkedHashMap<>();
+
+  synchronized void remember(ActorId actor, String cause) {
+    causes.remove(actor);
+    causes.put(actor, cause);
+    if (causes.size() > CAPACITY) {
+      causes.remove(causes.keySet().iterator().next());
+    }
+  }
+
+  synchronized void forget(ActorId actor) {
+    causes.remove(actor);
+  }
+
+  synchronized Optional<String> of(ActorId actor) {
+    return Optional.ofNullable(causes.get(actor));
+  }
+}
