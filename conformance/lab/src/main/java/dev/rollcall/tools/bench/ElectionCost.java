@@ -61,7 +61,7 @@ public final class ElectionCost {
     this.elections = IntStream.range(0, elections).mapToObj(i -> "election-" + i).toList();
     this.idleTime = idleTime;
     this.progress = progress;
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     IntStream.range(0, members).forEach(i -> fleet.add());
   }
 

@@ -38,7 +38,7 @@ public final class IdleObservers {
   public static Result measure(int observers, Duration time, long seed) {
     MemoryStore store = Fleet.newStore();
     Fleet fleet = new Fleet(store, way -> way, Scale.CONFIG, Scale.SETTINGS, Fleet.Listener.SILENT, seed);
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     for (int i = 0; i < MEMBERS; i++) {
       fleet.add().start();
     }

@@ -138,7 +138,7 @@ public final class Scale {
     this.progress = progress;
     this.random = new SplittableRandom(seed);
     this.fleet = new Fleet(store, traffic::on, CONFIG, SETTINGS, Fleet.Listener.SILENT, random.nextLong());
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     fleet.useMetrics(new ViewChangeRecorder());
   }
 

@@ -92,8 +92,8 @@ final class Scenario {
     FleetMember third = primary();
     FleetMember peer = fleet.members().stream().filter(member -> member != third).findFirst().orElseThrow();
     fleet.members().stream().filter(member -> member != third && member != peer).forEach(member -> {
-      fleet.partition(member, third);
-      fleet.partition(member, peer);
+      fleet.network().partition(member, third);
+      fleet.network().partition(member, peer);
     });
     view.say("The network is partitioned: " + third.node() + ", the primary, and " + peer.node() + " are cut off "
         + "from the other three. All reach the store, so none is suspected. But a primary must reach at least half "
@@ -103,7 +103,7 @@ final class Scenario {
     view.say(third.node() + " stepped down, and the majority elected " + primary().node() + ". No member was "
         + "removed, and the view is unchanged.");
     view.pass(PAUSE);
-    fleet.members().forEach(one -> fleet.members().forEach(other -> fleet.heal(one, other)));
+    fleet.members().forEach(one -> fleet.members().forEach(other -> fleet.network().heal(one, other)));
     view.pass(PAUSE);
   }
 

@@ -73,7 +73,7 @@ record Scene(Duration at, List<Lane> lanes, long term, Optional<NodeId> primary,
         .filter(suspicion -> suspicion.target().equals(member.node()) && suspicion.counts())
         .map(SuspicionStatus::voter).collect(Collectors.toCollection(TreeSet::new));
     SortedSet<NodeId> lost =
-        fleet.members().stream().filter(other -> other != member && fleet.isPartitioned(member, other))
+        fleet.members().stream().filter(other -> other != member && fleet.network().isPartitioned(member, other))
             .map(FleetMember::node).collect(Collectors.toCollection(TreeSet::new));
     ProcessState process = member.process();
     long left = process.lease().leftNanos(member.reading());

@@ -71,7 +71,7 @@ final class AbstractStates {
     hash = mix(hash, sum(member.process().view().members(), byNode));
     hash = mix(hash, sum(registry.voters(member.node()), byNode));
     hash = mix(hash, sum(member.process().silent(member.reading()), byNode));
-    return mix(hash, sum(fleet.members().stream().filter(other -> fleet.isAnyWayPartitioned(member, other))
+    return mix(hash, sum(fleet.members().stream().filter(other -> fleet.network().isAnyWayPartitioned(member, other))
         .map(FleetMember::node).toList(), byNode));
   }
 

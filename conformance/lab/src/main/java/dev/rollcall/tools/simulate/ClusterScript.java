@@ -45,7 +45,7 @@ abstract class ClusterScript extends Script {
 
   /** Starts members that probe each other, and so notice partitions. */
   final List<ScriptedMember> probingMembers(int count) {
-    run().fleet().enableProbes();
+    run().fleet().network().enableProbes();
     return members(count);
   }
 

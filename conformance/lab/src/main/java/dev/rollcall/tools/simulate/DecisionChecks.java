@@ -73,7 +73,7 @@ final class DecisionChecks {
     Electorate stored = before.electorate(member.config().votes());
     int needed = Math.min(member.config().votes(), (stored.active().size() + stored.joining().size() + 1) / 2);
     ToIntFunction<NodeId> votes = node -> stored.suspicions().getOrDefault(node, Collections.emptySortedSet()).size();
-    if (fleet.hasProbes(member)) {
+    if (fleet.network().hasProbes(member)) {
       Set<NodeId> council = new TreeSet<>(stored.active());
       council.removeIf(node -> votes.applyAsInt(node) >= needed);
       council.add(member.node());
@@ -96,12 +96,12 @@ final class DecisionChecks {
    * until a probe has failed, and so does a candidate whose link is cut only in the other direction.
    */
   private boolean reaches(FleetMember member, NodeId other, String action) {
-    boolean isCut = fleet.isCutFor(member.node(), other, DETECTION_TIME);
+    boolean isCut = fleet.network().isCutFor(member.node(), other, DETECTION_TIME);
     if (isCut && action.equals("ElectPrimary")) {
       return false;
     }
-    boolean isCutEitherWay = isCut || fleet.isCutFor(other, member.node(), DETECTION_TIME);
-    return !isCutEitherWay || !fleet.hasProbeFailed(member, other);
+    boolean isCutEitherWay = isCut || fleet.network().isCutFor(other, member.node(), DETECTION_TIME);
+    return !isCutEitherWay || !fleet.network().hasProbeFailed(member, other);
   }
 
   private void violated(Guarantee property, String why) {

@@ -51,6 +51,8 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   private DelayedStore delayed;
   private MemorySnapshot atWakeUp;
   private Change beforeSleep;
+  private long transactions;
+  private long waitedNanos;
   private boolean committingLate;
   private boolean ended;
 
@@ -86,6 +88,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   private Transaction begin(long deadline, Supplier<Transaction> opener) {
+    transactions++;
     fleet.onWork();
     if (!late.isEmpty()) {
       List.copyOf(late).forEach(this::commitLate);
@@ -99,8 +102,8 @@ final class FaultyStore implements Store, DelayedStore.Timer {
 
   /** Returns the current latency to the store. A commit that a fault has already delayed gets no further latency. */
   private Latency latency() {
-    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
-        : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
+    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency()
+        : new Latency(member.latency().roundTrip(), member.latency().readVersion().plus(faults.readVersion));
   }
 
   @Override
@@ -114,6 +117,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
    */
   @Override
   public void sleep(long nanos) {
+    waitedNanos += nanos;
     Change own = new Change(atWakeUp, fleet.store().snapshot());
     fleet.time().sleep(nanos);
     awaitResumption();
@@ -124,6 +128,16 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   @Override
   public void after(long nanos, Runnable action) {
     fleet.time().at(nanos() + nanos, action);
+  }
+
+  /** Returns how many transactions the process has begun. */
+  long transactions() {
+    return transactions;
+  }
+
+  /** Returns the time that the process has spent in {@link #sleep}, summed over its threads. */
+  Duration waited() {
+    return Duration.ofNanos(waitedNanos);
   }
 
   FaultyWatches watches() {
@@ -262,6 +276,9 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     @Override
     protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
       call(deadline);
+      if (faults.timingOut != null && faults.timingOut.contains(range.begin())) {
+        throw StoreUnavailableException.withoutStackTrace("a read of " + member.node() + " timed out");
+      }
       return received(view.getRange(range, limit, reverse));
     }
 
@@ -299,15 +316,22 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     private long latencyNanos;
     Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
+    /** Where range reads time out, or null. */
+    private KeyRange timingOut;
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     boolean any() {
-      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty();
+      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null;
     }
 
     /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
     void delay(Duration latency) {
       latencyNanos = latency.toNanos();
+    }
+
+    /** Makes each range read time out if it begins in this range. */
+    void timeOutReadsOf(KeyRange range) {
+      timingOut = range;
     }
 
     /** Pauses the process just before its n-th store call from now. */
@@ -325,6 +349,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
       latencyNanos = 0;
       readVersion = Duration.ZERO;
       callsUntilPause = 0;
+      timingOut = null;
     }
   }
 }

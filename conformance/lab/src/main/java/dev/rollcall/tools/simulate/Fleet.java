@@ -4,11 +4,11 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
-import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -47,9 +47,7 @@ public final class Fleet {
   private final List<FleetMember> members = new ArrayList<>();
   private final List<FleetMember> membersView = Collections.unmodifiableList(members);
   private final Map<NodeId, FleetMember> byNode = new HashMap<>();
-  /** The virtual time at which each partitioned link was cut. */
-  private final Map<Link, Long> cut = new HashMap<>();
-  private final Map<FleetMember, SimulatedProbes> probes = new HashMap<>();
+  private final FleetNetwork network = new FleetNetwork(this);
   private final FleetElections elections = new FleetElections(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<ScheduledAction, Long> injectedFaults = new EnumMap<>(ScheduledAction.class);
@@ -60,7 +58,8 @@ public final class Fleet {
   private Optional<Duration> journalRetention = Optional.empty();
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
-  private boolean probing = true;
+  private Latency latency = Latency.NONE;
+  private FleetInvariants invariants;
   private boolean hostsActorsEverywhere;
   private boolean tracksWatches;
 
@@ -113,9 +112,6 @@ public final class Fleet {
     void onEvent(FleetMember member, String event, String about);
   }
 
-  /** A directed network link, which carries one node's probes to another and the replies. */
-  private record Link(NodeId from, NodeId to) {}
-
   /** Adds a node without starting its process. Nodes are named {@code n1}, {@code n2} and so on. */
   public FleetMember add() {
     return add(config, settings);
@@ -134,12 +130,12 @@ public final class Fleet {
   }
 
   /**
-   * Adds a second machine with the same node id, while the first is paused or cut off from the store. {@link #member}
-   * then returns the new machine, and {@link #members} contains both.
+   * Adds a second machine with the same node id, settings and latency. {@link #member} then returns the new machine,
+   * and {@link #members} contains both.
    */
   FleetMember replace(FleetMember earlier) {
-    FleetMember member = add(earlier.node(), config, settings);
-    member.latency(earlier.latency);
+    FleetMember member = add(earlier.node(), earlier.config(), earlier.settings());
+    member.latency(earlier.latency());
     return member;
   }
 
@@ -151,6 +147,44 @@ public final class Fleet {
   /** Returns an unmodifiable view of all members, in the order in which they were added. */
   public List<FleetMember> members() {
     return membersView;
+  }
+
+  /** Returns the member that was added as the given one, counting from 1. */
+  FleetMember node(int number) {
+    return members.get(number - 1);
+  }
+
+  /** Returns the configuration of nodes that have none of their own. */
+  MembershipConfig config() {
+    return config;
+  }
+
+  /** Returns the settings of nodes that have none of their own. */
+  MemberSettings settings() {
+    return settings;
+  }
+
+  /** Sets the latency between the store and all nodes, including those that are added later. */
+  void latency(Latency ofAll) {
+    latency = ofAll;
+    members.forEach(member -> member.latency(ofAll));
+    time.allowSleep();
+  }
+
+  Latency latency() {
+    return latency;
+  }
+
+  /** Returns the checks of the safety properties, which begin with the first call. */
+  FleetInvariants invariants() {
+    if (invariants == null) {
+      invariants = new FleetInvariants(this);
+    }
+    return invariants;
+  }
+
+  public FleetNetwork network() {
+    return network;
   }
 
   public FleetElections elections() {
@@ -187,36 +221,9 @@ public final class Fleet {
     return members.stream().filter(FleetMember::isPrimary).findFirst();
   }
 
-  /** Cuts the link between two nodes: neither answers the other's probes. */
-  public void partition(FleetMember a, FleetMember b) {
-    partitionOneWay(a, b);
-    partitionOneWay(b, a);
-  }
-
-  /** Prevents {@code from} from connecting to {@code to}. The opposite direction is unaffected. */
-  public void partitionOneWay(FleetMember from, FleetMember to) {
-    cut.putIfAbsent(new Link(from.node(), to.node()), time.nowNanos());
-  }
-
-  public void heal(FleetMember a, FleetMember b) {
-    cut.remove(new Link(a.node(), b.node()));
-    cut.remove(new Link(b.node(), a.node()));
-  }
-
-  /** Returns whether neither node can connect to the other. */
-  public boolean isPartitioned(FleetMember a, FleetMember b) {
-    return cut.containsKey(new Link(a.node(), b.node())) && cut.containsKey(new Link(b.node(), a.node()));
-  }
-
-  /** Returns whether the link between two nodes is cut in at least one direction. */
-  boolean isAnyWayPartitioned(FleetMember a, FleetMember b) {
-    return cut.containsKey(new Link(a.node(), b.node())) || cut.containsKey(new Link(b.node(), a.node()));
-  }
-
-  /** Returns whether the link from one node to another has been cut for at least the given time. */
-  boolean isCutFor(NodeId from, NodeId to, Duration atLeast) {
-    Long since = cut.get(new Link(from, to));
-    return since != null && time.nowNanos() - since >= atLeast.toNanos();
+  /** Advances virtual time by a random part of the given time, so that what follows is out of step with the timers. */
+  void passUpTo(Duration max) {
+    time.pass(Duration.ofNanos(random.nextLong(max.toNanos())));
   }
 
   /**
@@ -225,12 +232,17 @@ public final class Fleet {
    * @return the elapsed time, or empty on timeout
    */
   public Optional<Duration> passUntil(BooleanSupplier holds, Duration atMost) {
+    return passUntil(holds, atMost, STEP);
+  }
+
+  /** @param step how often the condition is tested */
+  Optional<Duration> passUntil(BooleanSupplier holds, Duration atMost, Duration step) {
     long begun = time.nowNanos();
     while (!holds.getAsBoolean()) {
       if (time.nowNanos() - begun >= atMost.toNanos()) {
         return Optional.empty();
       }
-      time.pass(STEP);
+      time.pass(step);
     }
     return Optional.of(Duration.ofNanos(time.nowNanos() - begun));
   }
@@ -241,6 +253,11 @@ public final class Fleet {
 
   MemoryStore store() {
     return store;
+  }
+
+  /** Returns the membership records that the store has now. */
+  Registry registry() {
+    return new Registry(store.snapshot(), keys);
   }
 
   /** Returns the store that members use, including any wrapper. */
@@ -271,7 +288,7 @@ public final class Fleet {
       }
     }
     SortedSet<NodeId> nodes = staying.stream().map(FleetMember::node).collect(Collectors.toCollection(TreeSet::new));
-    SortedSet<NodeId> stored = new Registry(store.snapshot(), keys).view().members();
+    SortedSet<NodeId> stored = registry().view().members();
     if (!stored.equals(nodes)) {
       return Optional.of("the store's view is " + stored + ", but the members are " + nodes);
     }
@@ -282,6 +299,10 @@ public final class Fleet {
         .or(elections::recoveryBlocker);
   }
 
+  boolean hasRecovered() {
+    return recoveryBlocker().isEmpty();
+  }
+
   /** Returns whether every placed actor runs at a member with a valid lease. */
   public boolean arePlacedActorsRunning() {
     long placed = new Placements(store.snapshot(), keys).loads().values().stream().mapToLong(Long::longValue).sum();
@@ -290,7 +311,7 @@ public final class Fleet {
 
   /** Returns the number of crashed nodes that still have a heartbeat in the store. */
   public int countDead() {
-    return (int) new Registry(store.snapshot(), keys).successors(NodeId.of("n"), Integer.MAX_VALUE).keySet()
+    return (int) registry().successors(NodeId.of("n"), Integer.MAX_VALUE).keySet()
         .stream().filter(node -> !byNode.get(node).isRunning()).count();
   }
 
@@ -387,53 +408,8 @@ public final class Fleet {
     return Collections.unmodifiableMap(injectedFaults);
   }
 
-  /** Disables probes for processes started from now on. They treat every node with recent heartbeats as reachable. */
-  public void disableProbes() {
-    probing = false;
-  }
-
-  void enableProbes() {
-    probing = true;
-  }
-
-  boolean hasProbes(FleetMember member) {
-    return probes.containsKey(member);
-  }
-
-  PeerProbes probes(FleetMember member) {
-    if (!probing) {
-      probes.remove(member);
-      return PeerProbes.NONE;
-    }
-    SimulatedProbes own = new SimulatedProbes(this, member.node());
-    probes.put(member, own);
-    return own;
-  }
-
   MemberMetrics metrics() {
     return metrics;
-  }
-
-  /** Returns whether a probe from one node to another would get a reply. */
-  boolean answers(NodeId from, NodeId to) {
-    FleetMember peer = byNode.get(to);
-    return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
-  }
-
-  /** Returns whether a process has learned from its probes that the node is unreachable. */
-  boolean hasProbeFailed(FleetMember from, NodeId to) {
-    return hasProbes(from) && !probes.get(from).answered(to).orElse(true);
-  }
-
-  /** Returns whether the probes of any running process arrive at the node. */
-  boolean isProbed(NodeId node) {
-    return probes.entrySet().stream().anyMatch(each -> each.getKey().isRunning() && each.getValue().hasReached(node));
-  }
-
-  /** Returns whether one node's probes of another have timed out. */
-  boolean hasProbeTimedOut(NodeId from, NodeId to) {
-    SimulatedProbes own = probes.get(byNode.get(from));
-    return own != null && own.hasTimedOut(to);
   }
 
   @Override

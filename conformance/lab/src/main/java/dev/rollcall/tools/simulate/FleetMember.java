@@ -28,7 +28,7 @@ public final class FleetMember {
   private final FaultyStore.Faults storeFaults = new FaultyStore.Faults();
   private MembershipConfig config;
   private MemberSettings settings;
-  Latency latency = Latency.NONE;
+  private Latency latency;
   private SimulatedProcess process;
   private boolean paused;
   private boolean suspended;
@@ -42,6 +42,7 @@ public final class FleetMember {
     this.config = config;
     this.settings = settings;
     this.random = random;
+    this.latency = fleet.latency();
     this.clock = new MachineClock(fleet.time());
   }
 
@@ -199,6 +200,10 @@ public final class FleetMember {
     fleet.time().allowSleep();
   }
 
+  Latency latency() {
+    return latency;
+  }
+
   /** Cuts the node off from the store. The cut also applies to processes that start later. */
   public void cut() {
     cut = true;
@@ -266,6 +271,11 @@ public final class FleetMember {
   /** Returns whether the process is an Active member with a valid lease. */
   boolean isActive() {
     return api().state() == NodeState.ACTIVE && process().lease().isLive(reading());
+  }
+
+  /** Returns whether a process runs, is Active, and has its own node in its view. */
+  boolean isMember() {
+    return process != null && api().state() == NodeState.ACTIVE && process().view().contains(node);
   }
 
   /** Returns the actors that the process runs with a valid lease. The list is empty if the node is down. */

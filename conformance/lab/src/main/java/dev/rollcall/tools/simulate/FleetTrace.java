@@ -90,7 +90,7 @@ final class FleetTrace {
       if (member.isCut()) {
         cut.add(name(member.node()));
       }
-      members.stream().filter(other -> fleet.isAnyWayPartitioned(member, other))
+      members.stream().filter(other -> fleet.network().isAnyWayPartitioned(member, other))
           .forEach(other -> partitioned.add(names(List.of(member.node(), other.node()))));
     }
     now.put("cut", Value.setOf(cut));

@@ -74,14 +74,14 @@ final class ProbeScenarios extends ClusterScript {
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
   void joins_that_await_probes_complete_in_a_cold_start_and_after_all_nodes_have_crashed() {
     Fleet fleet = run().fleet();
-    fleet.enableProbes();
+    fleet.network().enableProbes();
     List<ScriptedMember> first = Stream.generate(() -> awaitingOutsider(fleet.add())).limit(7).toList();
     first.forEach(ScriptedMember::join);
     await(viewIs(first), LEASE.multipliedBy(2));
 
     first.forEach(ScriptedMember::crash);
     List<ScriptedMember> second = first.stream().limit(oneOf(1, 3, 7)).map(ScriptedMember::machine)
-        .map(machine -> awaitingOutsider(fleet.add(machine.node(), machine.config(), machine.settings()))).toList();
+        .map(machine -> awaitingOutsider(fleet.replace(machine))).toList();
     second.forEach(ScriptedMember::join);
 
     await(viewIs(second).and(primaryAmong(second)), RECOVERY.plus(PROBING));

@@ -83,7 +83,7 @@ final class ScenarioRun {
   }
 
   GuaranteeScenario.Outcome run() {
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     fleet.afterEachRun(() -> members.forEach(works::checkQueries));
     fleet.afterEachRun(this::check);
     fleet.afterEachWork(this::spendBudget);
@@ -292,7 +292,7 @@ final class ScenarioRun {
   }
 
   Registry registry() {
-    return new Registry(fleet.store().snapshot(), fleet.keys());
+    return fleet.registry();
   }
 
   Fleet fleet() {

@@ -40,7 +40,7 @@ public final class ScheduleSteps {
     return switch (entry.action()) {
       case NODE_START -> each(entry, member -> !member.isRunning(), member -> start(member, entry.time()));
       case NODE_START_ELSEWHERE -> each(entry, member -> member.isRunning() && (member.isStopped() || member.isCut()),
-          member -> start(fleet.replace(member), null));
+          this::startElsewhere);
       case NODE_CRASH -> each(entry, FleetMember::isRunning, FleetMember::crash);
       case NODE_PAUSE -> each(entry, ScheduleSteps::isExecuting, member -> pause(member, entry));
       case NODE_SUSPEND -> each(entry, ScheduleSteps::isExecuting, FleetMember::suspend);
@@ -54,9 +54,9 @@ public final class ScheduleSteps {
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->
           each(entry, member -> true, member -> injectWatchFault(member, entry));
       case LOSE_COMMITS -> loseCommits(entry.time());
-      case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partition);
-      case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.isPartitioned(a, b), fleet::partitionOneWay);
-      case HEAL_PARTITION -> links(entry, fleet::isAnyWayPartitioned, fleet::heal);
+      case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partition);
+      case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partitionOneWay);
+      case HEAL_PARTITION -> links(entry, fleet.network()::isAnyWayPartitioned, fleet.network()::heal);
       case DRIFT_CLOCK -> each(entry, member -> true, member -> member.drift(entry.number()));
       case STEP_CLOCK -> each(entry, member -> true, member -> member.stepClock(entry.time()));
       case NODE_CLOSE -> each(entry, ScheduleSteps::isExecuting, FleetMember::close);
@@ -142,7 +142,7 @@ public final class ScheduleSteps {
       }
       healStore(member);
       member.drift(0);
-      fleet.members().forEach(other -> fleet.heal(member, other));
+      fleet.members().forEach(other -> fleet.network().heal(member, other));
     }
     fleet.applications().ifPresent(FleetApplications::healAll);
     resume(List.of());
@@ -182,6 +182,13 @@ public final class ScheduleSteps {
       member.configure(config, MemberSettings.of(config).withRejoinDelay(member.settings().rejoinDelay())
           .withForgetAfter(member.settings().forgetAfter()));
     }
+    member.start();
+  }
+
+  /** The new machine has the schedule's settings, even if the earlier one was started with a lease of its own. */
+  private void startElsewhere(FleetMember earlier) {
+    FleetMember member = fleet.replace(earlier);
+    member.configure(fleet.config(), fleet.settings());
     member.start();
   }
 

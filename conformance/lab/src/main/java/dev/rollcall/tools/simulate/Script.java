@@ -88,8 +88,7 @@ abstract class Script {
 
   /** Starts a process with the same node id and settings on another machine, and asks it to join. */
   final ScriptedMember secondProcessOf(ScriptedMember first) {
-    FleetMember machine = run.fleet().add(first.node(), first.machine().config(), first.machine().settings());
-    ScriptedMember second = run.start(machine, first.kind(), builder -> {});
+    ScriptedMember second = run.start(run.fleet().replace(first.machine()), first.kind(), builder -> {});
     second.join();
     return second;
   }

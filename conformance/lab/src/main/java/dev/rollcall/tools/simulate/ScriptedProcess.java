@@ -191,7 +191,7 @@ abstract class ScriptedProcess {
 
   /** Ends the faults of the link, a pause and a suspension. */
   final void heal() {
-    if (machine.isCut() || machine.isStopped() || machine.storeFaults().any() || machine.latency.equals(STALLED)) {
+    if (machine.isCut() || machine.isStopped() || machine.storeFaults().any() || machine.latency().equals(STALLED)) {
       run.log("* the faults of " + this + " end");
     }
     machine.latency(new Latency(run.roundTrip(), Duration.ZERO));

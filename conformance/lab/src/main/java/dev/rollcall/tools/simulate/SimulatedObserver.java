@@ -74,7 +74,7 @@ final class SimulatedObserver {
 
   /** Describes how the observer lags behind the store, or returns empty if it is up to date. */
   Optional<String> lag() {
-    Registry stored = new Registry(fleet.store().snapshot(), fleet.keys());
+    Registry stored = fleet.registry();
     return observer.isCurrent() && observer.view().equals(stored.view())
         && observer.members().keySet().equals(stored.view().members())
         && observer.primary().equals(stored.primary().info()) ? Optional.empty()

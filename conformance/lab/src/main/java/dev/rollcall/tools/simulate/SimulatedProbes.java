@@ -18,13 +18,15 @@ public final class SimulatedProbes implements PeerProbes {
 
   private static final long ROUND_TRIP_NANOS = Duration.ofMillis(1).toNanos();
 
-  private final Fleet fleet;
+  private final FleetNetwork network;
+  private final VirtualTime time;
   private final NodeId self;
   /** The virtual time at which probing of each peer began. */
   private final Map<NodeId, Long> probed = new HashMap<>();
 
-  SimulatedProbes(Fleet fleet, NodeId self) {
-    this.fleet = fleet;
+  SimulatedProbes(FleetNetwork network, VirtualTime time, NodeId self) {
+    this.network = network;
+    this.time = time;
     this.self = self;
   }
 
@@ -34,31 +36,31 @@ public final class SimulatedProbes implements PeerProbes {
   @Override
   public void probe(Map<NodeId, String> peers) {
     probed.keySet().retainAll(peers.keySet());
-    peers.keySet().forEach(peer -> probed.putIfAbsent(peer, fleet.time().nowNanos()));
+    peers.keySet().forEach(peer -> probed.putIfAbsent(peer, time.nowNanos()));
   }
 
   @Override
   public Optional<Boolean> answered(NodeId peer) {
-    boolean answers = fleet.answers(self, peer);
-    return hasEnded(peer, answers) ? Optional.of(answers && !fleet.hasProbeTimedOut(peer, self)) : Optional.empty();
+    boolean answers = network.answers(self, peer);
+    return hasEnded(peer, answers) ? Optional.of(answers && !network.hasProbeTimedOut(peer, self)) : Optional.empty();
   }
 
   @Override
   public boolean wasProbed() {
-    return fleet.isProbed(self);
+    return network.isProbed(self);
   }
 
   boolean hasReached(NodeId peer) {
-    return fleet.answers(self, peer) && hasEnded(peer, true);
+    return network.answers(self, peer) && hasEnded(peer, true);
   }
 
   boolean hasTimedOut(NodeId peer) {
-    return !fleet.answers(self, peer) && hasEnded(peer, false);
+    return !network.answers(self, peer) && hasEnded(peer, false);
   }
 
   private boolean hasEnded(NodeId peer, boolean answered) {
     Long since = probed.get(peer);
-    return since != null && fleet.time().nowNanos() - since >= (answered ? ROUND_TRIP_NANOS : TIMEOUT.toNanos());
+    return since != null && time.nowNanos() - since >= (answered ? ROUND_TRIP_NANOS : TIMEOUT.toNanos());
   }
 
   @Override

@@ -107,7 +107,7 @@ public final class Simulation {
       fleet.applications().ifPresent(all -> all.onCall(call -> timeline.add("* " + call.text())));
     }
     if (!schedule.probes()) {
-      fleet.disableProbes();
+      fleet.network().disableProbes();
     }
     this.invariants = new FleetInvariants(fleet);
     this.decisions = new DecisionChecks(fleet);

@@ -1,5 +1,12 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.crashOneByOne;
+import static dev.rollcall.tools.simulate.Fleets.nonPrimary;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,35 +23,35 @@ class BareMajorityTest {
 
   /** A temporary fault of one member, after which the member is running again. */
   private enum Disruption {
-    RESTARTED_AT_ONCE((cluster, member) -> {
+    RESTARTED_AT_ONCE((fleet, member) -> {
       member.crash();
       member.start();
     }),
-    RESTARTED_LATER((cluster, member) -> {
+    RESTARTED_LATER((fleet, member) -> {
       member.crash();
-      cluster.pass(MINUTE);
+      fleet.time().pass(MINUTE);
       member.start();
     }),
-    LEAVES_AND_RETURNS((cluster, member) -> {
+    LEAVES_AND_RETURNS((fleet, member) -> {
       CompletableFuture<Void> left = member.leave();
-      cluster.await("the member has left", left::isDone, cluster.timeouts(1, 0));
+      await(fleet, "the member has left", left::isDone, timeouts(fleet, 1, 0));
       member.crash();
       member.start();
     }),
-    PAUSED((cluster, member) -> {
+    PAUSED((fleet, member) -> {
       member.pause();
-      cluster.pass(MINUTE);
+      fleet.time().pass(MINUTE);
       member.resume();
     }),
-    LOSES_THE_STORE((cluster, member) -> {
+    LOSES_THE_STORE((fleet, member) -> {
       member.cut();
-      cluster.pass(MINUTE);
+      fleet.time().pass(MINUTE);
       member.heal();
     });
 
-    private final BiConsumer<VirtualCluster, FleetMember> happens;
+    private final BiConsumer<Fleet, FleetMember> happens;
 
-    Disruption(BiConsumer<VirtualCluster, FleetMember> happens) {
+    Disruption(BiConsumer<Fleet, FleetMember> happens) {
       this.happens = happens;
     }
   }
@@ -66,13 +73,13 @@ class BareMajorityTest {
   @MethodSource("clusters")
   void a_bare_majority_readmits_a_member_after_a_fault_and_elects_a_primary(
       Disruption trouble, int nodes, boolean probing, boolean isPrimary) {
-    VirtualCluster cluster = VirtualCluster.of(nodes, probing);
-    cluster.crashOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));
-    cluster.awaitRecovery();
-    FleetMember member = isPrimary ? cluster.primary() : cluster.other();
-    trouble.happens.accept(cluster, member);
-    cluster.await("the node is a member, and there is a primary",
-        () -> cluster.isMember(member) && cluster.fleet.primary().isPresent(), cluster.timeouts(2, 2));
-    cluster.assertNoViolations();
+    Fleet fleet = Fleets.settled(nodes, probing);
+    crashOneByOne(fleet, fleet.members().subList(nodes / 2 + 1, nodes));
+    awaitRecovery(fleet);
+    FleetMember member = isPrimary ? fleet.primary().orElseThrow() : nonPrimary(fleet);
+    trouble.happens.accept(fleet, member);
+    await(fleet, "the node is a member, and there is a primary",
+        () -> member.isMember() && fleet.primary().isPresent(), timeouts(fleet, 2, 2));
+    assertNoViolations(fleet);
   }
 }

@@ -74,7 +74,7 @@ class DamageTest {
 
   @BeforeEach
   void startMembersWithActors() {
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     for (int i = 1; i <= 3; i++) {
       fleet.add().start();
       fleet.time().pass(MINUTE);

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.countSteps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MemberMetrics;
@@ -7,6 +9,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +57,7 @@ class FailureVotesTest {
       Fleet fleet = started(seed);
       FleetMember alone = fleet.members().get(NODES - 2);
       FleetMember dead = fleet.members().get(NODES - 1);
-      fleet.members().stream().filter(other -> other != alone).forEach(other -> fleet.partition(alone, other));
+      fleet.members().stream().filter(other -> other != alone).forEach(other -> fleet.network().partition(alone, other));
       fleet.time().pass(Duration.ofMinutes(1));
       dead.crash();
       Duration bound = CONFIG.failureTimeout().plus(SETTINGS.pollInterval().multipliedBy(2));
@@ -65,13 +68,15 @@ class FailureVotesTest {
 
   @Test
   void a_member_casts_its_failure_vote_only_once_even_if_the_dead_node_never_gets_enough_votes() {
-    VirtualCluster cluster = VirtualCluster.of(3, false, MembershipConfig.DEFAULT.withVotes(2), 1);
-    cluster.node(2).crash();
-    cluster.node(3).crash();
-    cluster.steps.clear();
-    cluster.pass(Duration.ofMinutes(10));
-    assertThat(cluster.steps).containsEntry("DetectFailure", 2);
-    cluster.node(2).start();
-    cluster.awaitRecovery();
+    Fleet fleet = Fleets.checked(CONFIG.withVotes(2), false, 1);
+    Map<String, Integer> steps = countSteps(fleet);
+    Fleets.settle(fleet, 3);
+    fleet.node(2).crash();
+    fleet.node(3).crash();
+    steps.clear();
+    fleet.time().pass(Duration.ofMinutes(10));
+    assertThat(steps).containsEntry("DetectFailure", 2);
+    fleet.node(2).start();
+    awaitRecovery(fleet);
   }
 }

@@ -78,7 +78,7 @@ class FleetTest {
     Fleet faulty = new Fleet(new MemoryStore(),
         store -> new ScriptedStore(store, t -> faults.isEmpty() ? Fault.NONE : faults.remove()),
         CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
-    faulty.disableProbes();
+    faulty.network().disableProbes();
     faulty.useBuilds((node, time) -> WITHOUT_RETRIES);
     FleetMember member = faulty.add();
     member.start();
@@ -116,7 +116,7 @@ class FleetTest {
     List<FleetMember> members = started(3);
     fleet.time().pass(MINUTE);
     events.clear();
-    fleet.partition(members.get(0), members.get(1));
+    fleet.network().partition(members.get(0), members.get(1));
     fleet.time().pass(MINUTE.multipliedBy(60));
     assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(members.get(0));

@@ -28,7 +28,7 @@ class HerdTest {
       new Fleet(new MemoryStore(), Counted::new, CONFIG, MemberSettings.of(CONFIG), Fleet.Listener.SILENT, 1);
 
   private void start() {
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     for (int i = 0; i < MEMBERS; i++) {
       fleet.add().start();
     }

@@ -1,5 +1,8 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
@@ -33,69 +36,69 @@ class LostCommitsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void members_stop_their_work_report_the_loss_and_join_again(boolean hasOutage) {
-    VirtualCluster cluster = VirtualCluster.of(2, false);
-    FleetMember first = cluster.node(1);
-    FleetMember second = cluster.node(2);
+    Fleet fleet = Fleets.settled(2, false);
+    FleetMember first = fleet.node(1);
+    FleetMember second = fleet.node(2);
     first.api().actors().activate(SHARD);
-    cluster.pass(LEASE);
-    MemorySnapshot durable = cluster.fleet.store().snapshot();
+    fleet.time().pass(LEASE);
+    MemorySnapshot durable = fleet.store().snapshot();
     first.api().actors().move(SHARD, second.node());
     second.api().actors().activate(CART);
-    cluster.pass(cluster.settings.heartbeatInterval().plusMillis(100));
+    fleet.time().pass(fleet.settings().heartbeatInterval().plusMillis(100));
     assertThat(second.actors()).containsExactlyInAnyOrder(SHARD, CART);
 
     if (hasOutage) {
-      cluster.members().forEach(FleetMember::cut);
-      cluster.pass(LEASE.multipliedBy(2));
-      cluster.members().forEach(FleetMember::heal);
+      fleet.members().forEach(FleetMember::cut);
+      fleet.time().pass(LEASE.multipliedBy(2));
+      fleet.members().forEach(FleetMember::heal);
     }
-    cluster.fleet.store().restore(durable);
-    cluster.await("both report the loss", () -> reportsLoss(first) && reportsLoss(second), LEASE.dividedBy(2));
+    fleet.store().restore(durable);
+    await(fleet, "both report the loss", () -> reportsLoss(first) && reportsLoss(second), LEASE.dividedBy(2));
     assertThat(second.actors()).isEmpty();
-    assertThat(cluster.fleet.primary()).isEmpty();
+    assertThat(fleet.primary()).isEmpty();
 
-    cluster.awaitRecovery();
-    FleetInvariants afterwards = new FleetInvariants(cluster.fleet);
+    awaitRecovery(fleet);
+    FleetInvariants afterwards = new FleetInvariants(fleet);
     first.api().actors().activate(CART);
-    cluster.pass(LEASE);
-    assertThat(cluster.members().stream().flatMap(member -> member.actors().stream()))
+    fleet.time().pass(LEASE);
+    assertThat(fleet.members().stream().flatMap(member -> member.actors().stream()))
         .containsExactlyInAnyOrder(SHARD, CART);
     assertThat(afterwards.violations()).isEmpty();
-    assertThat(cluster.members()).allMatch(member -> member.api().health().isReady() && reportsLoss(member));
-    cluster.pass(cluster.timeouts(10, 0));
-    assertThat(cluster.members()).allMatch(member -> member.api().health().isHealthy());
+    assertThat(fleet.members()).allMatch(member -> member.api().health().isReady() && reportsLoss(member));
+    fleet.time().pass(timeouts(fleet, 10, 0));
+    assertThat(fleet.members()).allMatch(member -> member.api().health().isHealthy());
   }
 
   @Test
   void members_whose_joins_were_lost_report_that_and_form_a_new_cluster() {
-    VirtualCluster cluster = VirtualCluster.of(3, false);
-    cluster.fleet.store().restore(MemorySnapshot.EMPTY);
-    cluster.await("a report", () -> cluster.members().stream().anyMatch(LostCommitsTest::reportsLoss), LEASE);
-    cluster.awaitRecovery();
+    Fleet fleet = Fleets.settled(3, false);
+    fleet.store().restore(MemorySnapshot.EMPTY);
+    await(fleet, "a report", () -> fleet.members().stream().anyMatch(LostCommitsTest::reportsLoss), LEASE);
+    awaitRecovery(fleet);
   }
 
   @Test
   void a_member_that_may_not_rejoin_needs_a_restart() {
     MembershipConfig config = MembershipConfig.DEFAULT;
-    VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config).withRejoin(false), false, 1);
-    cluster.fleet.add().start();
-    cluster.awaitRecovery();
-    MemorySnapshot durable = cluster.fleet.store().snapshot();
-    cluster.pass(LEASE);
-    cluster.fleet.store().restore(durable);
-    cluster.pass(LEASE);
-    assertThat(reportsLoss(cluster.node(1))).isTrue();
-    assertThat(cluster.node(1).api().health().needsRestart()).isTrue();
+    Fleet fleet = Fleets.checked(config, MemberSettings.of(config).withRejoin(false), false, 1);
+    fleet.add().start();
+    awaitRecovery(fleet);
+    MemorySnapshot durable = fleet.store().snapshot();
+    fleet.time().pass(LEASE);
+    fleet.store().restore(durable);
+    fleet.time().pass(LEASE);
+    assertThat(reportsLoss(fleet.node(1))).isTrue();
+    assertThat(fleet.node(1).api().health().needsRestart()).isTrue();
   }
 
   @Test
   void an_outage_and_a_failure_are_not_reported_as_a_loss() {
-    VirtualCluster cluster = VirtualCluster.of(3, false);
-    cluster.node(1).cut();
-    cluster.pass(cluster.timeouts(3, 0));
-    cluster.node(1).heal();
-    cluster.awaitRecovery();
-    assertThat(cluster.members()).noneMatch(LostCommitsTest::reportsLoss);
+    Fleet fleet = Fleets.settled(3, false);
+    fleet.node(1).cut();
+    fleet.time().pass(timeouts(fleet, 3, 0));
+    fleet.node(1).heal();
+    awaitRecovery(fleet);
+    assertThat(fleet.members()).noneMatch(LostCommitsTest::reportsLoss);
   }
 
   /** This is the limit that the manual states, and shows that the simulator can fail a run after a loss. */

@@ -1,5 +1,8 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.placeActors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
@@ -24,28 +27,28 @@ class MassFailureTest {
       int nodes, int dying, boolean probing, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     assertThat(dying).isGreaterThan(config.successors());
-    VirtualCluster cluster = VirtualCluster.of(nodes, probing, config, 1);
-    cluster.members().forEach(member -> cluster.placeActors(member, 2));
-    List<FleetMember> ring = cluster.members().stream()
+    Fleet fleet = Fleets.settled(nodes, probing, config, 1);
+    fleet.members().forEach(member -> placeActors(member, 2));
+    List<FleetMember> ring = fleet.members().stream()
         .sorted(Comparator.comparing(FleetMember::node, Comparator.<NodeId>naturalOrder())).toList();
     ring.subList(0, dying).forEach(FleetMember::crash);
-    cluster.await("the cluster has recovered", cluster::hasRecovered, cluster.settings.recoveryBound(config, dying));
-    cluster.assertNoViolations();
+    await(fleet, "the cluster has recovered", fleet::hasRecovered, fleet.settings().recoveryBound(config, dying));
+    assertNoViolations(fleet);
   }
 
   @ParameterizedTest(name = "{0} nodes, votes {1}")
   @CsvSource({"150, 1", "150, 2"})
   void a_large_cluster_with_only_two_survivors_recovers_within_the_recovery_time_bound(int nodes, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
-    VirtualCluster cluster = VirtualCluster.of(nodes, true, config, 1);
-    List<FleetMember> members = cluster.members();
+    Fleet fleet = Fleets.settled(nodes, true, config, 1);
+    List<FleetMember> members = fleet.members();
     for (int i = 0; i < members.size(); i++) {
       if (i != 0 && i != nodes / 2 - 1) {
         members.get(i).crash();
       }
     }
-    cluster.await("the cluster has recovered", cluster::hasRecovered,
-        cluster.settings.recoveryBound(config, nodes - 2));
-    cluster.assertNoViolations();
+    await(fleet, "the cluster has recovered", fleet::hasRecovered,
+        fleet.settings().recoveryBound(config, nodes - 2));
+    assertNoViolations(fleet);
   }
 }

@@ -1,8 +1,10 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
@@ -25,31 +27,28 @@ class MassLeaveTest {
   @CsvSource({"false, 2, 0, 3, 500", "true, 2, 200, 4, 500", "false, 30, 200, 4, 1600", "true, 30, 200, 3, 1600"})
   void a_staying_member_becomes_primary_without_waiting_for_those_that_leave(
       boolean probing, int roundTrip, int spread, long seed, int maxMillis) {
-    VirtualCluster cluster = VirtualCluster.of(CONFIG, MemberSettings.of(CONFIG), probing, seed);
-    for (int i = 0; i < MEMBERS; i++) {
-      cluster.fleet.add().start();
-    }
-    cluster.awaitRecovery();
-    cluster.members().forEach(member -> member.latency(new Latency(Duration.ofMillis(roundTrip), Duration.ZERO)));
-    cluster.pass(cluster.polls(2));
-    List<FleetMember> others = new ArrayList<>(cluster.members());
-    others.remove(cluster.primary());
+    Fleet fleet = Fleets.checked(CONFIG, probing, seed);
+    Fleets.start(fleet, MEMBERS);
+    fleet.latency(new Latency(Duration.ofMillis(roundTrip), Duration.ZERO));
+    fleet.time().pass(polls(fleet, 2));
+    List<FleetMember> others = new ArrayList<>(fleet.members());
+    others.remove(fleet.primary().orElseThrow());
     Collections.shuffle(others, new Random(seed));
     List<FleetMember> staying = others.subList(0, STAYING);
-    VirtualTime time = cluster.fleet.time();
+    VirtualTime time = fleet.time();
     Duration began = time.now();
     Random random = new Random(seed);
 
-    cluster.members().stream().filter(member -> !staying.contains(member)).forEach(member -> time
+    fleet.members().stream().filter(member -> !staying.contains(member)).forEach(member -> time
         .at(began.plusMillis(member.isPrimary() ? 0 : random.nextInt(spread + 1)).toNanos(), member::requestLeave));
 
     while (staying.stream().noneMatch(FleetMember::isPrimary) && time.now().minus(began).toSeconds() < 10) {
-      cluster.pass(Duration.ofMillis(10));
-      cluster.members().stream().filter(FleetMember::hasLeft).forEach(FleetMember::crash);
+      fleet.time().pass(Duration.ofMillis(10));
+      fleet.members().stream().filter(FleetMember::hasLeft).forEach(FleetMember::crash);
     }
     assertThat(time.now().minus(began).toMillis()).isLessThanOrEqualTo(maxMillis);
-    cluster.await("the others have left", cluster::hasRecovered, CONFIG.leaseDuration());
-    cluster.assertNoViolations();
-    cluster.fleet.shutDown();
+    await(fleet, "the others have left", fleet::hasRecovered, CONFIG.leaseDuration());
+    assertNoViolations(fleet);
+    fleet.shutDown();
   }
 }

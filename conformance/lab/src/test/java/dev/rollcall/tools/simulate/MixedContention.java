@@ -1,7 +1,8 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+
 import dev.rollcall.Election;
-import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
@@ -14,7 +15,7 @@ final class MixedContention {
   private static final String NAME = "shared";
   private static final Duration HOLD = Duration.ofMillis(20);
 
-  final VirtualCluster cluster;
+  final Fleet fleet;
   /** Every acquisition of the lock or leadership so far, oldest first. */
   final List<Grant> grants = new ArrayList<>();
   final List<String> violations = new ArrayList<>();
@@ -25,17 +26,17 @@ final class MixedContention {
 
   MixedContention(EarlierBuild earlier, boolean isLock, Duration roundTrip) {
     this.isLock = isLock;
-    this.cluster = VirtualCluster.of(MembershipConfig.DEFAULT, MemberSettings.of(MembershipConfig.DEFAULT), false, 1);
+    this.fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
     for (MemberBuild build : List.of(earlier, earlier, MemberActions.STANDARD, MemberActions.STANDARD)) {
-      cluster.fleet.useBuilds((node, time) -> build);
-      cluster.fleet.add().start();
+      fleet.useBuilds((node, time) -> build);
+      fleet.add().start();
     }
-    cluster.awaitRecovery();
-    cluster.members().forEach(member -> member.latency(new Latency(roundTrip, Duration.ZERO)));
+    awaitRecovery(fleet);
+    fleet.latency(new Latency(roundTrip, Duration.ZERO));
   }
 
   String buildOf(Grant grant) {
-    return cluster.members().indexOf(grant.member) < 2 ? "old" : "new";
+    return fleet.members().indexOf(grant.member) < 2 ? "old" : "new";
   }
 
   /** Makes the member acquire and release the lock or leadership in a loop. */
@@ -73,6 +74,6 @@ final class MixedContention {
   }
 
   private void after(Duration delay, FleetMember member, Runnable call) {
-    cluster.fleet.time().at(cluster.fleet.time().nowNanos() + delay.toNanos(), () -> member.request(call));
+    fleet.time().at(fleet.time().nowNanos() + delay.toNanos(), () -> member.request(call));
   }
 }

@@ -58,7 +58,7 @@ class OneWayPartitionTest {
 
   private void assertReplacedWithoutIncoming(int count) {
     FleetMember primary = started(count);
-    others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
+    others(primary).forEach(other -> fleet.network().partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
     events.clear();
     fleet.time().pass(MINUTE.multipliedBy(10));
@@ -79,7 +79,7 @@ class OneWayPartitionTest {
 
   private void assertReplacedWithoutOutgoing(int count) {
     FleetMember primary = started(count);
-    others(primary).forEach(other -> fleet.partitionOneWay(primary, other));
+    others(primary).forEach(other -> fleet.network().partitionOneWay(primary, other));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
     events.clear();
     fleet.time().pass(MINUTE.multipliedBy(10));
@@ -100,7 +100,7 @@ class OneWayPartitionTest {
 
   private void assertKeptWithMajority(int count) {
     FleetMember primary = started(count);
-    others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.partitionOneWay(other, primary));
+    others(primary).stream().limit((count - 1) / 2).forEach(other -> fleet.network().partitionOneWay(other, primary));
     fleet.time().pass(MINUTE.multipliedBy(10));
     assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(primary);
@@ -110,7 +110,7 @@ class OneWayPartitionTest {
   void an_unreachable_ordinary_member_causes_no_eviction_and_no_failover() {
     FleetMember primary = started(9);
     FleetMember member = others(primary).get(3);
-    others(member).forEach(other -> fleet.partitionOneWay(other, member));
+    others(member).forEach(other -> fleet.network().partitionOneWay(other, member));
     fleet.time().pass(MINUTE.multipliedBy(10));
     assertThat(events).isEmpty();
     assertThat(fleet.primary()).contains(primary);
@@ -119,12 +119,12 @@ class OneWayPartitionTest {
   @Test
   void a_former_primary_can_be_elected_again_after_the_partition_heals() {
     FleetMember primary = started(3);
-    others(primary).forEach(other -> fleet.partitionOneWay(other, primary));
+    others(primary).forEach(other -> fleet.network().partitionOneWay(other, primary));
     assertThat(fleet.passUntil(() -> fleet.primary().filter(p -> p != primary).isPresent(), THREE_POLLS)).isPresent();
-    others(primary).forEach(other -> fleet.heal(other, primary));
+    others(primary).forEach(other -> fleet.network().heal(other, primary));
     fleet.time().pass(MINUTE);
     FleetMember second = fleet.primary().orElseThrow();
-    others(second).forEach(other -> fleet.partitionOneWay(other, second));
+    others(second).forEach(other -> fleet.network().partitionOneWay(other, second));
     FleetMember third = others(primary).stream().filter(m -> m != second).findFirst().orElseThrow();
     third.pause();
     assertThat(fleet.passUntil(primary::isPrimary, MINUTE)).isPresent();

@@ -1,5 +1,11 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.crashOneByOne;
+import static dev.rollcall.tools.simulate.Fleets.placeActors;
+import static dev.rollcall.tools.simulate.Fleets.polls;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,20 +22,20 @@ class PartitionedPrimaryTest {
   @ParameterizedTest(name = "the primary cannot reach {0} of the living")
   @CsvSource({"1", "2", "3", "4"})
   void a_leaving_member_hands_over_its_actors_although_the_primary_is_partitioned_from_some_members(int unreached) {
-    VirtualCluster cluster = VirtualCluster.of(NODES, true);
-    FleetMember primary = cluster.primary();
+    Fleet fleet = Fleets.settled(NODES, true);
+    FleetMember primary = fleet.primary().orElseThrow();
     List<FleetMember> others =
-        cluster.members().stream().filter(member -> member != primary).toList();
-    cluster.crashOneByOne(others.subList(NODES - 1 - DEAD, NODES - 1));
+        fleet.members().stream().filter(member -> member != primary).toList();
+    crashOneByOne(fleet, others.subList(NODES - 1 - DEAD, NODES - 1));
     FleetMember leaver = others.get(NODES - 2 - DEAD);
-    cluster.placeActors(leaver, ACTORS);
-    others.subList(0, unreached).forEach(other -> cluster.fleet.partition(primary, other));
-    cluster.pass(cluster.timeouts(4, 0));
-    assertThat(cluster.fleet.primary()).isPresent();
-    assertThat(cluster.members().stream().filter(cluster::isMember)).hasSize(NODES - DEAD);
+    placeActors(leaver, ACTORS);
+    others.subList(0, unreached).forEach(other -> fleet.network().partition(primary, other));
+    fleet.time().pass(timeouts(fleet, 4, 0));
+    assertThat(fleet.primary()).isPresent();
+    assertThat(fleet.members().stream().filter(FleetMember::isMember)).hasSize(NODES - DEAD);
     CompletableFuture<Void> left = leaver.leave();
-    cluster.await("the member has left, and its actors run", () -> left.isDone() && cluster.allActorsRun(),
-        cluster.polls(3));
-    cluster.assertNoViolations();
+    await(fleet, "the member has left, and its actors run", () -> left.isDone() && fleet.arePlacedActorsRunning(),
+        polls(fleet, 3));
+    assertNoViolations(fleet);
   }
 }

@@ -1,5 +1,11 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.placeActors;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
+
 import dev.rollcall.MembershipConfig;
 import java.time.Duration;
 import java.util.List;
@@ -10,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PowerCycleTest {
   private static final Duration OFF = Duration.ofSeconds(5);
 
-  private static VirtualCluster powerCycle(int nodes, int missing, boolean probing, int votes) {
-    VirtualCluster cluster = VirtualCluster.of(nodes, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
-    cluster.placeActors(cluster.node(1), nodes);
-    List<FleetMember> members = cluster.members();
+  private static Fleet powerCycle(int nodes, int missing, boolean probing, int votes) {
+    Fleet fleet = Fleets.settled(nodes, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
+    placeActors(fleet.node(1), nodes);
+    List<FleetMember> members = fleet.members();
     members.forEach(FleetMember::crash);
-    cluster.pass(OFF);
+    fleet.time().pass(OFF);
     members.subList(missing, nodes).forEach(FleetMember::start);
-    return cluster;
+    return fleet;
   }
 
   @ParameterizedTest(name = "{0} nodes, {1} never back, probes {2}, votes {3}")
@@ -26,10 +32,10 @@ class PowerCycleTest {
       "3, 1, true, 2", "5, 1, true, 2", "7, 1, true, 2", "2, 1, true, 1", "5, 3, true, 2", "5, 4, true, 1"})
   void a_primary_is_elected_after_a_power_failure_even_if_some_nodes_never_restart(
       int nodes, int missing, boolean probing, int votes) {
-    VirtualCluster cluster = powerCycle(nodes, missing, probing, votes);
-    cluster.await("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
-    cluster.awaitRecovery();
-    cluster.assertNoViolations();
+    Fleet fleet = powerCycle(nodes, missing, probing, votes);
+    await(fleet, "there is a primary", () -> fleet.primary().isPresent(), timeouts(fleet, 2, 4));
+    awaitRecovery(fleet);
+    assertNoViolations(fleet);
   }
 
   @ParameterizedTest(name = "{0} nodes, {1} never back, probes {2}, votes {3}")
@@ -38,9 +44,9 @@ class PowerCycleTest {
       "40, 36, true, 1", "40, 36, false, 1", "40, 38, true, 2"})
   void the_few_nodes_that_restart_after_a_power_failure_recover_within_the_recovery_time_bound(int nodes, int missing,
       boolean probing, int votes) {
-    VirtualCluster cluster = powerCycle(nodes, missing, probing, votes);
-    cluster.await("the cluster has recovered", cluster::hasRecovered,
-        cluster.settings.recoveryBound(cluster.config, missing));
-    cluster.assertNoViolations();
+    Fleet fleet = powerCycle(nodes, missing, probing, votes);
+    await(fleet, "the cluster has recovered", fleet::hasRecovered,
+        fleet.settings().recoveryBound(fleet.config(), missing));
+    assertNoViolations(fleet);
   }
 }

@@ -1,9 +1,12 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.timeUntil;
+import static dev.rollcall.tools.simulate.MeasuredHost.living;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.tools.simulate.NetworkedCluster.Member;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,32 +14,34 @@ import org.junit.jupiter.api.Test;
 class RollingReplacementTest {
   private static final int PODS = 5;
 
-  private static void addCandidate(NetworkedCluster cluster) {
-    cluster.start(1);
-    cluster.members.get(cluster.members.size() - 1).driver.election("job").campaign();
-    cluster.pass(NetworkedCluster.LEASE);
+  private static MeasuredHost newCandidate(Fleet fleet) {
+    MeasuredHost pod = MeasuredHost.join(fleet, 1).get(0);
+    pod.api.election("job").campaign();
+    fleet.time().pass(LEASE);
+    return pod;
   }
 
   /** Replaces the pods in the given order, in which 0 is the oldest, and returns how often the job has moved. */
   private static int moves(boolean startsNewPodFirst, Integer... order) {
-    try (NetworkedCluster cluster = new NetworkedCluster(1)) {
-      cluster.roundTrip(Duration.ofMillis(2));
-      for (int i = 0; i < PODS; i++) {
-        addCandidate(cluster);
-      }
-      for (Member old : List.of(order).stream().map(cluster.members::get).toList()) {
-        if (startsNewPodFirst) {
-          addCandidate(cluster);
-        }
-        cluster.until(old.ask(old.driver::leave)::isDone);
-        old.crash();
-        if (!startsNewPodFirst) {
-          addCandidate(cluster);
-        }
-        cluster.until(() -> cluster.living().anyMatch(member -> member.driver.election("job").isLeader()));
-      }
-      return cluster.members.stream().mapToInt(member -> member.elected).sum() - 1;
+    Fleet fleet = Fleets.distant(Duration.ofMillis(2), 1);
+    List<MeasuredHost> hosts = new ArrayList<>();
+    for (int i = 0; i < PODS; i++) {
+      hosts.add(newCandidate(fleet));
     }
+    for (MeasuredHost old : List.of(order).stream().map(hosts::get).toList()) {
+      if (startsNewPodFirst) {
+        hosts.add(newCandidate(fleet));
+      }
+      timeUntil(fleet, old.api.leave()::isDone);
+      old.machine.crash();
+      if (!startsNewPodFirst) {
+        hosts.add(newCandidate(fleet));
+      }
+      timeUntil(fleet, () -> living(hosts).anyMatch(member -> member.api.election("job").isLeader()));
+    }
+    int terms = hosts.stream().mapToInt(member -> member.elected).sum();
+    fleet.shutDown();
+    return terms - 1;
   }
 
   @Test

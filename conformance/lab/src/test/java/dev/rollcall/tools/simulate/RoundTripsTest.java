@@ -1,14 +1,18 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.NetworkedCluster.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.roundTrips;
+import static dev.rollcall.tools.simulate.Fleets.timeUntil;
+import static dev.rollcall.tools.simulate.MeasuredHost.living;
+import static dev.rollcall.tools.simulate.MeasuredHost.stepsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
-import dev.rollcall.protocol.journal.Journal;
-import dev.rollcall.tools.simulate.NetworkedCluster.Member;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +37,12 @@ class RoundTripsTest {
   /** The round trip is short, so that a measured operation rarely overlaps a heartbeat. */
   private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 
-  private final NetworkedCluster cluster = new NetworkedCluster(1);
+  private final Fleet fleet = Fleets.distant(ROUND_TRIP, 1);
+  private List<MeasuredHost> hosts;
 
   @AfterEach
   void end() {
-    cluster.close();
+    fleet.shutDown();
   }
 
   private static void assertWithinBudget(String operation, double measured, int budget) throws IOException {
@@ -49,65 +54,72 @@ class RoundTripsTest {
   }
 
   private void start(int members) {
-    cluster.roundTrip(ROUND_TRIP);
-    cluster.start(members);
+    hosts = MeasuredHost.join(fleet, members);
+  }
+
+  private long transactions() {
+    return fleet.members().stream().mapToLong(member -> member.store().transactions()).sum();
+  }
+
+  private Duration waited() {
+    return fleet.members().stream().map(member -> member.store().waited()).reduce(Duration.ZERO, Duration::plus);
   }
 
   private double await(CompletableFuture<?> request) {
-    Duration took = cluster.until(request::isDone);
+    Duration took = timeUntil(fleet, request::isDone);
     request.join();
-    cluster.pass(ROUND_TRIP.multipliedBy(20));
-    return cluster.roundTrips(took);
+    fleet.time().pass(ROUND_TRIP.multipliedBy(20));
+    return roundTrips(fleet, took);
   }
 
-  private double longest(Predicate<String> steps) {
-    return cluster.steps.entrySet().stream().filter(step -> steps.test(step.getKey()))
-        .flatMap(step -> step.getValue().stream()).mapToDouble(cluster::roundTrips).max().orElseThrow();
+  private double longest(Predicate<String> outcomes) {
+    return hosts.stream().flatMap(host -> host.steps.stream()).filter(step -> outcomes.test(step.outcome()))
+        .mapToDouble(step -> roundTrips(fleet, step.took())).max().orElseThrow();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {3, 20})
   void a_heartbeat_takes_two_round_trips_and_so_does_a_poll(int members) throws IOException {
     start(members);
-    cluster.members.forEach(leader -> await(leader.driver.election("of-" + leader.node()).campaign()));
-    cluster.members.forEach(leader -> cluster.members
-        .forEach(candidate -> candidate.driver.election("of-" + leader.node()).campaign()));
-    await(cluster.members.get(0).driver.actors().place(ActorId.of("a")));
-    cluster.pass(LEASE);
-    cluster.steps.clear();
-    long transactions = cluster.transactions;
-    Duration waited = cluster.waited;
+    hosts.forEach(leader -> await(leader.api.election("of-" + leader.machine.node()).campaign()));
+    hosts.forEach(leader -> hosts
+        .forEach(candidate -> candidate.api.election("of-" + leader.machine.node()).campaign()));
+    await(hosts.get(0).api.actors().place(ActorId.of("a")));
+    fleet.time().pass(LEASE);
+    hosts.forEach(host -> host.steps.clear());
+    long transactions = transactions();
+    Duration waited = waited();
 
-    cluster.pass(LEASE.multipliedBy(2));
+    fleet.time().pass(LEASE.multipliedBy(2));
 
     assertWithinBudget("a heartbeat, with any number of members and elections",
         longest("SendHeartbeat performed"::equals), 3);
-    assertThat(cluster.transactions - transactions).isBetween(16L * members, 17L * members);
+    assertThat(transactions() - transactions).isBetween(16L * members, 17L * members);
     // The average is not exactly two round trips, because the actor's host also checks whether to rebalance.
-    assertThat(cluster.roundTrips(cluster.waited.minus(waited)) / (cluster.transactions - transactions))
+    assertThat(roundTrips(fleet, waited().minus(waited)) / (transactions() - transactions))
         .isBetween(1.95, 2.05);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void every_protocol_step_takes_at_most_three_round_trips(boolean hasJournal) throws IOException {
-    cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
-    cluster.placement = new LeastLoaded(100);
-    start(5);
-    List<Member> all = cluster.members;
-    await(all.get(1).driver.actors().activate(ActorId.of("activated")));
-    await(all.get(1).driver.actors().deactivate(ActorId.of("activated")));
-    for (int i = 0; i < all.size(); i++) {
-      await(all.get(0).driver.actors().place(ActorId.of("placed" + i)));
+    if (hasJournal) {
+      fleet.keepJournal();
     }
-    await(all.get(4).driver.election("e").campaign());
-    all.get(3).driver.election("e").campaign();
-    await(all.get(0).ask(all.get(0).driver::resign));
-    await(all.get(2).ask(all.get(2).driver::leave));
-    all.get(4).crash();
-    cluster.pass(LEASE.multipliedBy(3));
+    hosts = MeasuredHost.join(fleet, 5, builder -> builder.placement(new LeastLoaded(100)));
+    await(hosts.get(1).api.actors().activate(ActorId.of("activated")));
+    await(hosts.get(1).api.actors().deactivate(ActorId.of("activated")));
+    for (int i = 0; i < hosts.size(); i++) {
+      await(hosts.get(0).api.actors().place(ActorId.of("placed" + i)));
+    }
+    await(hosts.get(4).api.election("e").campaign());
+    hosts.get(3).api.election("e").campaign();
+    await(hosts.get(0).api.resign());
+    await(hosts.get(2).api.leave());
+    hosts.get(4).machine.crash();
+    fleet.time().pass(LEASE.multipliedBy(3));
 
-    assertThat(cluster.steps.keySet()).containsAll(Stream.of("NodeJoin", "NodeJoinComplete", "NodeLeave",
+    assertThat(stepsOf(hosts).keySet()).containsAll(Stream.of("NodeJoin", "NodeJoinComplete", "NodeLeave",
         "NodeLeaveComplete", "SyncViews", "DetectFailure", "MarkNodeFailed", "ElectPrimary", "PrimaryResign",
         "ActivateActor", "DeactivateActor", "PlaceActor", "HandOverActors", "MigrateActors", "TakeDueActor")
         .map(action -> action + " performed").toList());
@@ -117,12 +129,12 @@ class RoundTripsTest {
   @Test
   void the_primary_role_is_handed_over_in_seven_round_trips() throws IOException {
     start(5);
-    Member primary = cluster.members.get(0);
+    MeasuredHost primary = hosts.get(0);
 
-    primary.ask(primary.driver::leave);
+    primary.api.leave();
 
-    Duration took = cluster.until(() -> cluster.living().anyMatch(other -> other != primary && other.isPrimary()));
-    assertWithinBudget("graceful handover of the primary role", cluster.roundTrips(took), 7);
+    Duration took = timeUntil(fleet, () -> living(hosts).anyMatch(other -> other != primary && other.api.isPrimary()));
+    assertWithinBudget("graceful handover of the primary role", roundTrips(fleet, took), 7);
   }
 
   /** Uses the median of five measurements, to exclude those that a concurrent heartbeat has slowed. */
@@ -133,40 +145,41 @@ class RoundTripsTest {
 
     for (int i = 0; i < 5; i++) {
       ActorId actor = ActorId.of("a" + i);
-      cluster.members.get(1).driver.actors().place(actor);
-      took.add(cluster.until(() -> cluster.living().anyMatch(member -> member.open.contains(actor))));
-      cluster.pass(cluster.anyUpTo(LEASE.dividedBy(4)));
+      hosts.get(1).api.actors().place(actor);
+      took.add(timeUntil(fleet, () -> living(hosts).anyMatch(member -> member.open.contains(actor))));
+      fleet.passUpTo(LEASE.dividedBy(4));
     }
 
     assertWithinBudget("from `place` until the worker opens",
-        cluster.roundTrips(took.stream().sorted().toList().get(2)), 10);
+        roundTrips(fleet, took.stream().sorted().toList().get(2)), 10);
   }
 
   @Test
   void placing_ten_thousand_actors_takes_at_most_a_thousand_transactions() throws IOException {
     start(10);
-    long before = cluster.transactions;
+    long before = transactions();
 
     for (int i = 0; i < 10_000; i++) {
-      cluster.members.get(i % 10).driver.actors().place(ActorId.of("a" + i));
+      hosts.get(i % 10).api.actors().place(ActorId.of("a" + i));
     }
 
-    cluster.until(() -> cluster.living().mapToInt(member -> member.open.size()).sum() == 10_000);
+    timeUntil(fleet, () -> living(hosts).mapToInt(member -> member.open.size()).sum() == 10_000);
     assertWithinBudget("placing 10,000 actors on 10 members at once, in transactions",
-        (double) (cluster.transactions - before),
+        (double) (transactions() - before),
         1_000);
   }
 
   @Test
   void one_damaged_placement_record_delays_at_most_half_of_the_activations_in_a_batch() {
     start(3);
-    cluster.damage(ActorId.of("a100"));
-    Member member = cluster.members.get(0);
+    Bytes damaged = fleet.keys().actors().placement(ActorId.of("a100"));
+    fleet.store().run(transaction -> transaction.set(damaged, Bytes.utf8("?")));
+    MeasuredHost member = hosts.get(0);
 
-    IntStream.range(0, 400).forEach(i -> member.driver.actors().activate(ActorId.of("a" + i)));
+    IntStream.range(0, 400).forEach(i -> member.api.actors().activate(ActorId.of("a" + i)));
 
-    assertThat(cluster.roundTrips(cluster.until(() -> member.open.size() >= 200))).isLessThan(10);
-    cluster.until(() -> member.open.size() == 399);
+    assertThat(roundTrips(fleet, timeUntil(fleet, () -> member.open.size() >= 200))).isLessThan(10);
+    timeUntil(fleet, () -> member.open.size() == 399);
   }
 
   @Test
@@ -175,19 +188,19 @@ class RoundTripsTest {
       throws IOException {
     start(5);
     List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
-    for (Member member : cluster.members) {
-      names.forEach(name -> member.driver.election(name).campaign());
-      cluster.pass(LEASE.dividedBy(10));
+    for (MeasuredHost member : hosts) {
+      names.forEach(name -> member.api.election(name).campaign());
+      fleet.time().pass(LEASE.dividedBy(10));
     }
-    assertThat(cluster.members.get(0).driver.ledElections()).hasSameSizeAs(names);
-    cluster.roundTrip(Duration.ofMillis(2));
-    IntSupplier led = () -> cluster.living().mapToInt(member -> member.elected).sum();
+    assertThat(hosts.get(0).api.ledElections()).hasSameSizeAs(names);
+    fleet.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
+    IntSupplier led = () -> living(hosts).mapToInt(member -> member.elected).sum();
 
-    cluster.members.get(0).crash();
+    hosts.get(0).machine.crash();
 
-    cluster.until(() -> led.getAsInt() > 0);
+    timeUntil(fleet, () -> led.getAsInt() > 0);
     assertWithinBudget("from the first to the last of 2,000 elections that fail over, at 2 ms",
-        cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
+        roundTrips(fleet, timeUntil(fleet, () -> led.getAsInt() == names.size())), 50);
   }
 
   /**
@@ -205,20 +218,20 @@ class RoundTripsTest {
     start(members);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
     List<CompletableFuture<Long>> campaigns = new ArrayList<>();
-    for (Member member : cluster.members) {
-      requests.add(member.driver.lock("stock").acquireAsync());
-      campaigns.add(member.driver.election("reports").campaign());
-      cluster.pass(LEASE.dividedBy(10));
+    for (MeasuredHost member : hosts) {
+      requests.add(member.api.lock("stock").acquireAsync());
+      campaigns.add(member.api.election("reports").campaign());
+      fleet.time().pass(LEASE.dividedBy(10));
     }
 
     assertWithinBudget("acquiring a free lock",
-        median(i -> cluster.members.get(0).driver.lock("free").acquireAsync().thenAccept(ClusterLock.Held::close)), 2);
+        median(i -> hosts.get(0).api.lock("free").acquireAsync().thenAccept(ClusterLock.Held::close)), 2);
     assertWithinBudget("handover of a lock, from `close()` to the next holder", median(i -> {
       requests.get(i).join().close();
       return requests.get(i + 1);
     }), 7);
     assertWithinBudget("handover of an election, from `resign()` to the next leader", median(i -> {
-      cluster.members.get(i).driver.election("reports").resign();
+      hosts.get(i).api.election("reports").resign();
       return campaigns.get(i + 1);
     }), 7);
   }
@@ -227,9 +240,9 @@ class RoundTripsTest {
   void a_lock_handover_takes_at_most_seven_round_trips_even_if_the_recipient_waits_for_many_locks() throws IOException {
     start(2);
     List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
-    for (Member member : cluster.members) {
-      IntStream.range(0, 100).forEach(i -> requests.add(member.driver.lock("row-" + i).acquireAsync()));
-      cluster.pass(LEASE);
+    for (MeasuredHost member : hosts) {
+      IntStream.range(0, 100).forEach(i -> requests.add(member.api.lock("row-" + i).acquireAsync()));
+      fleet.time().pass(LEASE);
     }
 
     assertWithinBudget("handover to a member that waits for more than eight names", median(i -> {
@@ -241,35 +254,37 @@ class RoundTripsTest {
   @Test
   void a_member_runs_no_additional_transactions_when_other_members_acquire_and_release_a_lock() {
     start(3);
-    cluster.members.forEach(member -> member.driver.election("reports").campaign());
-    cluster.pass(LEASE);
-    Member standby = cluster.members.get(2);
-    standby.begun = 0;
-    cluster.pass(LEASE);
-    int idle = standby.begun;
+    hosts.forEach(member -> member.api.election("reports").campaign());
+    fleet.time().pass(LEASE);
+    FaultyStore standby = fleet.node(3).store();
+    long before = standby.transactions();
+    fleet.time().pass(LEASE);
+    long idle = standby.transactions() - before;
 
     for (int i = 0; i < 100; i++) {
-      cluster.members.subList(0, 2)
-          .forEach(member -> member.driver.lock("stock").acquireAsync().thenAccept(ClusterLock.Held::close));
-      cluster.pass(LEASE.dividedBy(100));
+      hosts.subList(0, 2)
+          .forEach(member -> member.api.lock("stock").acquireAsync().thenAccept(ClusterLock.Held::close));
+      fleet.time().pass(LEASE.dividedBy(100));
     }
 
-    assertThat(cluster.steps.get("DeactivateActor performed")).hasSize(200);
-    assertThat(standby.begun - idle).isEqualTo(idle);
+    assertThat(stepsOf(hosts).get("DeactivateActor performed")).hasSize(200);
+    assertThat(standby.transactions() - before - idle).isEqualTo(idle);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_member_takes_over_an_election_promptly_even_while_it_is_releasing_many_locks(boolean hasJournal) {
-    cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
+    if (hasJournal) {
+      fleet.keepJournal();
+    }
     start(2);
-    Election led = cluster.members.get(0).driver.election("reports");
+    Election led = hosts.get(0).api.election("reports");
     await(led.campaign());
-    Member standby = cluster.members.get(1);
-    CompletableFuture<Long> campaign = standby.driver.election("reports").campaign();
+    MeasuredHost standby = hosts.get(1);
+    CompletableFuture<Long> campaign = standby.api.election("reports").campaign();
     List<CompletableFuture<ClusterLock.Held>> rows =
-        IntStream.range(0, 1_000).mapToObj(i -> standby.driver.lock("row-" + i).acquireAsync()).toList();
-    cluster.pass(LEASE);
+        IntStream.range(0, 1_000).mapToObj(i -> standby.api.lock("row-" + i).acquireAsync()).toList();
+    fleet.time().pass(LEASE);
 
     rows.forEach(row -> row.getNow(null).close());
     led.resign();

@@ -1,11 +1,12 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
+
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
-import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.protocol.NodeContext;
@@ -37,7 +38,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   private static final ActorFactory IDLE_WORKERS = (actor, fence) -> () -> {};
 
   private final MemberBuild build;
-  private final VirtualCluster cluster = VirtualCluster.of(CONFIG, MemberSettings.of(CONFIG), false, 1);
+  private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
 
   public SimulatedPrograms(MemberBuild build) {
     this.build = build;
@@ -52,7 +53,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     await(actors.place(SHARD));
     List<CompletableFuture<Void>> replies =
         IntStream.range(0, 60).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> block(200))).toList();
-    cluster.pass(Duration.ofMillis(800));
+    fleet.time().pass(Duration.ofMillis(800));
     return "answered within 800 ms: " + succeeded(replies);
   }
 
@@ -75,7 +76,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     List<Integer> beginsAndEnds = new ArrayList<>();
     IntStream.range(0, count).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> {
       beginsAndEnds.add(i);
-      cluster.fleet.time().sleep(durations.apply(i).toNanos());
+      fleet.time().sleep(durations.apply(i).toNanos());
       beginsAndEnds.add(i);
     })).toList().forEach(this::await);
     return beginsAndEnds.equals(beginsAndEnds.stream().sorted().toList()) ? "in order" : "out of order";
@@ -88,7 +89,7 @@ public final class SimulatedPrograms implements AutoCloseable {
         .actorFactory((shard, fence) -> () -> hasRestarted.set(true));
     join(host);
     placeShards(join(host), 340);
-    cluster.pass(CONFIG.leaseDuration().multipliedBy(15));
+    fleet.time().pass(CONFIG.leaseDuration().multipliedBy(15));
     return hasRestarted.get() ? "restarts actors" : "at rest";
   }
 
@@ -108,10 +109,10 @@ public final class SimulatedPrograms implements AutoCloseable {
     calls.set(0);
     isDown.set(true);
     first.crash();
-    cluster.await("the strategy is called", () -> calls.get() > 0, cluster.timeouts(2, 0));
-    cluster.pass(CONFIG.leaseDuration());
+    Fleets.await(fleet, "the strategy is called", () -> calls.get() > 0, timeouts(fleet, 2, 0));
+    fleet.time().pass(CONFIG.leaseDuration());
     isDown.set(false);
-    cluster.pass(CONFIG.leaseDuration());
+    fleet.time().pass(CONFIG.leaseDuration());
     return "running: " + second.api().actors().count();
   }
 
@@ -132,12 +133,12 @@ public final class SimulatedPrograms implements AutoCloseable {
     FleetMember first = join(host);
     IntStream.range(0, 8).forEach(i -> await(gateway.place(ActorId.of("shard" + i))));
     await(first.leave());
-    cluster.pass(CONFIG.leaseDuration());
+    fleet.time().pass(CONFIG.leaseDuration());
     if (needsHost.get()) {
       join(host);
     }
-    cluster.pass(CONFIG.leaseDuration());
-    return "running: " + cluster.members().stream().mapToInt(member -> member.api().actors().count()).sum();
+    fleet.time().pass(CONFIG.leaseDuration());
+    return "running: " + fleet.members().stream().mapToInt(member -> member.api().actors().count()).sum();
   }
 
   /** The store grants read versions after 4 s, which is longer than the timeout of a step. */
@@ -149,7 +150,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     List<CompletableFuture<?>> requests = List.of(member.lock("invoices").acquireAsync(),
         member.election("reports").campaign(), member.actors().activate(ActorId.of("new")),
         member.actors().deactivate(SHARD));
-    cluster.pass(Duration.ofSeconds(5));
+    fleet.time().pass(Duration.ofSeconds(5));
     return "succeeded within 5 s: " + succeeded(requests);
   }
 
@@ -163,7 +164,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     IntStream.range(0, 1000).forEach(i -> lookups.add(actors.locate(ActorId.of("shard" + i))));
     CountingQueue queue = BuildBridge.unchecked(() -> CountingQueue.replaceQueueOf(neverRun.get(0)));
     member.crash();
-    cluster.pass(CONFIG.leaseDuration());
+    fleet.time().pass(CONFIG.leaseDuration());
     return "cancelled: " + lookups.stream().filter(CompletableFuture::isCompletedExceptionally).count()
         + ", searches: " + queue.searches;
   }
@@ -204,21 +205,21 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   private FleetMember joinWith(UnaryOperator<Assembly> change) {
-    cluster.fleet.useBuilds((node, time) -> assembly -> build.start(change.apply(assembly)));
-    FleetMember member = cluster.fleet.add();
+    fleet.useBuilds((node, time) -> assembly -> build.start(change.apply(assembly)));
+    FleetMember member = fleet.add();
     member.latency(new Latency(ROUND_TRIP, Duration.ZERO));
     member.start();
-    cluster.await("the member has joined", () -> cluster.isMember(member), cluster.timeouts(1, 0));
+    Fleets.await(fleet, "the member has joined", member::isMember, timeouts(fleet, 1, 0));
     return member;
   }
 
   private void await(CompletableFuture<?> request) {
-    cluster.await("the request is complete", request::isDone, CONFIG.leaseDuration());
+    Fleets.await(fleet, "the request is complete", request::isDone, CONFIG.leaseDuration());
     request.join();
   }
 
   private void block(long millis) {
-    cluster.fleet.time().sleep(Duration.ofMillis(millis).toNanos());
+    fleet.time().sleep(Duration.ofMillis(millis).toNanos());
   }
 
   private static long succeeded(List<? extends CompletableFuture<?>> requests) {
@@ -228,7 +229,6 @@ public final class SimulatedPrograms implements AutoCloseable {
   /** Ends all processes, and advances time so that their blocked threads finish. */
   @Override
   public void close() {
-    cluster.members().stream().filter(FleetMember::isRunning).forEach(FleetMember::crash);
-    cluster.pass(Duration.ofMinutes(1));
+    fleet.shutDown();
   }
 }

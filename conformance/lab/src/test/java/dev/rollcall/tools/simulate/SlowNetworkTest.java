@@ -1,13 +1,14 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.NetworkedCluster.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.timeUntil;
+import static dev.rollcall.tools.simulate.MeasuredHost.living;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.memory.DelayedStore.Latency;
-import dev.rollcall.tools.simulate.NetworkedCluster.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -26,28 +27,28 @@ class SlowNetworkTest {
   private record Failover(Duration election, Duration primary) {}
 
   private static Failover failover(long seed, Latency latency) {
-    try (NetworkedCluster cluster = new NetworkedCluster(seed)) {
-      cluster.roundTrip(Duration.ofMillis(10));
-      cluster.start(5);
-      Member first = cluster.members.get(0);
-      cluster.until(first.driver.election("e").campaign()::isDone);
-      cluster.members.forEach(member -> member.driver.election("e").campaign());
-      cluster.pass(cluster.anyUpTo(LEASE));
-      cluster.latency = latency;
-      cluster.pass(LEASE.plus(cluster.anyUpTo(LEASE.multipliedBy(4))));
-      assertThat(first.isPrimary() && first.driver.election("e").isLeader()).as("seed " + seed).isTrue();
+    Fleet fleet = Fleets.distant(Duration.ofMillis(10), seed);
+    List<MeasuredHost> hosts = MeasuredHost.join(fleet, 5);
+    MeasuredHost first = hosts.get(0);
+    timeUntil(fleet, first.api.election("e").campaign()::isDone);
+    hosts.forEach(member -> member.api.election("e").campaign());
+    fleet.passUpTo(LEASE);
+    fleet.latency(latency);
+    fleet.time().pass(LEASE);
+    fleet.passUpTo(LEASE.multipliedBy(4));
+    assertThat(first.api.isPrimary() && first.api.election("e").isLeader()).as("seed " + seed).isTrue();
 
-      first.crash();
+    first.machine.crash();
 
-      BooleanSupplier hasLeader = () -> cluster.living().anyMatch(member -> member.driver.election("e").isLeader());
-      BooleanSupplier hasPrimary = () -> cluster.living().anyMatch(Member::isPrimary);
-      Duration either = cluster.until(() -> hasLeader.getAsBoolean() || hasPrimary.getAsBoolean());
-      Failover took = hasLeader.getAsBoolean() ? new Failover(either, either.plus(cluster.until(hasPrimary)))
-          : new Failover(either.plus(cluster.until(hasLeader)), either);
-      cluster.until(() -> cluster.living().allMatch(member -> member.driver.process().view().size() == 4));
-      assertThat(cluster.living()).as("seed " + seed).allMatch(member -> member.leasesLost == 0);
-      return took;
-    }
+    BooleanSupplier hasLeader = () -> living(hosts).anyMatch(member -> member.api.election("e").isLeader());
+    BooleanSupplier hasPrimary = () -> fleet.primary().isPresent();
+    Duration either = timeUntil(fleet, () -> hasLeader.getAsBoolean() || hasPrimary.getAsBoolean());
+    Failover took = hasLeader.getAsBoolean() ? new Failover(either, either.plus(timeUntil(fleet, hasPrimary)))
+        : new Failover(either.plus(timeUntil(fleet, hasLeader)), either);
+    timeUntil(fleet, () -> living(hosts).allMatch(member -> member.machine.process().view().size() == 4));
+    assertThat(living(hosts)).as("seed " + seed).allMatch(member -> member.leasesLost == 0);
+    fleet.shutDown();
+    return took;
   }
 
   private static Duration median(List<Failover> trials, Function<Failover, Duration> time) {
@@ -85,32 +86,33 @@ class SlowNetworkTest {
   @ParameterizedTest
   @ValueSource(ints = {4, 20})
   void the_cluster_makes_progress_on_a_slow_network_and_heartbeats_wait_for_at_most_one_protocol_step(int members) {
-    try (NetworkedCluster cluster = new NetworkedCluster(1)) {
-      cluster.start(members);
-      cluster.roundTrip(LEASE.dividedBy(12));
-      List<Member> all = cluster.members;
-      all.forEach(member -> member.heartbeats.clear());
-      IntStream.range(0, 300).forEach(i -> all.get(i % 3).driver.actors().place(ActorId.of("a" + i)));
-      all.forEach(member -> IntStream.range(0, 20).forEach(i -> member.driver.election("e" + i).campaign()));
-      BooleanSupplier allRun = () -> cluster.living().mapToInt(member -> member.open.size()).sum() == 300
-          && cluster.living().mapToInt(member -> member.driver.ledElections().size()).sum() == 20
-          && cluster.living().anyMatch(Member::isPrimary);
-      cluster.until(allRun);
+    Fleet fleet = Fleets.distant(Duration.ZERO, 1);
+    List<MeasuredHost> hosts = MeasuredHost.join(fleet, members);
+    fleet.latency(new Latency(LEASE.dividedBy(12), Duration.ZERO));
+    hosts.forEach(member -> member.steps.clear());
+    IntStream.range(0, 300).forEach(i -> hosts.get(i % 3).api.actors().place(ActorId.of("a" + i)));
+    hosts.forEach(member -> IntStream.range(0, 20).forEach(i -> member.api.election("e" + i).campaign()));
+    BooleanSupplier allRun = () -> living(hosts).mapToInt(member -> member.open.size()).sum() == 300
+        && living(hosts).mapToInt(member -> member.api.ledElections().size()).sum() == 20
+        && fleet.primary().isPresent();
+    timeUntil(fleet, allRun);
 
-      cluster.start(1);
-      cluster.until(all.get(1).ask(all.get(1).driver::leave)::isDone);
-      cluster.until(allRun);
-      all.get(0).crash();
-      cluster.until(allRun);
+    hosts.addAll(MeasuredHost.join(fleet, 1));
+    timeUntil(fleet, hosts.get(1).api.leave()::isDone);
+    timeUntil(fleet, allRun);
+    hosts.get(0).machine.crash();
+    timeUntil(fleet, allRun);
 
-      // Worst case: a stale read version forces a step to retry, and the heartbeat waits for both attempts.
-      Duration longestGap = LEASE.dividedBy(4).plus(cluster.latency.roundTrip().multipliedBy(5));
-      assertThat(cluster.living()).allSatisfy(member -> {
-        assertThat(member.leasesLost).isZero();
-        for (int i = 1; i < member.heartbeats.size(); i++) {
-          assertThat(member.heartbeats.get(i).minus(member.heartbeats.get(i - 1))).isLessThanOrEqualTo(longestGap);
-        }
-      });
-    }
+    // Worst case: a stale read version forces a step to retry, and the heartbeat waits for both attempts.
+    Duration longestGap = LEASE.dividedBy(4).plus(fleet.latency().roundTrip().multipliedBy(5));
+    assertThat(living(hosts)).allSatisfy(member -> {
+      assertThat(member.leasesLost).isZero();
+      List<Duration> heartbeats = member.steps.stream().filter(step -> step.outcome().startsWith("SendHeartbeat "))
+          .map(MeasuredHost.Step::began).toList();
+      for (int i = 1; i < heartbeats.size(); i++) {
+        assertThat(heartbeats.get(i).minus(heartbeats.get(i - 1))).isLessThanOrEqualTo(longestGap);
+      }
+    });
+    fleet.shutDown();
   }
 }

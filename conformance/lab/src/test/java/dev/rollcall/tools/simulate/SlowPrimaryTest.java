@@ -1,18 +1,19 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.NetworkedCluster.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.LEASE;
+import static dev.rollcall.tools.simulate.Fleets.timeUntil;
+import static dev.rollcall.tools.simulate.MeasuredHost.living;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
-import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.memory.DelayedStore.Latency;
-import dev.rollcall.tools.simulate.NetworkedCluster.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SlowPrimaryTest {
   private static final int ACTORS = 24;
+
+  private final Fleet fleet = Fleets.distant(Duration.ofMillis(20), 1);
+  private List<MeasuredHost> hosts;
+
+  @AfterEach
+  void end() {
+    fleet.shutDown();
+  }
 
   /**
    * Covers both sides of each limit: 4, 3 and 2 round trips per step timeout, and 2 per heartbeat interval. Clusters of
@@ -39,95 +48,89 @@ class SlowPrimaryTest {
   }
 
   /** Starts a cluster with running actors. Its first member is the primary. */
-  private static NetworkedCluster started(int members) {
-    NetworkedCluster cluster = new NetworkedCluster(1);
-    cluster.roundTrip(Duration.ofMillis(20));
-    cluster.start(members);
-    IntStream.range(0, ACTORS).forEach(i -> cluster.members.get(0).driver.actors().place(ActorId.of("a" + i)));
-    cluster.until(() -> running(cluster) == ACTORS);
-    assertThat(cluster.members.get(0).isPrimary()).isTrue();
-    return cluster;
+  private void start(int members) {
+    hosts = MeasuredHost.join(fleet, members);
+    IntStream.range(0, ACTORS).forEach(i -> hosts.get(0).api.actors().place(ActorId.of("a" + i)));
+    timeUntil(fleet, () -> running() == ACTORS);
+    assertThat(hosts.get(0).api.isPrimary()).isTrue();
   }
 
-  private static int running(NetworkedCluster cluster) {
-    return cluster.living().mapToInt(member -> member.open.size()).sum();
+  private int running() {
+    return living(hosts).mapToInt(member -> member.open.size()).sum();
   }
 
-  private static long term(NetworkedCluster cluster) {
-    return cluster.living().mapToLong(member -> member.driver.process().primaryTerm()).max().orElseThrow();
+  private long term() {
+    return living(hosts).mapToLong(member -> member.machine.process().primaryTerm()).max().orElseThrow();
   }
 
-  private static void crashAndRecover(NetworkedCluster cluster, Member member) {
-    cluster.pass(LEASE.multipliedBy(2));
+  private void crashAndRecover(MeasuredHost member) {
+    fleet.time().pass(LEASE.multipliedBy(2));
     assertThat(member.open).isNotEmpty();
-    member.crash();
-    for (int leases = 0; leases < 15 && running(cluster) != ACTORS; leases++) {
-      cluster.pass(LEASE);
+    member.machine.crash();
+    for (int leases = 0; leases < 15 && running() != ACTORS; leases++) {
+      fleet.time().pass(LEASE);
     }
-    assertThat(running(cluster)).as("actors that run 15 leases after the crash").isEqualTo(ACTORS);
+    assertThat(running()).as("actors that run 15 leases after the crash").isEqualTo(ACTORS);
   }
 
   @ParameterizedTest(name = "{0} members, {1} ms")
   @MethodSource("allLatencies")
   void actors_of_a_dead_node_run_again_if_only_the_link_of_the_primary_is_slow(int members, int millis) {
-    try (NetworkedCluster cluster = started(members)) {
-      Member primary = cluster.members.get(0);
-      primary.ownLatency = new Latency(Duration.ofMillis(millis), Duration.ZERO);
+    start(members);
+    MeasuredHost primary = hosts.get(0);
+    primary.machine.latency(new Latency(Duration.ofMillis(millis), Duration.ZERO));
 
-      crashAndRecover(cluster, cluster.members.get(members - 1));
+    crashAndRecover(hosts.get(members - 1));
 
-      assertThat(primary.leasesLost).isEqualTo(millis < LEASE.toMillis() / 6 ? 0 : 1);
-    }
+    assertThat(primary.leasesLost).isEqualTo(millis < LEASE.toMillis() / 6 ? 0 : 1);
   }
 
   @ParameterizedTest(name = "{0} members, {1} ms")
   @MethodSource("survivableLatencies")
   void work_progresses_and_the_primary_changes_only_when_it_dies_if_all_links_are_slow(int members, int millis) {
-    try (NetworkedCluster cluster = started(members)) {
-      cluster.roundTrip(Duration.ofMillis(millis));
+    start(members);
+    fleet.latency(new Latency(Duration.ofMillis(millis), Duration.ZERO));
 
-      crashAndRecover(cluster, cluster.members.get(members - 1));
-      assertThat(term(cluster)).isEqualTo(1);
-      crashAndRecover(cluster, cluster.members.get(0));
-      cluster.members.get(1).driver.actors().place(ActorId.of("new"));
-      cluster.until(() -> running(cluster) == ACTORS + 1);
-      cluster.pass(LEASE.multipliedBy(5));
+    crashAndRecover(hosts.get(members - 1));
+    assertThat(term()).isEqualTo(1);
+    crashAndRecover(hosts.get(0));
+    hosts.get(1).api.actors().place(ActorId.of("new"));
+    timeUntil(fleet, () -> running() == ACTORS + 1);
+    fleet.time().pass(LEASE.multipliedBy(5));
 
-      assertThat(term(cluster)).isEqualTo(2);
-    }
+    assertThat(term()).isEqualTo(2);
   }
 
   /** Crashes a member, whose actors the given members are unable to list. */
-  private static void crashUnreadably(Member dead, List<Member> unable) {
-    KeyRange placed = new Keys("test").actors().placed(new ActorHost(dead.node(), dead.driver.process().incarnation()));
-    unable.forEach(member -> member.timesOut = range -> placed.contains(range.begin()));
-    dead.crash();
+  private void crashUnreadably(MeasuredHost dead, List<MeasuredHost> unable) {
+    ActorHost host = new ActorHost(dead.machine.node(), dead.machine.process().incarnation());
+    KeyRange placed = fleet.keys().actors().placed(host);
+    unable.forEach(member -> member.machine.storeFaults().timeOutReadsOf(placed));
+    dead.machine.crash();
   }
 
   @Test
   void a_primary_whose_migrations_time_out_gives_way_and_keeps_its_lease() {
-    try (NetworkedCluster cluster = started(4)) {
-      Member primary = cluster.members.get(0);
+    start(4);
+    MeasuredHost primary = hosts.get(0);
 
-      crashUnreadably(cluster.members.get(3), List.of(primary));
+    crashUnreadably(hosts.get(3), List.of(primary));
 
-      assertThat(cluster.until(() -> running(cluster) == ACTORS))
-          .isLessThan(cluster.config.failureTimeout().multipliedBy(2).plus(LEASE));
-      assertThat(primary.isPrimary()).isFalse();
-      assertThat(primary.leasesLost).isZero();
-    }
+    assertThat(timeUntil(fleet, () -> running() == ACTORS))
+        .isLessThan(fleet.config().failureTimeout().multipliedBy(2).plus(LEASE));
+    assertThat(primary.api.isPrimary()).isFalse();
+    assertThat(primary.leasesLost).isZero();
   }
 
   @Test
   void the_primary_role_comes_to_rest_if_the_migrations_of_all_members_time_out() {
-    try (NetworkedCluster cluster = started(4)) {
-      crashUnreadably(cluster.members.get(3), cluster.members);
-      cluster.pass(LEASE.multipliedBy(30));
+    start(4);
+    crashUnreadably(hosts.get(3), hosts);
+    fleet.time().pass(LEASE.multipliedBy(30));
 
-      assertThat(term(cluster)).as("each of three survivors gives way at most once").isBetween(2L, 4L);
-      assertThat(cluster.living()).anyMatch(Member::isPrimary);
-      cluster.members.forEach(member -> member.timesOut = range -> false);
-      assertThat(cluster.until(() -> running(cluster) == ACTORS)).isLessThan(LEASE);
-    }
+    assertThat(term()).as("each of three survivors gives way at most once").isBetween(2L, 4L);
+    assertThat(fleet.primary()).isPresent();
+    hosts.forEach(member -> member.machine.storeFaults().heal());
+    assertThat(timeUntil(fleet, () -> running() == ACTORS)).isLessThan(LEASE);
   }
 }

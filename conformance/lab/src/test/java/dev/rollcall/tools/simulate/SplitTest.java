@@ -1,10 +1,12 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.polls;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,27 +32,25 @@ class SplitTest {
   }
 
   private static void assertOneElection(int smaller, int larger, long seed) {
-    VirtualCluster cluster = VirtualCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
-    List<FleetMember> others = new ArrayList<>(cluster.members());
-    others.remove(cluster.primary());
+    Fleet fleet = Fleets.settled(smaller + larger, true, MembershipConfig.DEFAULT, seed);
+    List<FleetMember> others = new ArrayList<>(fleet.members());
+    others.remove(fleet.primary().orElseThrow());
     Collections.shuffle(others, new Random(seed));
     List<FleetMember> minority = new ArrayList<>(others.subList(0, smaller - 1));
-    minority.add(cluster.primary());
+    minority.add(fleet.primary().orElseThrow());
     List<FleetMember> majority = others.subList(smaller - 1, others.size());
-    long before = term(cluster);
-    minority.forEach(one -> majority.forEach(other -> cluster.fleet.partition(one, other)));
-    cluster.await("the larger side has a primary", () -> majority.stream().anyMatch(FleetMember::isPrimary),
-        cluster.polls(3));
-    cluster.pass(cluster.timeouts(10, 0));
-    assertThat(term(cluster)).as("elections").isEqualTo(before + 1);
+    long before = term(fleet);
+    minority.forEach(one -> majority.forEach(other -> fleet.network().partition(one, other)));
+    await(fleet, "the larger side has a primary", () -> majority.stream().anyMatch(FleetMember::isPrimary),
+        polls(fleet, 3));
+    fleet.time().pass(timeouts(fleet, 10, 0));
+    assertThat(term(fleet)).as("elections").isEqualTo(before + 1);
     assertThat(majority).anyMatch(FleetMember::isPrimary);
-    assertThat(cluster.members()).as("no node is marked as failed").allMatch(cluster::isMember);
-    cluster.assertNoViolations();
+    assertThat(fleet.members()).as("no node is marked as failed").allMatch(FleetMember::isMember);
+    assertNoViolations(fleet);
   }
 
-  private static long term(VirtualCluster cluster) {
-    try (Transaction transaction = cluster.fleet.store().begin()) {
-      return new Registry(transaction.snapshot(), cluster.fleet.keys()).primary().term();
-    }
+  private static long term(Fleet fleet) {
+    return fleet.registry().primary().term();
   }
 }

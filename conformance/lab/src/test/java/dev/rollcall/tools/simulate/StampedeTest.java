@@ -38,7 +38,7 @@ class StampedeTest {
   }
 
   private void start() {
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     fleet.useMetrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {

@@ -1,5 +1,9 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.placeActors;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
@@ -30,25 +34,25 @@ class SuspendedMachineTest {
 
   private static void assertOnePrimary(boolean cut, int seeds) {
     for (long seed = 1; seed <= seeds; seed++) {
-      VirtualCluster cluster = VirtualCluster.of(3, true, MembershipConfig.DEFAULT, seed);
-      cluster.pass(Duration.ofMillis(new SplittableRandom(seed).nextInt(20_000)));
-      FleetMember primary = cluster.primary();
-      cluster.placeActors(primary, 1);
+      Fleet fleet = Fleets.settled(3, true, MembershipConfig.DEFAULT, seed);
+      fleet.time().pass(Duration.ofMillis(new SplittableRandom(seed).nextInt(20_000)));
+      FleetMember primary = fleet.primary().orElseThrow();
+      placeActors(primary, 1);
       primary.suspend();
-      cluster.pass(SUSPENDED);
+      fleet.time().pass(SUSPENDED);
       if (cut) {
         primary.cut();
       }
       primary.wakeUp();
-      for (Duration passed = Duration.ZERO; passed.compareTo(cluster.timeouts(1, 0)) < 0; passed =
+      for (Duration passed = Duration.ZERO; passed.compareTo(timeouts(fleet, 1, 0)) < 0; passed =
           passed.plus(INSTANT)) {
-        assertThat(cluster.members().stream().filter(FleetMember::isPrimary)).as("seed %d", seed).hasSize(1);
-        assertThat(runningActors(cluster.members())).as("seed %d", seed).isLessThanOrEqualTo(1);
-        cluster.pass(INSTANT);
+        assertThat(fleet.members().stream().filter(FleetMember::isPrimary)).as("seed %d", seed).hasSize(1);
+        assertThat(runningActors(fleet.members())).as("seed %d", seed).isLessThanOrEqualTo(1);
+        fleet.time().pass(INSTANT);
       }
       primary.heal();
-      cluster.awaitRecovery();
-      cluster.assertNoViolations();
+      awaitRecovery(fleet);
+      assertNoViolations(fleet);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MemberSettings;
@@ -17,16 +19,16 @@ class UnequalLeasesTest {
   private static final int SAMPLES = 25;
 
   /** Returns a cluster of three nodes, of which the first is primary and has the long lease. */
-  private static VirtualCluster cluster(long seed) {
-    VirtualCluster cluster = VirtualCluster.of(SHORT, MemberSettings.of(SHORT), true, seed);
-    FleetMember patient = cluster.fleet.add(LONG, MemberSettings.of(LONG));
+  private static Fleet cluster(long seed) {
+    Fleet fleet = Fleets.checked(SHORT, true, seed);
+    FleetMember patient = fleet.add(LONG, MemberSettings.of(LONG));
     patient.start();
-    cluster.pass(LONG.leaseDuration());
-    cluster.fleet.add().start();
-    cluster.fleet.add().start();
-    cluster.await("the node is primary of three", () -> cluster.hasRecovered() && patient.isPrimary(),
+    fleet.time().pass(LONG.leaseDuration());
+    fleet.add().start();
+    fleet.add().start();
+    await(fleet, "the node is primary of three", () -> fleet.hasRecovered() && patient.isPrimary(),
         LONG.failureTimeout().multipliedBy(4));
-    return cluster;
+    return fleet;
   }
 
   @Test
@@ -43,14 +45,14 @@ class UnequalLeasesTest {
   private static void assertLongLeaseIsRespected(int seeds) {
     int both = 0;
     for (long seed = 1; seed <= seeds; seed++) {
-      VirtualCluster cluster = cluster(seed);
+      Fleet fleet = cluster(seed);
       SplittableRandom random = new SplittableRandom(seed);
-      cluster.node(1).cut();
+      fleet.node(1).cut();
       for (int i = 0; i < SAMPLES; i++) {
-        cluster.pass(Duration.ofMillis(random.nextInt(1_000)));
-        both += cluster.members().stream().filter(FleetMember::isPrimary).count() > 1 ? 1 : 0;
+        fleet.time().pass(Duration.ofMillis(random.nextInt(1_000)));
+        both += fleet.members().stream().filter(FleetMember::isPrimary).count() > 1 ? 1 : 0;
       }
-      cluster.assertNoViolations();
+      assertNoViolations(fleet);
     }
     assertThat(both).isZero();
   }

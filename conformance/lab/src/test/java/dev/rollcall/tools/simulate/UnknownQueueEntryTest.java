@@ -1,5 +1,7 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.polls;
+import static dev.rollcall.tools.simulate.Fleets.timeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ClusterLock;
@@ -18,32 +20,32 @@ class UnknownQueueEntryTest {
 
   @Test
   void a_cancelled_request_at_the_end_of_a_long_lock_queue_leaves_no_stale_entry() {
-    VirtualCluster cluster = VirtualCluster.of(MEMBERS, false);
-    FleetMember last = cluster.node(MEMBERS);
-    List<CompletableFuture<ClusterLock.Held>> ahead = cluster.members().subList(0, MEMBERS - 1).stream()
+    Fleet fleet = Fleets.settled(MEMBERS, false);
+    FleetMember last = fleet.node(MEMBERS);
+    List<CompletableFuture<ClusterLock.Held>> ahead = fleet.members().subList(0, MEMBERS - 1).stream()
         .map(member -> member.api().lock("a").acquireAsync()).toList();
     // A member's first wait for a lock sets a store watch, which refreshes its read version. The retry under test needs
     // a stale read version, so make the last member wait for another lock first.
-    cluster.node(1).api().lock("other").acquireAsync();
-    cluster.pass(cluster.polls(1));
+    fleet.node(1).api().lock("other").acquireAsync();
+    fleet.time().pass(polls(fleet, 1));
     last.api().lock("other").acquireAsync();
     last.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
-    cluster.pass(cluster.polls(2));
+    fleet.time().pass(polls(fleet, 2));
 
     last.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
     CompletableFuture<ClusterLock.Held> request = last.api().lock("a").acquireAsync();
-    cluster.pass(Duration.ofMillis(10));
+    fleet.time().pass(Duration.ofMillis(10));
     last.storeFaults().heal();
-    cluster.pass(cluster.polls(1));
+    fleet.time().pass(polls(fleet, 1));
     request.cancel(false);
-    cluster.pass(cluster.polls(1));
+    fleet.time().pass(polls(fleet, 1));
     ahead.forEach(each -> each.thenAccept(ClusterLock.Held::close));
-    cluster.pass(cluster.timeouts(2, 0));
+    fleet.time().pass(timeouts(fleet, 2, 0));
     CompletableFuture<Optional<ClusterLock.Held>> tried =
-        ((MemberLock) cluster.node(1).api().lock("a")).tryAcquireAsync();
-    cluster.pass(cluster.polls(1));
+        ((MemberLock) fleet.node(1).api().lock("a")).tryAcquireAsync();
+    fleet.time().pass(polls(fleet, 1));
 
-    assertThat(cluster.fleet.injectedFaults()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
+    assertThat(fleet.injectedFaults()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
     assertThat(tried).isCompletedWithValueMatching(Optional::isPresent);
   }
 }

@@ -32,7 +32,7 @@ class UnreliableWatchesTest {
       new Fleet(new MemoryStore(), Watchless::new, CONFIG, SETTINGS, Fleet.Listener.SILENT, 1);
 
   private void twoMembersJoin() {
-    fleet.disableProbes();
+    fleet.network().disableProbes();
     fleet.add().start();
     fleet.add().start();
     fleet.time().pass(MINUTE);

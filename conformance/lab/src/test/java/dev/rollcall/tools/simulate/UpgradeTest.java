@@ -1,9 +1,14 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.tools.simulate.Fleets.assertNoViolations;
+import static dev.rollcall.tools.simulate.Fleets.await;
+import static dev.rollcall.tools.simulate.Fleets.awaitRecovery;
+import static dev.rollcall.tools.simulate.Fleets.countSteps;
+import static dev.rollcall.tools.simulate.Fleets.placeActors;
+import static dev.rollcall.tools.simulate.Fleets.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
@@ -130,27 +135,24 @@ class UpgradeTest {
   void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit,
       boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
-    MembershipConfig config = MembershipConfig.DEFAULT;
-    VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
-    cluster.fleet.useBuilds((node, time) -> earlier);
-    for (int i = 0; i < 3; i++) {
-      cluster.fleet.add().start();
-    }
-    cluster.awaitRecovery();
-    cluster.members().forEach(member -> cluster.placeActors(member, 10));
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, probing, 1);
+    Map<String, Integer> steps = countSteps(fleet);
+    fleet.useBuilds((node, time) -> earlier);
+    Fleets.start(fleet, 3);
+    fleet.members().forEach(member -> placeActors(member, 10));
     for (MemberBuild next : List.of(MemberActions.STANDARD, earlier)) {
-      cluster.fleet.useBuilds((node, time) -> next);
-      for (FleetMember member : cluster.members()) {
+      fleet.useBuilds((node, time) -> next);
+      for (FleetMember member : fleet.members()) {
         CompletableFuture<Void> left = member.leave();
-        cluster.await("the member has left", left::isDone, cluster.polls(3));
+        await(fleet, "the member has left", left::isDone, polls(fleet, 3));
         member.crash();
         member.start();
-        cluster.awaitRecovery();
-        assertThat(cluster.members().stream().mapToInt(m -> m.api().actors().count()).sum()).isEqualTo(30);
+        awaitRecovery(fleet);
+        assertThat(fleet.members().stream().mapToInt(m -> m.api().actors().count()).sum()).isEqualTo(30);
       }
     }
-    assertThat(cluster.steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
-    cluster.assertNoViolations();
+    assertThat(steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
+    assertNoViolations(fleet);
   }
 
   @ParameterizedTest
@@ -160,15 +162,15 @@ class UpgradeTest {
       String commit, boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
 
-    mixed.cluster.members().forEach(mixed::contend);
-    mixed.cluster.await("400 terms have passed", () -> mixed.grants.size() >= 400, Duration.ofMinutes(1));
+    mixed.fleet.members().forEach(mixed::contend);
+    await(mixed.fleet, "400 terms have passed", () -> mixed.grants.size() >= 400, Duration.ofMinutes(1));
 
     assertThat(mixed.violations).isEmpty();
     assertThat(mixed.grants).map(MixedContention.Grant::term).isSorted().doesNotHaveDuplicates();
     for (int from = 0; from < 400; from += 100) {
       assertThat(mixed.grants.subList(from, from + 100)).map(mixed::buildOf).contains("old", "new");
     }
-    mixed.cluster.assertNoViolations();
+    assertNoViolations(mixed.fleet);
   }
 
   @ParameterizedTest
@@ -177,17 +179,17 @@ class UpgradeTest {
   void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit,
       boolean isLock) {
     MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
-    VirtualCluster cluster = mixed.cluster;
-    mixed.request(cluster.node(1), () -> {});
-    cluster.pass(cluster.polls(1));
+    Fleet fleet = mixed.fleet;
+    mixed.request(fleet.node(1), () -> {});
+    fleet.time().pass(polls(fleet, 1));
 
     for (int next : List.of(3, 2, 4, 1, 3, 1)) {
       int before = mixed.grants.size();
-      mixed.request(cluster.node(next), () -> {});
-      cluster.pass(cluster.polls(2));
+      mixed.request(fleet.node(next), () -> {});
+      fleet.time().pass(polls(fleet, 2));
       assertThat(mixed.grants).hasSize(before);
       mixed.release(Duration.ZERO, () -> {});
-      cluster.await("n" + next + " holds it", () -> mixed.grants.size() > before, cluster.polls(1).dividedBy(2));
+      await(fleet, "n" + next + " holds it", () -> mixed.grants.size() > before, polls(fleet, 1).dividedBy(2));
     }
 
     assertThat(mixed.violations).isEmpty();
