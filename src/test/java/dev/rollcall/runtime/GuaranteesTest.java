@@ -7,13 +7,10 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
-import dev.rollcall.MembershipListener;
-import dev.rollcall.Placement;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
-import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Events;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -22,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -31,8 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the guarantees of docs/concepts/guarantees.md in virtual time. The callbacks of n1 stay queued until
- * {@link #runCallbacks} is called.
+ * Tests cases of docs/concepts/guarantees.md that no scenario of the simulator has. The callbacks of n1 stay queued
+ * until {@link #runCallbacks} is called.
  */
 class GuaranteesTest {
   private static final ActorId A = ActorId.of("a");
@@ -127,21 +123,6 @@ class GuaranteesTest {
   }
 
   @Test
-  void a_callback_can_wait_for_the_deactivation_of_its_own_actor() {
-    List<Optional<Placement>> found = new ArrayList<>();
-    on("activated a 1", () -> {
-      actors.deactivate(A).join();
-      found.add(actors.locate(A).join());
-    });
-
-    actors.activate(A).join();
-    runCallbacks();
-
-    assertThat(found).containsExactly(Optional.empty());
-    assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1");
-  }
-
-  @Test
   void reactivating_an_actor_starts_a_new_epoch_if_a_store_outage_interrupted_its_deactivation() {
     actors.activate(A).join();
     runCallbacks();
@@ -154,27 +135,6 @@ class GuaranteesTest {
     runCallbacks();
 
     assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
-  }
-
-  @Test
-  void queued_actor_starts_wait_until_an_expired_lease_is_regained() {
-    activate(3);
-    link.cut();
-    n1.advance(LEASE.plus(SOON));
-    runCallbacks();
-    assertThat(n1.listener().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
-
-    List<ActorId> resumed = new ArrayList<>();
-    on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
-    link.heal();
-    n1.advance(LEASE);
-    assertThat(actors.count()).isZero();
-    runCallbacks();
-
-    assertThat(resumed).as("they would be started twice").isEmpty();
-    assertThat(actors.running()).hasSize(3);
-    assertThat(n1.listener().events()).containsSubsequence("leaseRegained", "activated a0 1", "activated a2 1")
-        .containsOnlyOnce("activated a1 1");
   }
 
   @Test
@@ -192,18 +152,6 @@ class GuaranteesTest {
 
     List<String> delivered = n1.listener().events().stream().filter(event -> !event.startsWith("primary")).toList();
     assertThat(delivered).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MAX_PENDING + 3);
-  }
-
-  @Test
-  void lease_events_are_not_dropped_when_the_event_queue_overflows() {
-    MemberContext member = n1.core();
-    IntStream.rangeClosed(0, Events.MAX_PENDING)
-        .forEach(i -> member.events.publish("evicted", MembershipListener::evicted));
-
-    member.events.enqueueForLease("leaseLost", MembershipListener::leaseLost).run();
-    runCallbacks();
-
-    assertThat(n1.listener().events()).endsWith("evicted", "leaseLost", "missed 1");
   }
 
   @Test
