@@ -55,7 +55,8 @@ public final class ScheduleSteps {
           each(entry, member -> true, member -> injectWatchFault(member, entry));
       case LOSE_COMMITS -> loseCommits(entry.time());
       case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partition);
-      case CREATE_ONE_WAY_PARTITION -> links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partitionOneWay);
+      case CREATE_ONE_WAY_PARTITION ->
+          links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partitionOneWay);
       case HEAL_PARTITION -> links(entry, fleet.network()::isAnyWayPartitioned, fleet.network()::heal);
       case DRIFT_CLOCK -> each(entry, member -> true, member -> member.drift(entry.number()));
       case STEP_CLOCK -> each(entry, member -> true, member -> member.stepClock(entry.time()));

@@ -1,14 +1,18 @@
 package dev.rollcall.tools.simulate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.runtime.RunningMember.Assembly;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -18,32 +22,36 @@ final class Builds {
   private Builds() {}
 
   static MemberBuild withEnvironment(UnaryOperator<MemberEnvironment> change) {
-    return assembly -> MemberActions.STANDARD.start(with(assembly, change.apply(assembly.environment())));
+    return assembly -> MemberActions.STANDARD
+        .start(with(assembly, "environment", change.apply(assembly.environment())));
   }
 
   /** Returns a build that runs with other settings than it was given. */
   static MemberBuild withConfig(UnaryOperator<MembershipConfig> change) {
     return assembly -> {
       NodeContext given = assembly.context();
-      NodeContext context = new NodeContext(given.self(), given.address(), given.tags(), given.hosting(), given.keys(),
-          given.store(), given.clock(), given.wallClock(), given.reachability(), change.apply(given.config()),
-          given.tokens(), given.journal());
-      return MemberActions.STANDARD.start(new Assembly(
-          context, assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));
+      NodeContext context = with(given, "config", change.apply(given.config()));
+      return MemberActions.STANDARD.start(with(assembly, "context", context));
     };
   }
 
   static MemberBuild withProbes(UnaryOperator<PeerProbes> change) {
-    return withEnvironment(all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(),
-        all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(), all.triesAgain(),
-        change.apply(all.probes()), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
-        all.wakeTimer(), all.actorFactory(), all.supervisor(), all.requiredActors(), all.startTimeout(),
-        all.strictHandlerOrder(), all.joinAwaitsProbes()));
+    return withEnvironment(all -> with(all, "probes", change.apply(all.probes())));
   }
 
-  static Assembly with(Assembly assembly, MemberEnvironment environment) {
-    return new Assembly(
-        assembly.context(), assembly.settings(), environment, assembly.platform(), assembly.leaveOnClose());
+  /** Returns a copy of a record in which one component is replaced. */
+  @SuppressWarnings("unchecked") // The copy has the class of the original.
+  static <R extends Record> R with(R original, String component, Object value) {
+    List<RecordComponent> all = List.of(original.getClass().getRecordComponents());
+    assertThat(all).map(RecordComponent::getName).contains(component);
+    Class<?>[] types = all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+    return (R) BuildBridge.unchecked(() -> {
+      List<Object> values = new ArrayList<>();
+      for (RecordComponent each : all) {
+        values.add(each.getName().equals(component) ? value : each.getAccessor().invoke(original));
+      }
+      return original.getClass().getConstructor(types).newInstance(values.toArray());
+    });
   }
 
   /** Returns a build in which one method of the public API is replaced. */

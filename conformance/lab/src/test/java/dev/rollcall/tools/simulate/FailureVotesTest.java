@@ -57,7 +57,8 @@ class FailureVotesTest {
       Fleet fleet = started(seed);
       FleetMember alone = fleet.members().get(NODES - 2);
       FleetMember dead = fleet.members().get(NODES - 1);
-      fleet.members().stream().filter(other -> other != alone).forEach(other -> fleet.network().partition(alone, other));
+      fleet.members().stream().filter(other -> other != alone)
+          .forEach(other -> fleet.network().partition(alone, other));
       fleet.time().pass(Duration.ofMinutes(1));
       dead.crash();
       Duration bound = CONFIG.failureTimeout().plus(SETTINGS.pollInterval().multipliedBy(2));

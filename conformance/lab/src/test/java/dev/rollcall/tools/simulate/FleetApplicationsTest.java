@@ -14,9 +14,9 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.dispatch.Purpose;
-import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,10 +57,7 @@ class FleetApplicationsTest {
   @Test
   void the_simulation_detects_a_lease_expiry_that_is_not_reported_to_the_application() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
-    MemberBuild silent = Builds.withEnvironment(all -> new MemberEnvironment(MembershipListener.SILENT,
-        all.actorListener(), all.metrics(), all.callbackExecutor(),
-        all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(),
-        all.random(), all.wake()));
+    MemberBuild silent = Builds.withEnvironment(all -> Builds.with(all, "listener", MembershipListener.SILENT));
     simulation.fleet().useBuilds((node, time) -> silent);
 
     assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
@@ -95,13 +92,11 @@ class FleetApplicationsTest {
 
   @Test
   void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
-    MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory()
-        .map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
-            all.callbackExecutor(), Optional.of(all.executors().apply(Purpose.OPEN)), all.workers(), all.executors(),
-            all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(),
-            all.wake(), all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(),
-            all.strictHandlerOrder(), all.joinAwaitsProbes()))
-        .orElse(all));
+    MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory().map(factory -> {
+      MemberEnvironment withoutFactory = Builds.with(all, "actorFactory", Optional.empty());
+      MemberEnvironment withListener = Builds.with(withoutFactory, "actorListener", asListener(factory));
+      return Environments.withActorExecutor(withListener, all.executors().apply(Purpose.OPEN));
+    }).orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
     assertThat(brokenByAnOutage(likeListener)).containsOnly("StopsWithLease");

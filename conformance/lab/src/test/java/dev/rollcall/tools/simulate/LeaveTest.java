@@ -37,7 +37,8 @@ class LeaveTest {
     steps.clear();
     CompletableFuture<Void> left = leaver.leave();
     await(fleet, "its actors run at the last one",
-        () -> left.isDone() && stays.api().actors().count() == ACTORS && fleet.arePlacedActorsRunning(), polls(fleet, 3));
+        () -> left.isDone() && stays.api().actors().count() == ACTORS && fleet.arePlacedActorsRunning(),
+        polls(fleet, 3));
     fleet.time().pass(timeouts(fleet, 4, 0));
     assertThat(stays.isPrimary()).isTrue();
     assertThat(steps.getOrDefault("MigrateActors", 0)).as("each is a line in the log")

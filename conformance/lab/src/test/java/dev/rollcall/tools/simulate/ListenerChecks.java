@@ -50,9 +50,7 @@ final class ListenerChecks implements MemberBuild {
             throw e.getCause();
           }
         });
-    return build.start(Builds.with(assembly, new MemberEnvironment(both, all.actorListener(), all.metrics(),
-        all.callbackExecutor(), all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false,
-        all.drain(), all.random(), all.wake())));
+    return build.start(Builds.with(assembly, "environment", Builds.with(all, "listener", both)));
   }
 
   private final class Checked implements MembershipListener {

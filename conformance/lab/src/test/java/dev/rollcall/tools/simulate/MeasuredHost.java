@@ -29,8 +29,9 @@ final class MeasuredHost implements MemberMetrics, MembershipListener {
 
   private MeasuredHost(FleetMember machine, Consumer<MemberBuilder> options) {
     this.machine = machine;
-    this.api = machine.launch(builder -> options.accept(builder.metrics(this).listener(this).executor(this::inBackground)
-        .actorFactory((actor, fence) -> openWorker(actor)))).api();
+    this.api =
+        machine.launch(builder -> options.accept(builder.metrics(this).listener(this).executor(this::inBackground)
+            .actorFactory((actor, fence) -> openWorker(actor)))).api();
   }
 
   /** Starts hosts on new nodes, one after another, and waits until they are idle. */

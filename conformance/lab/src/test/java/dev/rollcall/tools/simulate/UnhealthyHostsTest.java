@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.Environments;
-import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.tools.simulate.UnhealthyHosts.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,23 +156,11 @@ class UnhealthyHostsTest {
 
   @Test
   void the_test_harness_detects_uneven_load_if_rebalancing_is_disabled() {
-    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, UnhealthyHostsTest::withoutRebalancing)) {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, all -> Builds.with(all, "balances", false))) {
       cluster.start(Kind.HEALTHY);
       cluster.awaitBalance(1);
       cluster.start(Kind.HEALTHY);
       assertThatThrownBy(() -> cluster.awaitBalance(LEASES_TO_READMIT)).hasMessageContaining("load imbalance");
     }
-  }
-
-  private static MemberEnvironment withoutRebalancing(MemberEnvironment all) {
-    return Environments
-        .withActors(Environments.withFactory(
-            new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
-                all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(),
-                all.random(),
-                all.wake()),
-            all.actorFactory().orElseThrow(), all.executors().apply(Purpose.OPEN),
-            all.executors().apply(Purpose.CLOSE)),
-            all.requiredActors(), all.startTimeout());
   }
 }
