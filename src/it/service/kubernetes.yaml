@@ -41,7 +41,9 @@ spec:
       initContainers:
         - name: cluster-file # FoundationDB's client changes this file, and a ConfigMap cannot be written.
           image: registry.example.com/orders:1
-          command: [cp, /config/fdb.cluster, /foundationdb/fdb.cluster]
+          # Must run as the user and group of the main container. If it runs again, it keeps the copy, which may be
+          # newer. A new pod starts from the ConfigMap, so update that when the coordinators change.
+          command: [sh, -c, test -s /foundationdb/fdb.cluster || cp /config/fdb.cluster /foundationdb/fdb.cluster]
           volumeMounts:
             - {name: config, mountPath: /config}
             - {name: foundationdb, mountPath: /foundationdb}

@@ -14,7 +14,7 @@ final class OperatingExamples {
     FdbNetwork.Tls tls = new FdbNetwork.Tls(Path.of("/etc/rollcall/node.pem"), Path.of("/etc/rollcall/node.key"),
         Optional.of(Path.of("/etc/rollcall/ca.pem")), Optional.of("Check.Valid=1,S.O=Example"), Optional.empty());
     FdbStore store = FdbStore.open(FdbOptions.DEFAULT
-        .withClusterFile(Path.of("/etc/foundationdb/fdb.cluster"))
+        .withClusterFile(Path.of("/var/lib/orders/fdb.cluster"))
         .withNetwork(FdbNetwork.DEFAULT.withTls(tls)));
     return store;
   }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,14 +44,6 @@ final class ClusterFile {
     } catch (IOException e) {
       throw new IllegalArgumentException("cluster file " + file + " cannot be read", e);
     }
-  }
-
-  /**
-   * Returns the file or its directory, whichever is not writable. The client records new coordinators by renaming a
-   * temporary file, and reports a failure only in its own traces.
-   */
-  static Optional<Path> readOnlyPart(Path file, Predicate<Path> isWritable) {
-    return Stream.concat(Stream.of(file), Stream.ofNullable(file.getParent())).filter(isWritable.negate()).findFirst();
   }
 
   /** Rejects an unreadable cluster file early, because the client's own error does not name the file. */

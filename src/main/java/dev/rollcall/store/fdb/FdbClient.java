@@ -3,7 +3,6 @@ package dev.rollcall.store.fdb;
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
 import com.apple.foundationdb.FDBException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +52,7 @@ final class FdbClient {
         connection = Connection.owned(database, shown, FDB.DEFAULT_EXECUTOR);
         CONNECTIONS.put(clusterFile, connection);
         LOG.info("connecting to FoundationDB with {}", shown);
-        clusterFile.ifPresent(FdbClient::warnIfReadOnly);
+        clusterFile.ifPresent(FdbClient::warnIfNotReplaceable);
       }
       connection.acquire();
       return connection;
@@ -73,11 +72,12 @@ final class FdbClient {
     return connection;
   }
 
-  private static void warnIfReadOnly(Path clusterFile) {
-    ClusterFile.readOnlyPart(clusterFile, Files::isWritable).ifPresent(part -> LOG.warn(
-        "cluster file not writable file={}: it goes stale when the coordinators change, and a restarted process may "
-            + "then not connect. Make {} writable, or use a writable copy",
-        clusterFile, part));
+  private static void warnIfNotReplaceable(Path clusterFile) {
+    ClusterFileCheck.REAL.obstacle(clusterFile).ifPresent(obstacle -> LOG.warn(
+        "cluster file not writable file={}: FoundationDB's client cannot replace it, because {}. It goes stale when "
+            + "the coordinators change, and a restarted process may then not connect. As the user of this process, "
+            + "copy it into a directory of that user, and name the copy in FDB_CLUSTER_FILE or withClusterFile",
+        clusterFile, obstacle));
   }
 
   /** Releases a store's reference to its connection. Must be called exactly once per store. */

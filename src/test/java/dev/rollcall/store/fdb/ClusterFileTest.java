@@ -44,12 +44,4 @@ class ClusterFileTest {
   void the_cluster_file_search_is_left_to_the_foundationdb_client_if_no_default_file_exists() {
     assertThat(ClusterFile.defaultFile(null, workingDirectory, etc.resolve("missing"))).isEmpty();
   }
-
-  /** Real permissions would not restrict a test that runs as root. */
-  @Test
-  void both_the_cluster_file_and_its_directory_must_be_writable() {
-    assertThat(ClusterFile.readOnlyPart(installed, Files::isWritable)).isEmpty();
-    assertThat(ClusterFile.readOnlyPart(installed, etc::equals)).hasValue(installed);
-    assertThat(ClusterFile.readOnlyPart(installed, installed::equals)).hasValue(etc);
-  }
 }
