@@ -15,6 +15,9 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  FDB_VERSION: "7.3.79"
+
 # The checks are in .ci/run. A job only prepares its machine and keeps the results.
 jobs:
   check:
@@ -53,19 +56,23 @@ jobs:
           path: ~/.m2/repository
           key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
       - run: .ci/run ${{ matrix.step }}
-      # A verdict that says no is the one most worth keeping.
+      # A verdict that says no is the one most worth keeping. Unlike failure(), always() includes a timeout.
       - if: always()
         uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.step }}-jdk-${{ matrix.jdk }}
-          path: |
+          path: &reports |
             target/rollcall/verdict.json
             target/rollcall/report.html
             target/rollcall/junit.xml
             target/rollcall/counterexamples
-            target/rollcall/failures
             target/ci/*.log
+            target/coverage/html
+            conformance/lab/target/database-faults.txt
+            conformance/rollcall/target/it/*/build.log
+            **/target/rollcall/failures
             **/target/surefire-reports
+            **/target/failsafe-reports
           if-no-files-found: ignore
 
   newer-jdks:
@@ -98,7 +105,6 @@ jobs:
           - {step: fdb-tests}
           - {step: fdb-traces}
     env:
-      FDB_VERSION: "7.3.77"
       FDB_CLUSTER_FILE: /tmp/fdb.cluster
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
@@ -125,16 +131,11 @@ jobs:
           echo 'rollcall:rollcall@172.30.73.11:4500,172.30.73.12:4500,172.30.73.13:4500' > "$FDB_CLUSTER_FILE"
           fdbcli --exec status
       - run: .ci/run ${{ matrix.step }}
-      - if: failure()
+      - if: always()
         uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.step }}
-          path: |
-            **/target/surefire-reports
-            target/rollcall/verdict.json
-            target/rollcall/report.html
-            target/rollcall/counterexamples
-            target/rollcall/failures
+          path: *reports
           if-no-files-found: ignore
 
   full:
@@ -181,7 +182,6 @@ jobs:
           - {step: coverage}
     env:
       SEED: ${{ github.run_number }}000 # Each run has its own seed, and a rerun has the same one.
-      FDB_VERSION: "7.3.77"
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
@@ -203,6 +203,12 @@ jobs:
           dpkg-deb -x /tmp/server.deb /tmp/foundationdb
           "$FDB_SERVER" --version # Without it, DatabaseFaultsTest would only be reported as not run.
       - run: .ci/run ${{ matrix.step }}
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.step }}
+          path: *reports
+          if-no-files-found: ignore
 
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}
@@ -228,3 +234,9 @@ jobs:
           curl -fsSL --retry 3 -o "$TLA2TOOLS" \
             "https://github.com/tlaplus/tlaplus/releases/download/${{ matrix.release }}/tla2tools.jar"
       - run: .ci/run other-tlc
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: other-tlc-${{ matrix.release }}
+          path: *reports
+          if-no-files-found: ignore

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that no step of {@code .ci/run} is missing from its help or from the GitHub workflow. */
+/** Checks that each step of {@code .ci/run} is in its help and in the GitHub workflow, which keeps its reports. */
 class CiStepsTest {
   private static final Path SCRIPT = Path.of("../.ci/run");
   private static final Path WORKFLOW = Path.of("../.github/workflows/ci.yml");
@@ -19,6 +19,13 @@ class CiStepsTest {
   void the_workflow_runs_every_step() throws IOException {
     assertThat(names(WORKFLOW, "^[^#\n]*(?:\\{step:|run: \\.ci/run) ([a-z-]+)"))
         .hasSameElementsAs(names(SCRIPT, DEFINITION));
+  }
+
+  @Test
+  void every_job_keeps_its_reports_when_it_fails() throws IOException {
+    List<String> restOfEachJob = names(WORKFLOW, "(run: \\.ci/run .*\n(?: {6}.*\n)*)");
+    assertThat(restOfEachJob).isNotEmpty()
+        .allSatisfy(rest -> assertThat(rest).containsSubsequence("- if: always()", "uses: actions/upload-artifact"));
   }
 
   @Test
