@@ -1,7 +1,7 @@
-# Three FoundationDB processes, each a coordinator, with every key on two of them. See docs/operating/deploying.md.
+# Three FoundationDB processes, each a coordinator, with every key on two of them. See docs/start/getting-started.md.
 # All on one machine: for trying out. In production each process has a machine of its own.
 x-fdb: &fdb
-  image: foundationdb/foundationdb:${FDB_VERSION:-7.3.68}
+  image: foundationdb/foundationdb:${FDB_VERSION:-7.3.79}
   restart: unless-stopped
 
 x-environment: &environment
@@ -37,6 +37,8 @@ services:
     volumes: ["fdb3:/var/fdb/data"]
 
   # Creates the database once. Where there is one it changes nothing: "new" is refused then.
+  # "docker compose run --rm configure" starts the servers, and returns when the database is available. "up -d" does not
+  # wait for that, and "up --wait" treats the exit of this service as a failure.
   configure:
     <<: *fdb
     restart: "no"

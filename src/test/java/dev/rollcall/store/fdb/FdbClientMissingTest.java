@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the errors for a missing Java binding or native client, and that the embedded store needs neither. */
 class FdbClientMissingTest {
   private static final String FDB_JAVA = "fdb-java";
+  private static final String LOCAL_ADVICE =
+      ClientMissingException.nativeClientAdvice(System.getProperty("os.name"), null);
 
   /** A child process that opens the embedded store and then the FoundationDB store. */
   static final class Main {
@@ -65,7 +67,7 @@ class FdbClientMissingTest {
         none -> assertThat(output.subList(1, 3)).containsOnly("opened"),
         both -> assertThat(both).hasSize(2).allSatisfy(line -> assertThat(line)
             .startsWith("missing: FoundationDB's native client cannot be loaded")
-            .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH")));
+            .endsWith(LOCAL_ADVICE)));
   }
 
   /** Simulates Windows through {@code os.name}, from which the binding chooses its native library. */
@@ -83,7 +85,22 @@ class FdbClientMissingTest {
     UnsatisfiedLinkError error = new UnsatisfiedLinkError("libfdb_c.so: cannot open shared object file");
     assertThat(ClientMissingException.from(error, false)).hasCause(error)
         .hasMessageContaining("native client").hasMessageContaining("cannot open shared object file")
-        .hasMessageContaining("foundationdb-clients");
+        .hasMessageEndingWith(LOCAL_ADVICE);
+  }
+
+  @Test
+  void linux_and_macos_each_get_their_own_advice() {
+    assertThat(ClientMissingException.nativeClientAdvice("Linux", null))
+        .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH");
+    assertThat(ClientMissingException.nativeClientAdvice("Mac OS X", null))
+        .contains(".pkg", "-DFDB_LIBRARY_PATH_FDB_C=/usr/local/lib/libfdb_c.dylib", "JAVA_TOOL_OPTIONS")
+        .doesNotContain("LD_LIBRARY_PATH");
+  }
+
+  @Test
+  void a_library_path_that_did_not_load_is_named() {
+    assertThat(ClientMissingException.nativeClientAdvice("Mac OS X", "lib"))
+        .contains("-DFDB_LIBRARY_PATH_FDB_C=lib ", "absolute path");
   }
 
   @Test

@@ -48,7 +48,7 @@ public record Programs(String fdbserver, String fdbcli, String etcd) {
       return Optional.empty();
     } catch (LinkageError | FDBException e) {
       return Optional.of("Cannot load libfdb_c (" + e.getMessage() + "). Install foundationdb-clients" + FDB_RELEASES
-          + ", or add the library's directory to LD_LIBRARY_PATH.");
+          + ", or put -DFDB_LIBRARY_PATH_FDB_C=ABSOLUTE_PATH into JAVA_TOOL_OPTIONS.");
     }
   }
 }
