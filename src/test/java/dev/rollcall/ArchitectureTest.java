@@ -14,6 +14,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -33,16 +34,23 @@ import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.runtime.dispatch.Replies;
 import dev.rollcall.runtime.dispatch.Replies.Promise;
+import dev.rollcall.runtime.loop.ThreadScheduler;
 import dev.rollcall.runtime.observer.RunningObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the package dependencies of production code and the maximum file length. */
@@ -50,6 +58,8 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final String RUNTIME = "dev.rollcall.runtime";
   private static final String TEST_KIT = "dev.rollcall.testkit..";
+  /** The package {@code dispatch}, and the hook in which its futures let a callback wait. */
+  private static final String DISPATCH = ".*\\.(runtime\\.dispatch\\..*|ActorCalls)";
   /** The classes that complete or cancel futures of their own, which the application never sees. */
   private static final String WITH_INTERNAL_FUTURES = ".*\\.(ActivationTask|Placer|LeaveTask\\$Drain|OwnershipTable"
       + "|Candidacies|ElectionTask|MemberElection\\$JobService|PlacementWatches|ActorLocations|ObserverDriver)";
@@ -93,6 +103,38 @@ class ArchitectureTest {
       .that().haveNameMatching(WITH_API_FUTURES)
       .should().accessTargetWhere(uses(CompletableFuture.class, "<init>|.*Async"))
       .because("Replies.open creates them, with the ReplyKind that selects their thread");
+
+  @ArchTest
+  static final ArchRule dispatch_can_run_in_virtual_time = noClasses()
+      .that().haveNameMatching(DISPATCH)
+      .should().accessTargetWhere(usesRealTime())
+      .because("the simulator could not run it. Use ThreadScheduler for waits, and the member's clock for timers");
+
+  @Test
+  void the_waits_and_the_clock_of_the_system_scheduler_count_as_real_time() {
+    JavaClass system = new ClassFileImporter().importClass(ThreadScheduler.SYSTEM.getClass());
+    assertThat(system.getAccessesFromSelf().stream().filter(usesRealTime()).map(JavaAccess::getName))
+        .containsOnly("start", "nanoTime", "parkNanos", "unpark", "get", "join");
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> usesRealTime() {
+    // That class calls the scheduler before each wait that it inherits.
+    DescribedPredicate<JavaAccess<?>> isUnhooked = DescribedPredicate.describe("outside HookedFuture",
+        access -> !access.getOriginOwner().getSimpleName().equals("HookedFuture"));
+    return uses(Future.class, "get|join").and(isUnhooked)
+        .or(uses(CompletableFuture.class, "orTimeout|completeOnTimeout|delayedExecutor"))
+        .or(uses(System.class, "nanoTime|currentTimeMillis"))
+        .or(uses(Temporal.class, "now"))
+        .or(uses(InstantSource.class, "system.*"))
+        .or(uses(ThreadScheduler.class, "SYSTEM"))
+        .or(uses(Thread.class, "start|join"))
+        .or(uses(LockSupport.class, ".*"))
+        .or(uses(Semaphore.class, ".*"))
+        .or(uses(BlockingQueue.class, ".*"))
+        .or(uses(ScheduledExecutorService.class, ".*"))
+        .or(uses(Object.class, "wait|sleep|await(Nanos|Until|Uninterruptibly|Termination)?"))
+        .as("it waits or reads a clock in real time");
+  }
 
   /** Matches both calls and method references. */
   private static DescribedPredicate<JavaAccess<?>> uses(Class<?> type, String methods) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param pool returns an executor that gives each task a thread
  * @param closer runs a task on a thread of its own, also after {@code shutdown}
  * @param await waits for an event for at most the given time, and returns whether it has occurred
- * @param supervisor runs the application's code; its scheduler starts leader jobs and blocks the callers of locks
+ * @param supervisor runs the application's code; its scheduler starts leader jobs and blocks the threads that wait
  */
 public record Platform(EventLoop loop, EventLoop timer, Executor listener, Function<Purpose, Executor> pool,
     Executor closer, BiPredicate<Wait, Duration> await, DoubleSupplier random, Supplier<UUID> tokens,

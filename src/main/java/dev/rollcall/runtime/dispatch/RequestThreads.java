@@ -2,16 +2,17 @@ package dev.rollcall.runtime.dispatch;
 
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +36,13 @@ public final class RequestThreads {
   @SuppressWarnings("ThreadLocalUsage") // Members may share an executor. A value lasts only as long as its task.
   private final ThreadLocal<@Nullable Activity> current = new ThreadLocal<>();
   private final MemberBasics member;
+  private final ThreadScheduler scheduler;
   private final ReliableExecutor executor;
   private final ReliableExecutor extra;
   private final int size;
   private final AtomicInteger threadsInStages = new AtomicInteger();
-  /** The deliveries that the extra thread may run. */
-  private final Set<Runnable> urgent = ConcurrentHashMap.newKeySet();
+  /** The deliveries that the extra thread may run, oldest first. */
+  private final Set<Runnable> urgent = Collections.synchronizedSet(new LinkedHashSet<>());
   private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
   /** The executor holds this task at least once for each item of {@link #work}. */
   private final Runnable turn = this::workAndDeliver;
@@ -54,6 +56,7 @@ public final class RequestThreads {
   /** @param size the largest number of threads that {@code executor} may have */
   RequestThreads(MemberBasics member, ReliableExecutor executor, ReliableExecutor extra, int size) {
     this.member = member;
+    this.scheduler = member.supervisor.scheduler();
     this.executor = executor;
     this.extra = extra;
     this.size = size;
@@ -201,7 +204,7 @@ public final class RequestThreads {
     if (!isInStage()) {
       return;
     }
-    Deadline limit = new Deadline(System::nanoTime);
+    Deadline limit = new Deadline(scheduler::nanos);
     limit.in(Duration.ofNanos(nanos));
     // Unlike a dependent stage, this future does not run the hook that has called this method.
     CompletableFuture<Void> done = CompletableFuture.allOf(awaited);
@@ -221,9 +224,9 @@ public final class RequestThreads {
   }
 
   /** Waits in the future itself, so that a fork-join pool can replace the blocked thread. */
-  private static boolean completesWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
+  private boolean completesWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
     try {
-      future.get(nanos, TimeUnit.NANOSECONDS);
+      scheduler.get(future, nanos);
       return true;
     } catch (ExecutionException | TimeoutException e) {
       return future.isDone();

@@ -5,8 +5,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
-/** Starts, blocks and interrupts the threads of leader jobs and of lock callers. */
+/** Starts, blocks and interrupts the threads that run the application's code. */
 public interface ThreadScheduler {
   /** Leaves scheduling to the JVM. */
   ThreadScheduler SYSTEM = new ThreadScheduler() {
@@ -23,8 +24,23 @@ public interface ThreadScheduler {
     }
 
     @Override
-    public <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException {
-      return future.get();
+    public long nanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public void park(long nanos) {
+      LockSupport.parkNanos(nanos);
+    }
+
+    @Override
+    public void unpark(Thread thread) {
+      LockSupport.unpark(thread);
+    }
+
+    @Override
+    public void beforeBlocking(CompletableFuture<?> future, long nanos) {
+      // The future parks the thread itself.
     }
 
     @Override
@@ -44,8 +60,22 @@ public interface ThreadScheduler {
 
   void interrupt(Thread thread);
 
-  /** Waits like {@link CompletableFuture#get()}. */
-  <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException;
+  /**
+   * Reads the monotonic clock on which waits time out. The builder's clock cannot replace it: the application may stop
+   * that one, and still expects a timed {@code get} to return.
+   */
+  long nanos();
+
+  /** Waits like {@link LockSupport#parkNanos(long)}. */
+  void park(long nanos);
+
+  void unpark(Thread thread);
+
+  /**
+   * Called by a future that is about to block the calling thread. A scheduler that decides which thread runs must
+   * suspend it here, until the future is complete or the time has passed.
+   */
+  void beforeBlocking(CompletableFuture<?> future, long nanos) throws InterruptedException;
 
   /** Waits like {@link CompletableFuture#get(long, TimeUnit)}. */
   <T> T get(CompletableFuture<T> future, long nanos) throws InterruptedException, ExecutionException, TimeoutException;

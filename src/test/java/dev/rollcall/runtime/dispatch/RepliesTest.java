@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.dispatch.Replies.Promise;
@@ -12,18 +13,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests delivery, deadlock detection and cancellation for the futures that a member returns to the application. */
 class RepliesTest {
   private final AtomicBoolean inCallback = new AtomicBoolean();
   private final List<Runnable> tasks = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
-  private final Dispatcher dispatcher = new ManualMember(
-      "n1", new MemoryStore(), Runnable::run, tasks::add, Runnable::run, new LeastLoaded()).core().dispatcher;
+  private final ManualMember member =
+      new ManualMember("n1", new MemoryStore(), Runnable::run, tasks::add, Runnable::run, new LeastLoaded());
+  private final Dispatcher dispatcher = member.core().dispatcher;
   private final Replies replies = dispatcher.replies;
 
   private CompletableFuture<Integer> unguarded() {
@@ -94,6 +100,19 @@ class RepliesTest {
     assertThat(future.get()).isEqualTo(1);
     assertThat(dependent.join()).isEqualTo(2);
     assertThat(dependent.get(1, TimeUnit.HOURS)).isEqualTo(2);
+  }
+
+  @Test
+  @Timeout(60)
+  void a_timed_wait_ends_on_any_thread_although_the_clock_of_the_member_stands_still() {
+    List<Throwable> thrown = new ArrayList<>();
+    Consumer<Future<?>> wait = future -> thrown.add(catchThrowable(() -> future.get(1, TimeUnit.MILLISECONDS)));
+
+    wait.accept(unguarded());
+    dispatcher.workers.runStages(() -> wait.accept(unguarded()));
+    dispatcher.events.then("a callback", () -> wait.accept(member.driver().actors().place(ActorId.of("a"))));
+
+    assertThat(thrown).hasSize(3).hasOnlyElementsOfType(TimeoutException.class);
   }
 
   @Test

@@ -51,8 +51,8 @@ final class Call<T> {
   }
 
   /**
-   * Waits for the future in a callback. The member must see a real {@code get}, which would block in real time. So the
-   * thread interrupts itself first, and repeats the call in virtual time.
+   * Polls the future in a callback, with a {@code get} that is interrupted at once. A plain {@code get} also waits in
+   * virtual time, but returns earlier, which would change the runs of these scenarios' seeds.
    */
   void get() throws InterruptedException, ExecutionException {
     while (!future.isDone() && !caller.hasCrashed()) {

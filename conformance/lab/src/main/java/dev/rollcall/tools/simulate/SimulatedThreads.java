@@ -47,7 +47,25 @@ final class SimulatedThreads implements ThreadScheduler {
   @Override
   public void interrupt(Thread thread) {
     thread.interrupt();
-    unpark(thread, parked.get(thread));
+    unpark(thread);
+  }
+
+  @Override
+  public long nanos() {
+    return clock.nanos();
+  }
+
+  @Override
+  public void park(long nanos) {
+    if (!Thread.currentThread().isInterrupted()) {
+      suspend(new CompletableFuture<>(), nanos);
+    }
+  }
+
+  /** Leaves no permit, because no other thread runs between the test of a condition and {@link #park}. */
+  @Override
+  public void unpark(Thread thread) {
+    wake(thread, parked.get(thread));
   }
 
   /** Waits like {@link Thread#sleep(long)}. */
@@ -56,9 +74,8 @@ final class SimulatedThreads implements ThreadScheduler {
   }
 
   @Override
-  public <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException {
-    await(future, FOREVER_NANOS);
-    return future.get();
+  public void beforeBlocking(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    await(future, nanos);
   }
 
   @Override
@@ -74,7 +91,7 @@ final class SimulatedThreads implements ThreadScheduler {
   @Override
   public void join(CompletableFuture<?> future) {
     while (!future.isDone()) {
-      park(future, FOREVER_NANOS);
+      suspend(future, FOREVER_NANOS);
     }
     future.join();
   }
@@ -89,24 +106,24 @@ final class SimulatedThreads implements ThreadScheduler {
       if (waited >= nanos) {
         return;
       }
-      park(future, nanos - waited);
+      suspend(future, nanos - waited);
     }
   }
 
   /** Blocks until the future completes, the thread is interrupted or the time has passed. May return earlier. */
-  private void park(CompletableFuture<?> future, long nanos) {
+  private void suspend(CompletableFuture<?> future, long nanos) {
     Thread thread = Thread.currentThread();
     Semaphore turn = new Semaphore(0);
     parked.put(thread, turn);
-    future.whenComplete((value, failure) -> unpark(thread, turn));
+    future.whenComplete((value, failure) -> wake(thread, turn));
     if (nanos < FOREVER_NANOS) {
-      time.at(clock.virtualTimeOf(clock.nanos() + nanos), () -> unpark(thread, turn));
+      time.at(clock.virtualTimeOf(clock.nanos() + nanos), () -> wake(thread, turn));
     }
     time.sleep(turn);
     process.store().awaitResumption();
   }
 
-  private void unpark(Thread thread, Semaphore turn) {
+  private void wake(Thread thread, Semaphore turn) {
     if (parked.remove(thread, turn)) {
       time.wake(turn, time.nowNanos());
     }
