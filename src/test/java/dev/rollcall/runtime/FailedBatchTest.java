@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
-import dev.rollcall.Complaint.Code;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
@@ -13,7 +12,6 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,12 +38,8 @@ class FailedBatchTest {
   private final ExecutorService pool = Executors.newFixedThreadPool(THREADS);
   /** Stands for a server of the application, whose requests the member cannot attribute to a stage. */
   private final ExecutorService server = Executors.newCachedThreadPool();
-  private final CountDownLatch released = new CountDownLatch(1);
-  private final Object attaching = new Object();
   private volatile PlacementStrategy strategy = (candidates, loads) -> {
-    synchronized (attaching) {
-      throw new IllegalStateException("the scheduler is unavailable");
-    }
+    throw new IllegalStateException("the scheduler is unavailable");
   };
   private GatedMember gated;
   private Actors actors;
@@ -56,7 +50,6 @@ class FailedBatchTest {
 
   @AfterEach
   void close() {
-    released.countDown();
     link.heal();
     gated.close();
     pool.shutdownNow();
@@ -105,32 +98,6 @@ class FailedBatchTest {
     join(UnaryOperator.identity());
 
     onEachFailure(REQUESTS, actor -> awaitCombined(onServer(() -> actors.place(actor))));
-  }
-
-  @Test
-  void failures_that_overtake_leave_one_thread_free_and_health_reports_those_that_must_wait() throws Exception {
-    join(UnaryOperator.identity());
-    List<CompletableFuture<?>> stages = blockAllThreadsButOne(() -> {});
-
-    CountDownLatch begun = new CountDownLatch(1);
-    stages.add(placeWithStage(OTHER, begun::countDown));
-
-    Await.until("health reports the held failure", this::reportsHeldFailure);
-    assertThat(begun.getCount()).as("the last stage has not begun").isOne();
-    assertThat(Await.result(actors.locate(OTHER).copy()).isPresent()).isFalse();
-    released.countDown();
-    Await.result(CompletableFuture.allOf(stages.toArray(CompletableFuture[]::new)));
-    assertThat(reportsHeldFailure()).isFalse();
-  }
-
-  @Test
-  void stages_that_leave_only_one_thread_of_the_member_may_wait_for_their_own_retries() throws Exception {
-    join(UnaryOperator.identity());
-    List<CompletableFuture<?>> stages = blockAllThreadsButOne(() -> awaitCombined(actors.place(OTHER)));
-
-    released.countDown();
-
-    Await.result(CompletableFuture.allOf(stages.toArray(CompletableFuture[]::new)));
   }
 
   @Test
@@ -183,36 +150,6 @@ class FailedBatchTest {
       second.complete(actors.place(OTHER));
     });
     Await.result(ended);
-  }
-
-  /** Lets each stage overtake the earlier ones, and blocks it until {@link #released} opens. */
-  private List<CompletableFuture<?>> blockAllThreadsButOne(Runnable afterwards) {
-    List<CompletableFuture<?>> stages = new ArrayList<>();
-    for (int i = 1; i < THREADS; i++) {
-      CountDownLatch begun = new CountDownLatch(1);
-      stages.add(placeWithStage(ActorId.of("a" + i), () -> {
-        begun.countDown();
-        Await.latch(released);
-        afterwards.run();
-      }));
-      Await.latch(begun);
-    }
-    return stages;
-  }
-
-  /** The strategy waits until the stage is attached, so that the stage runs on a request thread. */
-  private CompletableFuture<?> placeWithStage(ActorId actor, Runnable stage) {
-    synchronized (attaching) {
-      return actors.place(actor).handle((placed, failure) -> {
-        stage.run();
-        return null;
-      });
-    }
-  }
-
-  private boolean reportsHeldFailure() {
-    return gated.member().health().complaints().stream()
-        .anyMatch(issue -> issue.code() == Code.EXECUTOR_STALLED && issue.text().contains("failed placement"));
   }
 
   private <T> CompletableFuture<T> onServer(Supplier<CompletableFuture<T>> request) {

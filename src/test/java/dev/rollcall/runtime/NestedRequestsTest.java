@@ -10,15 +10,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,8 +24,7 @@ class NestedRequestsTest {
   private static final ActorId OTHER = ActorId.of("other");
 
   private final CompletableFuture<Optional<LeaderInfo>> leaderAtClose = new CompletableFuture<>();
-  private final GatedMember gated = new GatedMember(builder().actorFactory((actor, fence) -> openWorker()));
-  private final ClusterMember member = gated.member();
+  private final ClusterMember member = builder().actorFactory((actor, fence) -> openWorker()).start();
   private final Actors actors = member.actors();
 
   @BeforeEach
@@ -40,7 +34,7 @@ class NestedRequestsTest {
 
   @AfterEach
   void close() {
-    gated.close();
+    member.close();
   }
 
   @Test
@@ -49,36 +43,6 @@ class NestedRequestsTest {
     member.close();
 
     assertThat(leaderAtClose).isCompletedWithValue(Optional.empty());
-  }
-
-  @Test
-  void stages_on_all_request_threads_may_wait_for_combined_futures() throws Exception {
-    onAllRequestThreads(actor -> CompletableFuture
-        .allOf(actors.locate(OTHER), actors.place(actor).thenCompose(placed -> actors.locate(actor))).join());
-  }
-
-  @Test
-  void stages_on_all_request_threads_may_wait_for_workers_that_wait_for_requests() throws Exception {
-    onAllRequestThreads(actor -> {
-      start(actor).join();
-      actors.deactivate(actor).join();
-    });
-  }
-
-  @Test
-  void a_stage_on_the_only_thread_of_an_executor_may_wait_for_a_request() throws Exception {
-    ExecutorService single = Executors.newSingleThreadExecutor();
-    CountDownLatch attached = new CountDownLatch(1);
-    single.execute(() -> Await.latch(attached));
-    try (ClusterMember other = builder().workers(single).start()) {
-      CompletableFuture<Boolean> isPlaced =
-          other.actors().locate(OTHER).thenApply(first -> other.actors().locate(OTHER).join().isPresent());
-      attached.countDown();
-
-      assertThat(Await.result(isPlaced)).isFalse();
-    } finally {
-      single.shutdown();
-    }
   }
 
   /** The extra thread does not help here, so a timed wait must run transactions, although one can outlast it. */
@@ -105,26 +69,6 @@ class NestedRequestsTest {
       });
 
       Await.latch(answered);
-    }
-  }
-
-  /** Runs more stages than there are request threads, each for an actor of its own, and waits until all have ended. */
-  private void onAllRequestThreads(Consumer<ActorId> stage) throws Exception {
-    int threads = Purpose.ACTORS.quota();
-    CountDownLatch allThreadsInStages = new CountDownLatch(threads);
-    List<CompletableFuture<Void>> stages = new ArrayList<>();
-    gated.whileSuspended(() -> {
-      for (int i = 0; i < 3 * threads; i++) {
-        ActorId actor = ActorId.of("a" + i);
-        stages.add(actors.locate(actor).thenRun(() -> {
-          allThreadsInStages.countDown();
-          Await.latch(allThreadsInStages);
-          stage.accept(actor);
-        }));
-      }
-    });
-    for (CompletableFuture<Void> each : stages) {
-      Await.result(each);
     }
   }
 

@@ -28,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -152,25 +151,6 @@ class WaitingOpensTest {
     loaded.complete(null);
     settle();
     assertThat(threads).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"join", "get", "timed get", "derived stage"})
-  void a_worker_that_all_opens_block_on_opens_at_once(String way) {
-    Host host = new Host();
-    host.ofAccounts = account -> {
-      switch (way) {
-        case "join" -> host.worker(RATES).join();
-        case "get" -> host.worker(RATES).get();
-        case "timed get" -> host.worker(RATES).get(1, TimeUnit.HOURS);
-        default -> host.worker(RATES).thenApply(String::valueOf).join();
-      }
-    };
-    host.queue(ACCOUNTS, List.of(RATES));
-
-    settle();
-
-    assertThat(host.open).hasSize(ACCOUNTS + 1);
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ final class GuaranteeScenario {
       MembershipScenarios::new, ProbeScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new);
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
-      LifecycleScenarios::new, InterferenceScenarios::new);
+      LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new);
 
   private final Supplier<Script> script;
   private final Method method;
