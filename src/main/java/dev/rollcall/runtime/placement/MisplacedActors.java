@@ -48,7 +48,7 @@ final class MisplacedActors {
   private final Placer placer;
   /** The rest of the current pass over the actors, which continues across rounds of rebalancing. */
   private final Set<ActorId> remaining = new TreeSet<>();
-  /** The current members that a search has offered to the strategy. */
+  /** The current members that rebalancing has offered to the strategy. */
   private final Set<ActorHost> hosts = new HashSet<>();
   private final Set<Move> made = new HashSet<>();
   private final Set<Move> unconfirmed = new HashSet<>();
@@ -86,14 +86,8 @@ final class MisplacedActors {
    */
   void search(SortedMap<NodeId, NodeLoad> loads, Consumer<PlacementPlan> then) {
     Set<ActorId> movable = new HashSet<>(actors.movable());
-    boolean hasLostHost = hosts.removeIf(host -> !host.equals(process(host.node())));
-    boolean hasNewHost = hosts.addAll(loads.keySet().stream().map(this::process).toList());
-    if (hasLostHost || hasNewHost) {
-      // A hash modulo the number of hosts also moves actors between the other hosts, and later back.
-      made.clear();
-      timesShed.clear();
-      overload = null;
-    } else if (overload != null && overload.hadOtherActorsThan(loads)) {
+    followHosts(loads);
+    if (overload != null && overload.hadOtherActorsThan(loads)) {
       overload = null;
     }
     unconfirmed.removeIf(move -> !movable.contains(move.actor) || !move.target.equals(process(move.target.node())));
@@ -108,6 +102,18 @@ final class MisplacedActors {
       repeatSample(overload.sample, 0, search::nextBatch);
     } else {
       search.nextBatch();
+    }
+  }
+
+  /** Forgets the earlier moves if a host has joined or left. */
+  private void followHosts(SortedMap<NodeId, NodeLoad> loads) {
+    boolean hasLostHost = hosts.removeIf(host -> !host.equals(process(host.node())));
+    boolean hasNewHost = hosts.addAll(loads.keySet().stream().map(this::process).toList());
+    if (hasLostHost || hasNewHost) {
+      // A hash modulo the number of hosts also moves actors between the other hosts, and later back.
+      made.clear();
+      timesShed.clear();
+      overload = null;
     }
   }
 
@@ -132,6 +138,8 @@ final class MisplacedActors {
 
   /** Records that these actors are being moved because a sample showed an overload. */
   void sheds(Set<ActorId> moved, PlacementBatch sample, SortedMap<NodeId, NodeLoad> loads) {
+    // Otherwise the next search would notice a change that came before these moves, and forget them.
+    followHosts(loads);
     overload = new Overload(sample, loads);
     if (timesShed.size() >= MAX_REMEMBERED) {
       timesShed.clear();
