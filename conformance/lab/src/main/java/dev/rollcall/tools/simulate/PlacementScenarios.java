@@ -14,9 +14,12 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.runtime.MemberBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,15 +27,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Takes the placement and migration of actors beyond each batch size, and through each of their settings. */
 final class PlacementScenarios extends ClusterScript {
   /** Actors are moved in batches of 100, forgotten in batches of 250, and placed and started in batches of 500. */
   private static final int MANY = 520;
+  /** The longest time between two rounds of rebalancing. */
+  private static final Duration REBALANCING_ROUND = LEASE.multipliedBy(6);
 
   @Checks(ACTORS_FAIL_OVER)
   void the_actor_of_a_crashed_process_moves_although_its_node_has_rejoined() {
@@ -252,6 +259,106 @@ final class PlacementScenarios extends ClusterScript {
     for (int i = 0; i < 4; i++) {
       await(equal("the number of starts", starts::get, starts.get() + 1), Duration.ofMinutes(8));
     }
+  }
+
+  @Checks(SIZE_CHANGES_NOTHING)
+  void a_member_leaves_many_required_actors_to_the_one_that_has_claimed_them_until_that_stalls() {
+    ScriptedMember n1 = host(builder -> {});
+    Consumer<MemberBuilder> gateway = builder -> builder.hostsActors(false).requiredActors(actors(MANY));
+    ScriptedMember claimant = run().start(run().fleet().add(), WorkKind.LISTENER, gateway);
+    claimant.cutAtCommitOf(
+        new Condition("a claim is stored", () -> !Kinds.REQUIRED.byNode(run().registry()).isEmpty()));
+    joined(claimant);
+
+    Duration beforeJoin = now();
+    host(gateway);
+
+    awaitAt(not(runs(n1, 0)), beforeJoin.plus(POLL.multipliedBy(2)), SOON);
+    await(runs(n1, MANY));
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_strategy_that_always_throws_is_reported_and_is_not_asked_about_each_actor() {
+    AtomicBoolean isDown = new AtomicBoolean(true);
+    AtomicInteger calls = new AtomicInteger();
+    ScriptedMember n1 = host(builder -> builder.placement((candidates, loads) -> {
+      calls.incrementAndGet();
+      if (isDown.get()) {
+        throw new IllegalStateException("thrown by the scenario");
+      }
+      return new LeastLoaded().choose(candidates, loads);
+    }));
+    ScriptedMember n2 = host(builder -> {});
+    actors(60).forEach(n2.api().actors()::activate);
+    await(runs(n2, 60));
+    Condition isReported = new Condition("n1 reports PLACEMENT_FAILED",
+        () -> n1.api().health().complainsOf(Complaint.Code.PLACEMENT_FAILED));
+
+    await(n1.place("x").fails(IllegalStateException.class));
+    crashAndAwaitFailure(n2);
+    await(isReported);
+    keep(isReported.and(new Condition("there are fewer calls than actors", () -> calls.get() < 60)), LEASE);
+
+    isDown.set(false);
+    await(runs(n1, 60).and(not(isReported)), LEASE);
+  }
+
+  /** One of 24 actors is less than a fifth of any sample, so only the search of all actors moves it. */
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void rebalancing_finds_the_only_actor_that_the_strategy_wants_elsewhere() {
+    ActorId misplaced = actors(24).get(oneOf(0, 23));
+    PlacementStrategy pinning = AwkwardStrategies.forEachActor(
+        (candidate, loads) -> candidate.actor().equals(misplaced) ? loads.lastKey() : loads.firstKey());
+    ScriptedMember n1 = host(builder -> builder.placement(pinning).rebalance(true));
+    place(n1, 24);
+
+    ScriptedMember n2 = host(builder -> builder.placement(pinning).rebalance(true));
+
+    await(new Condition("n2 runs " + misplaced, () -> n2.api().actors().runs(misplaced)),
+        LEASE.multipliedBy(3).plus(SOON));
+    keep(runs(n1, 23).and(runs(n2, 1)), REBALANCING_ROUND);
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_healthy_cluster_comes_to_rest_under_an_awkward_strategy() {
+    comesToRestUnder(oneOf(AwkwardStrategies.NEXT_HOST, AwkwardStrategies.FULLEST_OTHER_HOST,
+        AwkwardStrategies.BY_PARITY_OF_LOAD));
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_healthy_cluster_comes_to_rest_under_an_arbitrary_deterministic_strategy() {
+    comesToRestUnder(AwkwardStrategies.arbitrary(run().seed(), oneOf(AwkwardStrategies.Input.values())));
+  }
+
+  /** Expects a bounded number of moves, and then two rounds of rebalancing without any. */
+  private void comesToRestUnder(PlacementStrategy strategy) {
+    int count = 10;
+    List<ScriptedMember> hosts =
+        Stream.generate(() -> host(builder -> builder.placement(strategy).rebalance(true))).limit(3).toList();
+    // The strategy may decline actors, so a gateway with the default one places them.
+    ScriptedMember gateway = host(builder -> builder.hostsActors(false));
+    place(gateway, count);
+    await(gateway.close().succeeds());
+    // Each host sends an actor away three times for an overload, and once to each other host after a search.
+    int maxMoves = hosts.size() * (3 + hosts.size() - 1);
+
+    List<Long> before;
+    do {
+      before = epochs();
+      pass(REBALANCING_ROUND.multipliedBy(2));
+      long moves = Collections.max(epochs()) - 1;
+      expect(new Condition("the " + moves + " moves of an actor are at most " + maxMoves, () -> moves <= maxMoves));
+    } while (!epochs().equals(before));
+
+    await(equal("the number of running actors",
+        () -> hosts.stream().mapToInt(host -> host.api().actors().count()).sum(), count));
+  }
+
+  /** Returns the epoch of each actor, which rises by one with each move. */
+  private List<Long> epochs() {
+    Fleet fleet = run().fleet();
+    return new Placements(fleet.store().snapshot(), fleet.keys()).all().values().stream().map(PlacementRecord::epoch)
+        .toList();
   }
 
   /** Starts a member whose actors are only counted. {@link WorkChecks} would take quadratic time for so many. */

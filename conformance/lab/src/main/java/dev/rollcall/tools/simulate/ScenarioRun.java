@@ -311,6 +311,10 @@ final class ScenarioRun {
     return calls;
   }
 
+  long seed() {
+    return seed;
+  }
+
   Duration roundTrip() {
     return roundTrip;
   }
