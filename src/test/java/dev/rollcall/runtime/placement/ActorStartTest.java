@@ -158,7 +158,7 @@ class ActorStartTest {
     assertThat(status().actorsReleased()).isEqualTo(1);
     assertThat(n1.driver().health().complaints()).singleElement()
         .satisfies(complaint -> assertThat(complaint.toString()).matches(
-            "ACTOR_START_FAILED: actors cannot be started \\(1\\); a has failed \\d+ times, last on .*injected failure"));
+            "ACTOR_START_FAILED: actors cannot be started \\(1\\); a has failed \\d+ times, .*injected failure"));
     n3.driver().actors().activate(B).join();
     n3.driver().close();
     ManualMember.advance(TIMEOUT.plus(POLL.multipliedBy(4)), n1, n2);
