@@ -56,12 +56,21 @@ final class Overview {
   }
 
   private void replays() {
-    List<Verdict.SuiteRow> rows = verdict.suites();
+    replays("traces replayed", verdict.suites());
+    suitesByRequestedStore().forEach((store, rows) -> replays("on " + store, rows));
+  }
+
+  private void replays(String name, List<Verdict.SuiteRow> rows) {
     long samples = rows.stream().filter(row -> row.note().startsWith("a sample")).count();
-    row("traces replayed",
+    row(name,
         ifAny(rows.size(), count(sum(rows, Verdict.SuiteRow::traces), "replay") + " with "
             + count(sum(rows, Verdict.SuiteRow::steps), "step") + " on the implementation"),
         ifAny(samples, count(samples, "suite") + " sampled"));
+  }
+
+  private Map<String, List<Verdict.SuiteRow>> suitesByRequestedStore() {
+    return verdict.suites().stream().filter(row -> !row.requestedStore().isEmpty())
+        .collect(Collectors.groupingBy(Verdict.SuiteRow::requestedStore, TreeMap::new, Collectors.toList()));
   }
 
   /** The implementation asserts a headline property in every state of each explored model that has the property. */
@@ -159,6 +168,8 @@ final class Overview {
       notes.add("TLC cross-checks of the proofs: " + incomplete.entrySet().stream()
           .map(each -> each.getValue() + " " + each.getKey()).collect(Collectors.joining(", ")));
     }
+    suitesByRequestedStore().forEach((store, rows) -> notes.add("only these replays ran on " + store + ", none cached: "
+        + rows.stream().map(row -> row.name().replace(store + " ", "")).collect(Collectors.joining(", "))));
     verdict.notRun().stream().collect(Collectors.groupingBy(Verdict.NotRun::reason, TreeMap::new,
         Collectors.mapping(Verdict.NotRun::name, Collectors.toList())))
         .forEach((reason, names) -> notes.add(

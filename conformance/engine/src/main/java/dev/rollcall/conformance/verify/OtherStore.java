@@ -13,4 +13,9 @@ import java.util.Optional;
  * @param replayCommand the command that replays a trace on the store, without the trace argument
  */
 public record OtherStore(
-    String name, String asking, Optional<SystemUnderTest.Factory> factory, int threads, String replayCommand) {}
+    String name, String asking, Optional<SystemUnderTest.Factory> factory, int threads, String replayCommand) {
+  /** Returns whether the store is optional, and enabled in this run. */
+  boolean isRequested() {
+    return !asking.isEmpty() && factory.isPresent();
+  }
+}

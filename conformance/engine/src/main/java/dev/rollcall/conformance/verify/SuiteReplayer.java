@@ -32,6 +32,7 @@ public final class SuiteReplayer {
   private final int threads;
   private final Path failuresDir;
   private final UnaryOperator<String> command;
+  private final String requestedStore;
   private final ActionCoverage coverage = new ActionCoverage();
   private final List<Verdict.SuiteRow> rows = new ArrayList<>();
   private boolean hasDiverged;
@@ -46,10 +47,22 @@ public final class SuiteReplayer {
 
   /** @param command maps the name of a trace to the command that replays it */
   public SuiteReplayer(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command) {
+    this(factory, threads, failuresDir, command, "");
+  }
+
+  /** Creates a replayer on an additional store, which must be enabled. */
+  SuiteReplayer(OtherStore store, Path failuresDir) {
+    this(store.factory().orElseThrow(), store.threads(), failuresDir, trace -> store.replayCommand() + " " + trace,
+        store.isRequested() ? store.name() : "");
+  }
+
+  private SuiteReplayer(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command,
+      String requestedStore) {
     this.factory = factory;
     this.threads = threads;
     this.failuresDir = failuresDir;
     this.command = command;
+    this.requestedStore = requestedStore;
   }
 
   private Path prefix(String suite) {
@@ -78,7 +91,7 @@ public final class SuiteReplayer {
   void add(String name, String note, ReplaySuite.Summary summary) {
     coverage.add(summary.coverage());
     rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),
-        summary.refusals(), summary.elapsed().toMillis() / 1e3, note));
+        summary.refusals(), summary.elapsed().toMillis() / 1e3, note, requestedStore));
   }
 
   private String described(String suite, ReplaySuite.Summary summary) throws IOException {

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +20,12 @@ import org.junit.jupiter.api.Test;
 class OtherStoreTest extends DoorVerification {
   private static OtherStore elsewhere(Optional<SystemUnderTest.Factory> factory) {
     return new OtherStore("Elsewhere", "verify --store elsewhere", factory, 2, "replay --store elsewhere");
+  }
+
+  private static String summary(Verdict verdict) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    new Summary(verdict, new PrintStream(out, true, StandardCharsets.UTF_8)).printBrief(List.of());
+    return out.toString(StandardCharsets.UTF_8);
   }
 
   private Verdict verifyOn(OtherStore store) throws IOException {
@@ -45,6 +56,29 @@ class OtherStoreTest extends DoorVerification {
     // Replay tries each disabled step once in each of the 21 states. Exhaustive exploration gives the same count.
     assertThat(covering.refused()).isEqualTo(60);
     assertThat(covering.note()).contains("once per state");
+    long traces = verdict.suites().get(2).traces() + covering.traces();
+    assertThat(summary(verdict)).containsPattern("ok   on Elsewhere +" + traces + " replays with ")
+        .contains("--   only these replays ran on Elsewhere, none cached: witnesses of door, covering Small");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_run_with_cached_results_still_replays_on_the_second_store() throws IOException {
+    assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).verified()).isTrue();
+    Verdict again = verify(new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT, NO_HOLDER),
+        List.of(elsewhere(Optional.of(Door.factory(Door.Flaw.NO_LIMIT))))));
+    assertThat(again.kept()).isNotEmpty();
+    assertThat(again.problems()).isNotEmpty().allMatch(problem -> problem.contains("suite 'Elsewhere "));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_system_that_cannot_use_the_requested_store_is_reported_as_not_run_on_it() throws IOException {
+    keepOneSpecMutant();
+    Implementation other =
+        new Implementation(Door.factory(), List.of(), List.of(elsewhere(Optional.of(Door.factory()))));
+    Verdict verdict = verify(new Systems(Map.of("door", CORRECT, "other", other)), options("out", 1));
+    assertThat(summary(verdict)).contains("--   door on Elsewhere not run").doesNotContain("ok   on Elsewhere");
   }
 
   @Test
