@@ -5,12 +5,17 @@ import com.apple.foundationdb.FDBException;
 import com.apple.foundationdb.Transaction;
 import dev.rollcall.store.StoreClosedException;
 import dev.rollcall.store.StoreLimits;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +35,8 @@ final class Connection {
    * a store's own transactions, whose futures only wake a waiting thread.
    */
   private static final Executor ON_NETWORK_THREAD = Runnable::run;
+
+  private static final long STATUS_TIMEOUT_MILLIS = 2_000;
 
   private final Database database;
   private final String description;
@@ -107,6 +114,21 @@ final class Connection {
     Transaction transaction = begin(timeout);
     transaction.options().setPrioritySystemImmediate();
     return transaction;
+  }
+
+  /** Returns the client's report on this connection; empty if the client does not give one in time. */
+  Optional<String> clientStatus() {
+    try {
+      byte[] json = await(database.getClientStatus(ON_NETWORK_THREAD))
+          .get(STATUS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      return Optional.of(new String(json, StandardCharsets.UTF_8));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (LinkageError | ExecutionException | TimeoutException | RuntimeException e) {
+      // fdb-java 7.1 lacks the method, and a closed database throws.
+      return Optional.empty();
+    }
   }
 
   /** Increments the reference count, which is guarded by the lock of {@link FdbClient}. */

@@ -102,6 +102,16 @@ public record FdbOptions(Optional<Path> clusterFile, Location location, Duration
     return new FdbOptions(clusterFile, location, timeout, processWide);
   }
 
+  /**
+   * Returns the absolute path of the cluster file that these options select; empty if FoundationDB's client has to
+   * search for one.
+   *
+   * @throws IllegalArgumentException if the file cannot be read
+   */
+  public Optional<Path> findClusterFile() {
+    return ClusterFile.find(clusterFile);
+  }
+
   /** Validates a transaction timeout. FoundationDB would treat one below a millisecond as unlimited. */
   static Duration requireTimeout(Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {

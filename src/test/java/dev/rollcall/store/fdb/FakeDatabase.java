@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** A fake FoundationDB database that records the calls of its transactions and scripts their commit results. */
 final class FakeDatabase {
@@ -57,6 +58,7 @@ final class FakeDatabase {
   final Connection connection;
   /** Whether requests for a read version time out. */
   boolean isFull;
+  Supplier<CompletableFuture<byte[]>> clientStatus = CompletableFuture::new;
   private boolean stopsInCommit;
 
   FakeDatabase() {
@@ -95,6 +97,8 @@ final class FakeDatabase {
     return proxy(Database.class, (method, args) -> {
       if (method.getName().equals("createTransaction") && args != null) {
         return begin();
+      } else if (method.getName().equals("getClientStatus") && args != null) {
+        return clientStatus.get();
       }
       throw new AssertionError("unexpected call: " + method);
     });

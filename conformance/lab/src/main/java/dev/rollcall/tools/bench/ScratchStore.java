@@ -2,12 +2,10 @@ package dev.rollcall.tools.bench;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
-import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.fdb.ClientMissingException;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.StoreDiagnosis;
 import dev.rollcall.tools.scratch.EmptiedStore;
 import dev.rollcall.tools.verify.StoreOptions;
 import java.io.IOException;
@@ -24,10 +22,12 @@ record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
 
   /** Runs a command on the store that the options select. An unavailable store is reported as bad input. */
   static int use(StoreOptions options, CommandBody body) throws IOException {
-    try (ScratchStore scratch = options.clusterFile().map(ScratchStore::fdb).orElseGet(ScratchStore::embedded)) {
-      return body.run(scratch);
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store became unavailable: " + e.getMessage());
+    try (StoreDiagnosis diagnosis = options.diagnosis()) {
+      return diagnosis.explaining("", () -> {
+        try (ScratchStore scratch = options.clusterFile().map(ScratchStore::fdb).orElseGet(ScratchStore::embedded)) {
+          return body.run(scratch);
+        }
+      });
     }
   }
 
@@ -37,15 +37,9 @@ record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
 
   private static ScratchStore fdb(Path clusterFile) {
     String prefix = "rollcall-load/" + UUID.randomUUID() + "/";
-    try {
-      FdbStore fdb = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(clusterFile).withPrefix(Bytes.utf8(prefix)));
-      EmptiedStore.requireReachable(fdb);
-      return new ScratchStore("FoundationDB, prefix " + prefix, new EmptiedStore(fdb, "they are left below " + prefix));
-    } catch (ClientMissingException | IllegalArgumentException e) {
-      throw new BadInputException(e.getMessage());
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the cluster of " + clusterFile + " does not answer: " + e.getMessage());
-    }
+    FdbStore fdb = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(clusterFile).withPrefix(Bytes.utf8(prefix)));
+    EmptiedStore.requireReachable(fdb);
+    return new ScratchStore("FoundationDB, prefix " + prefix, new EmptiedStore(fdb, "they are left below " + prefix));
   }
 
   <R> R runAndClear(Function<Store, R> measurement) {

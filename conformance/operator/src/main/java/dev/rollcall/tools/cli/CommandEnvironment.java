@@ -4,6 +4,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The external dependencies (store, clock, terminal, signals, environment variables) of the commands. Tests replace
@@ -17,11 +18,23 @@ public record CommandEnvironment(StoreOpener stores, CommandClock clock, Operato
 
   @FunctionalInterface
   public interface StoreOpener {
-    StoreOpener FOUNDATION_DB = options -> {
-      try {
-        return FdbStore.open(options);
-      } catch (IllegalArgumentException | IllegalStateException e) {
-        throw new BadInputException(e.getMessage());
+    StoreOpener FOUNDATION_DB = new StoreOpener() {
+      @Override
+      public Store open(FdbOptions options) {
+        return connect(() -> FdbStore.open(options));
+      }
+
+      @Override
+      public StoreDiagnosis diagnosis(FdbOptions options) {
+        return connect(() -> new FdbDiagnosis(options));
+      }
+
+      private <T> T connect(Supplier<T> client) {
+        try {
+          return client.get();
+        } catch (IllegalArgumentException | IllegalStateException e) {
+          throw new BadInputException(e.getMessage());
+        }
       }
     };
 
@@ -32,5 +45,14 @@ public record CommandEnvironment(StoreOpener stores, CommandClock clock, Operato
      * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable
      */
     Store open(FdbOptions options);
+
+    /**
+     * Starts to observe the connection of a store. Call this before opening the store, and close the result last.
+     *
+     * @throws BadInputException if the options are invalid or the client is missing
+     */
+    default StoreDiagnosis diagnosis(FdbOptions options) {
+      return StoreDiagnosis.NONE;
+    }
   }
 }

@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.DamagedValueException;
+import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import dev.rollcall.SettingsMismatchException;
@@ -15,9 +16,12 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.cli.StoreDiagnosis;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,13 +34,17 @@ final class NodeRun {
 
   private final ClusterMember member;
   private final StatusReader reader;
+  private final StoreDiagnosis diagnosis;
   private final EventLines events;
   private final ShutdownReasons shutdown;
   private final Duration leaveTimeout;
+  private final Set<String> printedFindings = new HashSet<>();
 
-  NodeRun(ClusterMember member, Store store, EventLines events, ShutdownReasons shutdown, Duration leaveTimeout) {
+  NodeRun(ClusterMember member, Store store, StoreDiagnosis diagnosis, EventLines events, ShutdownReasons shutdown,
+      Duration leaveTimeout) {
     this.member = member;
     this.reader = new StatusReader(store, member.cluster());
+    this.diagnosis = diagnosis;
     this.events = events;
     this.shutdown = shutdown;
     this.leaveTimeout = leaveTimeout;
@@ -53,7 +61,7 @@ final class NodeRun {
       if (reason.isPresent()) {
         return shutDown(reason.get());
       }
-      events.health(member.health());
+      printHealth();
       earlier.ifPresent(this::requireDead);
     }
     requireJoined(joined);
@@ -61,10 +69,21 @@ final class NodeRun {
         .whenComplete((epoch, failure) -> reportRefusal(actor, failure)));
     Optional<Reason> reason = Optional.empty();
     while (reason.isEmpty()) {
-      events.health(member.health());
+      printHealth();
       reason = shutdown.await(POLL);
     }
     return shutDown(reason.get());
+  }
+
+  /** Prints changes of the health. The node outlasts an outage, so it prints each finding once per outage. */
+  private void printHealth() {
+    MemberHealth health = member.health();
+    events.health(health);
+    if (health.storeReachable()) {
+      printedFindings.clear();
+    } else {
+      diagnosis.findings().stream().filter(printedFindings::add).forEach(System.err::println);
+    }
   }
 
   /** Returns this node's stored status; empty if it has no record or the store is unavailable. */

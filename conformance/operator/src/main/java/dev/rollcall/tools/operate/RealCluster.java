@@ -9,12 +9,12 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
-import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandClock;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.cli.StoreDiagnosis;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,6 +37,8 @@ public final class RealCluster {
 
   @Mixin
   private Location location;
+
+  private StoreDiagnosis diagnosis = StoreDiagnosis.NONE;
 
   /** Used by picocli, which injects the fields. */
   RealCluster() {}
@@ -101,6 +103,11 @@ public final class RealCluster {
     return environment().clock();
   }
 
+  /** Returns the diagnosis of the open store, for a command that continues during an outage. */
+  StoreDiagnosis diagnosis() {
+    return diagnosis;
+  }
+
   String name() {
     return name;
   }
@@ -130,10 +137,16 @@ public final class RealCluster {
 
   private int withStore(boolean create, String outageAdvice, Function<Store, Integer> body) {
     keys(); // Validates the cluster name before opening the store.
-    try (Store store = environment().stores().open(location.options(create))) {
+    FdbOptions options = location.options(create);
+    try (StoreDiagnosis opened = environment().stores().diagnosis(options)) {
+      diagnosis = opened;
+      return opened.explaining(outageAdvice, () -> run(options, body));
+    }
+  }
+
+  private int run(FdbOptions options, Function<Store, Integer> body) {
+    try (Store store = environment().stores().open(options)) {
       return body.apply(store);
-    } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store cannot be reached: " + e.getMessage() + outageAdvice);
     } catch (DamagedValueException e) {
       throw new BadInputException(e.getMessage() + "; scripts/rollcall doctor lists all defects");
     } catch (UnsupportedFormatException | SettingsMismatchException e) {

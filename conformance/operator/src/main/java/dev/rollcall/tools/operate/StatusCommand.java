@@ -63,7 +63,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return cluster.withStore("; check --cluster-file", this::show);
+    return cluster.withStore("", this::show);
   }
 
   private int show(Store store) {
@@ -86,7 +86,7 @@ final class StatusCommand implements Callable<Integer> {
       observed.ifPresent(this::print);
       return observed.isPresent();
     } catch (StoreUnavailableException e) {
-      System.err.println("the store cannot be reached: " + e.getMessage());
+      System.err.println(cluster.diagnosis().describe(e.getMessage()));
       return cluster.clock().pause(interval);
     }
   }

@@ -60,6 +60,8 @@ class NodeCommandTest {
   @TempDir
   private Path temp;
 
+  private CommandEnvironment.StoreOpener stores = this::open;
+
   private Store open(FdbOptions location) {
     opened.add(location);
     return new StoreLink(network);
@@ -67,7 +69,7 @@ class NodeCommandTest {
 
   private CommandRun run(String options) {
     CommandEnvironment environment =
-        new CommandEnvironment(this::open, CommandClock.REAL, Operator.REAL, signal::complete, Map.of());
+        new CommandEnvironment(stores, CommandClock.REAL, Operator.REAL, signal::complete, Map.of());
     return CommandRun.of(environment, output, ("node --cluster orders " + options).split(" "));
   }
 
@@ -125,6 +127,16 @@ class NodeCommandTest {
     assertThat(state()).isEqualTo(NodeState.LEFT);
     assertThat(shared.snapshot().getRange(KEYS.journalRange())).isNotEmpty();
     assertThat(opened).allMatch(place -> place.equals(FdbOptions.DEFAULT.withDirectory("rollcall")));
+  }
+
+  @Test
+  void a_node_that_waits_for_the_store_prints_the_diagnosis_once() throws Exception {
+    stores = new DiagnosedStores(stores);
+    network.cutOff();
+    CompletableFuture<CommandRun> run = start(" --leave-timeout 1s");
+    awaitOutput("store=unreachable");
+    signal.get().run();
+    assertThat(run.get().err().lines()).containsExactly(DiagnosedStores.FINDING);
   }
 
   @Test

@@ -312,11 +312,11 @@ class StatusCommandTest {
     boolean[] unavailable = {false};
     world.after(Duration.ofSeconds(5), () -> unavailable[0] = true);
     world.after(Duration.ofSeconds(9), () -> unavailable[0] = false);
-    CommandRun run = world.run(
-        location -> new ScriptedStore(world.store, n -> unavailable[0] ? Fault.UNAVAILABLE : Fault.NONE),
+    CommandRun run = world.run(new DiagnosedStores(
+        location -> new ScriptedStore(world.store, n -> unavailable[0] ? Fault.UNAVAILABLE : Fault.NONE)),
         "status", "--cluster", "orders", "--watch");
     assertThat(run.exit()).isZero();
-    assertThat(run.err()).contains("the store cannot be reached");
+    assertThat(run.err()).contains("the store cannot be reached", DiagnosedStores.FINDING);
     assertThat(run.out()).contains("none for 4.0 s", "none for 11.");
   }
 

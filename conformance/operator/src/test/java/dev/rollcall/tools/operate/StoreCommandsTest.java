@@ -3,12 +3,14 @@ package dev.rollcall.tools.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.cli.CommandRun;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the error handling that the commands on a live cluster share. */
 class StoreCommandsTest {
@@ -32,5 +34,15 @@ class StoreCommandsTest {
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains(option).doesNotContain("\tat ");
     assertThat(world.opened).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "doctor", "journal", "evict n1", "forget n1", "node --id n1 --address host:1"})
+  void a_store_that_cannot_be_opened_is_diagnosed(String command) {
+    CommandRun run = world.run(new DiagnosedStores(location -> {
+      throw new StoreUnavailableException("timed out");
+    }), (command + " --cluster orders").split(" "));
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains("timed out", DiagnosedStores.FINDING).doesNotContain("--cluster-file");
   }
 }

@@ -39,8 +39,17 @@ public final class FdbStores implements AutoCloseable {
   public static FdbStores connect(Path clusterFile) {
     FdbStores stores = new FdbStores(
         FdbOptions.DEFAULT.withClusterFile(clusterFile).withTimeout(Duration.ofSeconds(10)));
-    EmptiedStore.requireReachable(stores.connection);
+    stores.requireReachable();
     return stores;
+  }
+
+  /**
+   * Waits until the cluster answers, and closes this object if it does not.
+   *
+   * @throws StoreUnavailableException if the cluster does not answer in time
+   */
+  public void requireReachable() {
+    EmptiedStore.requireReachable(connection);
   }
 
   /**

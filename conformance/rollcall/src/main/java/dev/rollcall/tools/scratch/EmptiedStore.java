@@ -7,6 +7,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
+import java.util.Objects;
 
 /** A temporary store that deletes all its keys when it is closed. */
 public final class EmptiedStore extends ForwardingStore {
@@ -29,6 +30,11 @@ public final class EmptiedStore extends ForwardingStore {
   public static void requireReachable(Store store) {
     try (Transaction transaction = store.begin()) {
       transaction.snapshot().get(Bytes.utf8("answers"));
+    } catch (StoreUnavailableException e) {
+      store.close();
+      // The store's message names the key, which means nothing to the user.
+      throw new StoreUnavailableException(
+          "a test read failed: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
     } catch (RuntimeException e) {
       store.close();
       throw e;

@@ -155,11 +155,8 @@ final class VerifyCommand implements Callable<Integer> {
    * @param headline the properties that get their own line in the summary
    * @param model the single module's model; empty for a manifest
    */
-  private record Subject(Verdict.ScopeRow scope, List<String> headline, Optional<TlcRun> model, Checks checks) {}
-
-  private interface Checks {
-    Verdict run(Optional<FdbStores> stores) throws IOException, InterruptedException;
-  }
+  private record Subject(Verdict.ScopeRow scope, List<String> headline, Optional<TlcRun> model,
+      StoreOptions.Checks<Verdict> checks) {}
 
   @Override
   public Integer call() throws Exception {
@@ -173,7 +170,8 @@ final class VerifyCommand implements Callable<Integer> {
     }
     FileChannel lock = workspace.lockOutput();
     try {
-      return report(subject, check(subject));
+      discardPreviousResult(subject);
+      return report(subject, store.run(stores -> check(subject, stores), Verdict::verified));
     } finally {
       lock.close();
     }
@@ -229,12 +227,14 @@ final class VerifyCommand implements Callable<Integer> {
     scope.requireIn(set.models(), workspace.spec());
   }
 
-  private Verdict check(Subject subject) throws IOException, InterruptedException {
-    String models = set.models().toString();
-    // An interrupted run must not leave the previous run's verdict or report behind.
-    Verdict.unfinished(models, random.seed).withScope(subject.scope).write(verdictFile());
+  /** An interrupted run must not leave the previous run's verdict or report behind. */
+  private void discardPreviousResult(Subject subject) throws IOException {
+    Verdict.unfinished(set.models().toString(), random.seed).withScope(subject.scope).write(verdictFile());
     Files.deleteIfExists(ReportCommand.page(workspace));
-    Optional<FdbStores> stores = store.connect();
+  }
+
+  private Verdict check(Subject subject, Optional<FdbStores> stores) throws IOException, InterruptedException {
+    String models = set.models().toString();
     try {
       return subject.checks.run(stores);
     } catch (BadSpecException | BadInputException | UnreplayableTraceException e) {
@@ -243,8 +243,6 @@ final class VerifyCommand implements Callable<Integer> {
       new Summary(unreadable, System.out).printMessages();
       publish(unreadable, subject.model);
       throw e;
-    } finally {
-      stores.ifPresent(FdbStores::close);
     }
   }
 

@@ -1,0 +1,54 @@
+package dev.rollcall.tools.cli;
+
+import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains why a store is unavailable. All commands report an outage through this interface. */
+public interface StoreDiagnosis extends AutoCloseable {
+  /** For a store that has nothing to add to its exceptions. */
+  StoreDiagnosis NONE = List::of;
+
+  /** The part of a command that uses the store. */
+  interface Work<T, X extends Exception> {
+    T run() throws X;
+  }
+
+  /** Returns lines that say what is known about the store now, and what to do next. Never throws. */
+  List<String> findings();
+
+  /** Returns the message for an outage, given the operation that failed. */
+  default String describe(String failure) {
+    return Stream.concat(Stream.of("the store cannot be reached: " + failure), findings().stream())
+        .collect(Collectors.joining(System.lineSeparator() + "  "));
+  }
+
+  /**
+   * Runs the work and returns its result.
+   *
+   * @param advice what an outage means for this command; appended to the store's own message
+   * @throws BadInputException if the work fails, and it or its cleanup found the store unavailable
+   */
+  default <T, X extends Exception> T explaining(String advice, Work<T, X> work) throws X {
+    try {
+      return work.run();
+    } catch (RuntimeException e) {
+      Throwable outage = outages(e).findFirst().orElseThrow(() -> e);
+      throw new BadInputException(describe(outage.getMessage() + advice));
+    }
+  }
+
+  /** A future wraps an outage. If a wait for members times out instead, only the failed cleanup shows the outage. */
+  private static Stream<Throwable> outages(Throwable failure) {
+    if (failure instanceof StoreUnavailableException || failure instanceof OutcomeUnknownException) {
+      return Stream.of(failure);
+    }
+    return Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
+        .flatMap(StoreDiagnosis::outages);
+  }
+
+  @Override
+  default void close() {}
+}
