@@ -7,6 +7,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.demo.Theme.Style;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.Fleet;
 import dev.rollcall.tools.simulate.FleetInvariants;
 import dev.rollcall.tools.simulate.FleetMember;
@@ -86,18 +87,36 @@ public final class Demo {
     out.println(theme.paint(Style.HEADER, String.format(Locale.ROOT,
         "Checked in %s, each time a member ran", count(invariants.checked(), "state"))));
     TextTable table = new TextTable().texts("").numbers("").texts("");
-    for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
+    for (Guarantee property : FleetInvariants.CHECKED) {
       long broken = invariants.broken(property);
       table.row(property, String.format(Locale.ROOT, broken == 0 ? "%2$s" : "%,d of %s", broken,
-          count(invariants.evaluations(property), "time")), property.description());
+          count(invariants.evaluations(property), "time")), describe(property));
     }
     Iterator<String> lines = table.lines().iterator();
-    for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
+    for (Guarantee property : FleetInvariants.CHECKED) {
       boolean broken = invariants.broken().contains(property);
       out.println(theme.paint(broken ? Style.BAD : Style.GOOD, broken ? "FAIL " : "ok   ") + lines.next());
     }
     invariants.violations().forEach(violation -> view.wrapped(VirtualTime.clock(violation.at()) + " " + violation)
         .forEach(line -> out.println(theme.paint(Style.BAD, "     " + line))));
     return invariants.violations().isEmpty();
+  }
+
+  private static String describe(Guarantee property) {
+    return switch (property) {
+      case NO_SPLIT_BRAIN -> "at most one node acts as primary with a valid lease";
+      case MEMBERSHIP_CONSISTENCY -> "equal view numbers mean equal members";
+      case FAILED_MEANS_LEASE_OVER -> "no node with a valid lease is marked as failed";
+      case LIVE_LEASE_NOT_SUSPECTED -> "no node with a valid lease is suspected";
+      case PRIMARY_CLAIM_IS_CURRENT -> "a live claim is the store's primary and term";
+      case ONE_PRIMARY_PER_TERM -> "a term has one primary";
+      case PRIMARY_IS_ACTIVE -> "the primary is an Active node";
+      case TERMS_NEVER_FALL -> "terms only rise";
+      case VIEW_NUMBERS_NEVER_FALL -> "view numbers only rise";
+      case SINGLE_ACTIVATION -> "an actor runs at one member at most";
+      case RUNS_WHERE_PLACED -> "an actor runs where the store places it";
+      case EPOCHS_NEVER_FALL -> "an actor's epochs only rise";
+      default -> throw new IllegalArgumentException("the demo does not check " + property);
+    };
   }
 }

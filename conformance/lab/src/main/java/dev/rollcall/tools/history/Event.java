@@ -28,6 +28,10 @@ public sealed interface Event {
       return placement.host().filter(host -> host.node().equals(node) && !host.isReleased()).isPresent();
     }
 
+    boolean hosts(PlacementRecord placement, long epoch) {
+      return placement.epoch() == epoch && hosts(placement);
+    }
+
     @Override
     public String toString() {
       return node.value();
@@ -114,6 +118,47 @@ public sealed interface Event {
     }
   }
 
+  /** A sample of the stored placement under this process's work. The member was not asked. */
+  record Stored(Source source, Name name, PlacementRecord stored) implements Event {}
+
+  /** A query that gives no epoch, such as {@code isLeader} or {@code isHeld}, has reported ownership. */
+  record Claimed(Source source, Name name, PlacementRecord stored) implements Event {
+    @Override
+    public String toString() {
+      return source + " reports that it owns " + name + "; stored: " + describe(stored);
+    }
+  }
+
+  /**
+   * The fences of a name were tried when its work started.
+   *
+   * @param isStale whether the new work's fence was refused
+   * @param formerWrites whether a write under the previous work's fence has still committed
+   */
+  record FencesTried(Source source, Name name, long epoch, boolean isStale, boolean formerWrites) implements Event {
+    @Override
+    public String toString() {
+      return source + " has a " + (isStale ? "stale" : "valid") + " fence for " + name + " in epoch " + epoch
+          + (formerWrites ? ", and the previous work still commits a fenced write" : "");
+    }
+  }
+
+  /** The application has added a listener with this id to an election. */
+  record Subscribed(Source source, Name name, int worker) implements Event {
+    @Override
+    public String toString() {
+      return source + " listens to " + name + " #" + worker;
+    }
+  }
+
+  /** A callback of the membership listener has begun. */
+  record Notified(Source source, Notification notification) implements Event {
+    @Override
+    public String toString() {
+      return source + " receives " + notification;
+    }
+  }
+
   /**
    * The member may now release this placement before the application has stopped. This is allowed once the drain may
    * have timed out, or if a callback is waiting for the release.
@@ -136,6 +181,8 @@ public sealed interface Event {
 
   /** A change that concerns the whole member rather than one actor or election. */
   enum Fact {
+    /** The source is a {@link dev.rollcall.ClusterObserver}, not a member. */
+    OBSERVES,
     /** The member is configured to host no actors. */
     HOSTS_NO_ACTORS,
     /** The application runs its actors as workers created by an actor factory, not through listener callbacks. */
@@ -157,14 +204,21 @@ public sealed interface Event {
     WAITS,
     HAS_WAITED,
     ASKED_TO_LEAVE,
+    /** An operator has asked the member to leave. */
+    EVICTED,
     /**
      * A graceful leave has exceeded the drain timeout. The member gives up its remaining actors and elections locally,
      * although it could not release them in the store.
      */
     LEAVE_OVERDUE,
+    /** A scenario has granted one of the documented overlaps, which other sources derive from their timeouts. */
+    OVERLAP_GRANTED,
+    ASKED_TO_JOIN,
     /** A join has completed, and no leave was requested in the meantime. */
     JOINED,
     ASKED_TO_CLOSE,
+    /** Time has passed since {@code close} was called, so an exact source has no start on its way to a thread. */
+    CLOSE_IN_EFFECT,
     /** The member's {@code close} method has returned. */
     CLOSED
   }

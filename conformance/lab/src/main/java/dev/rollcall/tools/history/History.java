@@ -1,14 +1,23 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.Fence;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -16,34 +25,54 @@ import java.util.function.Supplier;
  * Thread-safe. Its lock also guards the state of the {@link MemberSampler samplers}.
  */
 public final class History {
-  private final Function<Name, PlacementRecord> store;
+  private final StoreReader store;
+  private final FenceSampler fences;
   private final Consumer<Event> log;
   private final HistoryChecker checker = new HistoryChecker();
   private final List<MemberSampler> samplers = new ArrayList<>();
   private final Set<Name> names = new LinkedHashSet<>();
-  private BiConsumer<Property, String> onViolation = (property, why) -> {};
   private int numbers;
 
   /**
-   * @param store reads a placement, without faults and without letting virtual time pass
+   * @param store the members' store, without injected faults or latency
    * @param log receives each event
    */
-  public History(Function<Name, PlacementRecord> store, Consumer<Event> log) {
-    this.store = store;
+  public History(Store store, Keys keys, Consumer<Event> log) {
+    this.store = new StoreReader(store, keys);
+    this.fences = new FenceSampler(store);
     this.log = log;
   }
 
-  /**
-   * Sets the handler for safety violations. The handler is called when a violation is found, and again after each later
-   * event.
-   */
-  public synchronized void onViolation(BiConsumer<Property, String> report) {
-    onViolation = report;
+  /** Adds a handler, which is called for the first violation of each guarantee. */
+  public synchronized void onViolation(BiConsumer<Guarantee, String> report) {
+    checker.findings.onFound = checker.findings.onFound.andThen(report);
   }
 
-  synchronized void require(boolean holds, Property property, Supplier<String> otherwise) {
-    checker.findings.require(holds, property, otherwise);
-    checker.violations().forEach(onViolation);
+  /** Reports the result of a check that needs more than the events, such as the state of a simulated network. */
+  public synchronized void require(boolean holds, Guarantee guarantee, Supplier<String> otherwise) {
+    checker.findings.require(holds, guarantee, otherwise);
+  }
+
+  /** Returns the listener for a member that has no {@link Application}. */
+  public ListenerRecorder listener(NodeId node, boolean isExact, MembershipListener next) {
+    return listener(new Event.Source(node, nextNumber(), isExact, true), next);
+  }
+
+  /** Returns the listener for an observer. The node only names it in messages. */
+  public ListenerRecorder observer(NodeId node, boolean isExact, MembershipListener next) {
+    Event.Source source = new Event.Source(node, nextNumber(), isExact, true);
+    record(new Event.Happened(source, Event.Fact.OBSERVES));
+    return listener(source, next);
+  }
+
+  private ListenerRecorder listener(Event.Source source, MembershipListener next) {
+    return listener(source, fact -> record(new Event.Happened(source, fact)), next);
+  }
+
+  synchronized ListenerRecorder listener(Event.Source source, Consumer<Event.Fact> facts, MembershipListener next) {
+    // A listener that never receives an event must be known at rest too.
+    checker.listener(source);
+    return new ListenerRecorder(this, source, facts, next);
   }
 
   synchronized void alsoAtRest(BiConsumer<HistoryChecker, HistoryChecker.Findings> check) {
@@ -62,7 +91,18 @@ public final class History {
   synchronized void record(Event event) {
     log.accept(event);
     checker.accept(event);
-    checker.violations().forEach(onViolation);
+  }
+
+  synchronized boolean works(Event.Source source, Name name) {
+    return checker.works(source, name);
+  }
+
+  /** Returns the stored placement, and includes the name in all later samples. */
+  public PlacementRecord placement(Name name) {
+    synchronized (this) {
+      names.add(name);
+    }
+    return store.placement(name);
   }
 
   /**
@@ -70,9 +110,8 @@ public final class History {
    * event a former host is allowed to keep running the actor.
    */
   PlacementRecord read(Name name) {
-    PlacementRecord placement = store.apply(name);
+    PlacementRecord placement = placement(name);
     synchronized (this) {
-      names.add(name);
       samplers.forEach(MemberSampler::sampleClocks);
     }
     return placement;
@@ -93,22 +132,58 @@ public final class History {
   /** Samples the placements that have changed under running work, before a later expiry can excuse the change. */
   public synchronized void sampleChanges() {
     for (Name name : checker.namesAtWork()) {
-      if (!store.apply(name).equals(checker.stored(name))) {
+      if (!store.placement(name).equals(checker.stored(name))) {
         samplers.forEach(sampler -> sampler.sample(name));
       }
     }
+    checker.survivorsOfExpiry()
+        .forEach(worker -> record(new Event.Stored(worker.source(), worker.name(), store.placement(worker.name()))));
+  }
+
+  /** Reads the store's new views. Listeners cause this themselves, unless the store's log drops changes before. */
+  public void sampleViews() {
+    MembershipView known;
+    synchronized (this) {
+      known = checker.views.latest();
+    }
+    Optional<StoredViews.Update> update = store.membership(registry -> StoredViews.Update.since(known, registry));
+    synchronized (this) {
+      update.ifPresent(checker.views::apply);
+    }
+  }
+
+  /** Returns whether the store's log has every change between two views. */
+  boolean isLogged(MembershipView from, MembershipView to) {
+    return store.membership(registry -> from.number() + registry.changesSince(from.number()).size() >= to.number())
+        .orElse(false);
+  }
+
+  void tryFences(Event.Source source, Name name, Fence fence) {
+    fences.started(source, name, fence).ifPresent(this::record);
+  }
+
+  /** Keeps the open write of each work young enough to commit. Call it about once a second. */
+  public void renewWrites() {
+    fences.renew();
   }
 
   /** Returns the safety violations so far; see {@link HistoryChecker#violations}. */
-  public synchronized Map<Property, String> violations() {
+  public synchronized Map<Guarantee, String> violations() {
     return checker.violations();
   }
 
   /** Returns the safety and liveness violations of a quiescent cluster; see {@link HistoryChecker#violationsAtRest}. */
-  public Map<Property, String> violationsAtRest() {
+  public Map<Guarantee, String> violationsAtRest() {
     sample();
+    sampleViews();
+    Optional<PrimaryInfo> primary = store.membership(Registry::primary).flatMap(PrimaryRecord::info);
     synchronized (this) {
-      return checker.violationsAtRest();
+      return checker.violationsAtRest(primary);
     }
+  }
+
+  /** Returns whether all liveness checks pass, so that nothing is outstanding. */
+  public boolean isAtRest() {
+    return violationsAtRest().keySet().equals(violations().keySet());
   }
 }

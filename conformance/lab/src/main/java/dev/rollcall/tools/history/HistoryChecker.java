@@ -1,6 +1,7 @@
 package dev.rollcall.tools.history;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
@@ -16,24 +17,27 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Checks a history against the {@linkplain Property properties}: safety after each event, and liveness once the cluster
- * is at rest (quiescent). This class checks callbacks and leases, and {@link RequestChecker} checks futures.
+ * Checks a history against the {@linkplain Guarantee guarantees}: safety after each event, and liveness once the
+ * cluster is at rest (quiescent). This class checks leases and running work. {@link StartChecker} checks how work
+ * starts, {@link RequestChecker} checks futures, and {@link ListenerChecker} checks membership events.
  *
  * <p>A placement that has ended never becomes valid again. It is therefore enough to read the store at the end of a
  * callback, and a late read cannot cause a false alarm. Not thread-safe.
  */
 public final class HistoryChecker {
   final Findings findings = new Findings();
+  final StoredViews views = new StoredViews();
   final List<BiConsumer<HistoryChecker, Findings>> checksAtRest = new ArrayList<>();
   private final Map<Source, Member> members = new LinkedHashMap<>();
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
-  private final Map<Worker, Work> latestStarts = new HashMap<>();
+  private final List<Worker> subscribers = new ArrayList<>();
   /**
    * The workers that must close because their member's lease expired, but have not begun to. Includes only workers from
    * an actor factory.
@@ -41,18 +45,21 @@ public final class HistoryChecker {
   private final Set<Worker> expired = new LinkedHashSet<>();
   private final Set<Worker> failed = new LinkedHashSet<>();
   private final Set<Event.StartGivenUp> givenUp = new HashSet<>();
-  private final Map<Term, Source> starters = new HashMap<>();
   private final Set<Drained> drained = new HashSet<>();
   private final RequestChecker requests = new RequestChecker(this);
+  private final StartChecker starts = new StartChecker(this);
+  private final Map<Source, ListenerChecker> listeners = new LinkedHashMap<>();
   private int position;
 
   /** The first violation of each property. */
   static final class Findings {
-    private final Map<Property, String> found = new EnumMap<>(Property.class);
+    private final Map<Guarantee, String> found = new EnumMap<>(Guarantee.class);
+    BiConsumer<Guarantee, String> onFound = (property, why) -> {};
 
-    void require(boolean holds, Property property, Supplier<String> otherwise) {
-      if (!holds) {
-        found.computeIfAbsent(property, any -> otherwise.get());
+    void require(boolean holds, Guarantee property, Supplier<String> otherwise) {
+      if (!holds && !found.containsKey(property)) {
+        found.put(property, otherwise.get());
+        onFound.accept(property, found.get(property));
       }
     }
   }
@@ -60,6 +67,7 @@ public final class HistoryChecker {
   /** The state of one process, derived from the history. Points in time are given as event indexes. */
   static final class Member {
     final Map<Name, Long> runs = new HashMap<>();
+    boolean isObserver;
     boolean hostsActors = true;
     boolean hasFactory;
     boolean hasLease;
@@ -71,17 +79,26 @@ public final class HistoryChecker {
     int expiredAt;
     boolean isLossReported;
     boolean isLossReportDue;
+    /** From a call of {@code leave} until the next call of {@code join}. */
+    boolean hasCalledLeave;
+    /** From a call of {@code leave} until a later join has completed. */
     boolean isLeaving;
     boolean isLeaveOverdue;
     int leaveOverdueAt;
     int askedToLeaveAt;
+    boolean isOverlapGranted;
     boolean isAskedToClose;
+    boolean isCloseInEffect;
     boolean isClosed;
     boolean isKilled;
     int waits;
 
     boolean hasLeaseSince(int position) {
       return hasLease && leaselessAt < position;
+    }
+
+    boolean usesFactory(Name name) {
+      return hasFactory && !name.isElection();
     }
 
     boolean isActive() {
@@ -97,15 +114,15 @@ public final class HistoryChecker {
     }
   }
 
-  private record Worker(Source source, Name name, int number) {}
+  record Worker(Source source, Name name, int number) {}
 
-  private record Term(Name name, long epoch) {}
-
-  private record Work(long epoch, int since, Stage stage) {}
+  /** @param placedAt the latest event that showed the work in its place under a valid lease, or its start */
+  private record Work(long epoch, int since, int placedAt, Stage stage) {}
 
   public void accept(Event event) {
     position++;
     Member member = member(event.source());
+    starts.accept(event, position);
     if (event instanceof Happened happened) {
       happened(member, happened);
     } else if (event instanceof Drained timeout) {
@@ -119,13 +136,22 @@ public final class HistoryChecker {
     } else if (event instanceof Seen seen) {
       seen(member, seen);
     } else if (event instanceof Event.Callback callback) {
-      callback(member, callback);
+      callback(callback);
+    } else if (event instanceof Event.Stored sample) {
+      learn(sample.name(), withForgottenEpoch(sample.source(), sample.name(), sample.stored()));
+    } else if (event instanceof Event.Claimed claim) {
+      requireOwner(member, claim.source().hosts(claim.stored()), claim);
+    } else if (event instanceof Event.Subscribed added) {
+      subscribers.add(new Worker(added.source(), added.name(), added.worker()));
+    } else if (event instanceof Event.Notified notified) {
+      listener(event.source()).accept(notified.notification());
     }
     requests.accept(event, position, findings);
   }
 
   private void happened(Member member, Happened event) {
     switch (event.fact()) {
+      case OBSERVES -> member.isObserver = true;
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
       case HAS_FACTORY -> member.hasFactory = true;
       case LEASE_VALID -> {
@@ -151,7 +177,7 @@ public final class HistoryChecker {
       }
       case LEASE_LOST, LEASE_REGAINED -> {
         boolean isLost = event.fact() == Fact.LEASE_LOST;
-        findings.require(member.isLossReported != isLost, Property.EVERY_EXPIRY_IS_REPORTED,
+        findings.require(member.isLossReported != isLost, Guarantee.LEASE_EVENTS_ALTERNATE,
             () -> "leaseLost and leaseRegained do not alternate: " + event);
         member.isLossReported = isLost;
         member.isLossReportDue = member.isLossReportDue && !isLost;
@@ -160,7 +186,8 @@ public final class HistoryChecker {
           member.leaselessAt = position;
         }
       }
-      case ASKED_TO_LEAVE -> {
+      case ASKED_TO_LEAVE, EVICTED -> {
+        member.hasCalledLeave |= event.fact() == Fact.ASKED_TO_LEAVE;
         member.isLeaving = true;
         member.askedToLeaveAt = position;
       }
@@ -170,17 +197,20 @@ public final class HistoryChecker {
         member.isLeaveOverdue = true;
         member.leaveOverdueAt = position;
       }
+      case OVERLAP_GRANTED -> member.isOverlapGranted = true;
+      case ASKED_TO_JOIN -> member.hasCalledLeave = false;
       case JOINED -> {
         member.isLeaving = false;
         member.isLeaveOverdue = false;
       }
       case ASKED_TO_CLOSE -> member.isAskedToClose = true;
+      case CLOSE_IN_EFFECT -> member.isCloseInEffect = true;
       case CLOSED -> member.isClosed = true;
     }
     // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
     if (event.fact() == Fact.LEASE_EXPIRED || (event.fact() == Fact.LEASE_LOST && !member.hasLease)) {
       works.forEach((worker, work) -> {
-        if (worker.source.equals(event.source()) && isOfFactory(worker) && work.stage == Stage.STARTED) {
+        if (worker.source.equals(event.source()) && member.usesFactory(worker.name) && work.stage == Stage.STARTED) {
           expired.add(worker);
         }
       });
@@ -190,24 +220,25 @@ public final class HistoryChecker {
   /** Once a member has left, any other may take its names. */
   private void requireNoWork(Source source) {
     works.forEach((worker, work) -> findings.require(
-        !worker.source.equals(source) || mayOutlastPlacement(source, worker.name, work.epoch, work.since),
-        Property.WORKS_ONLY_WHILE_PLACED,
+        !worker.source.equals(source) || mayOutlastPlacement(worker, work),
+        Guarantee.WORKS_ONLY_WHILE_PLACED,
         () -> source + " has left, but still works for " + worker.name + " in epoch " + work.epoch));
-  }
-
-  private boolean isOfFactory(Worker worker) {
-    return member(worker.source).hasFactory && !worker.name.isElection();
   }
 
   private void seen(Member member, Seen seen) {
     member.runs.put(seen.name(), seen.runs());
-    if (seen.runs() > 0 && !member.isDying()) {
-      findings.require(isPlaced(seen.source(), seen.runs(), seen.stored()), Property.RUNS_ONLY_WHILE_PLACED,
-          seen::toString);
-      findings.require(member.hasLease || !seen.source().isExact(), Property.RUNS_ONLY_WHILE_PLACED,
-          () -> seen + "; but it has no lease");
+    if (seen.runs() > 0) {
+      requireOwner(member, seen.source().hosts(seen.stored(), seen.runs()), seen);
     }
     learn(seen.name(), withForgottenEpoch(seen.source(), seen.name(), seen.stored()));
+  }
+
+  private void requireOwner(Member member, boolean isPlaced, Event answer) {
+    if (!member.isDying()) {
+      findings.require(isPlaced, Guarantee.RUNS_ONLY_WHILE_PLACED, answer::toString);
+      findings.require(member.hasLease || !answer.source().isExact(), Guarantee.RUNS_ONLY_WHILE_PLACED,
+          () -> answer + "; but it has no lease");
+    }
   }
 
   /**
@@ -218,24 +249,26 @@ public final class HistoryChecker {
     return source.isExact() && read.epoch() == 0 ? stored(name).vacated() : read;
   }
 
-  private static boolean isPlaced(Source source, long epoch, PlacementRecord placement) {
-    return placement.epoch() == epoch && source.hosts(placement);
-  }
-
   private void learn(Name name, PlacementRecord placement) {
     stored.merge(name, placement, (known, read) -> read.epoch() < known.epoch() ? known : read);
-    works.forEach((worker, work) -> {
-      if (worker.name.equals(name) && placement.epoch() >= work.epoch) {
-        requirePlaced(worker, work, placement);
+    works.replaceAll((worker, work) -> {
+      if (!worker.name.equals(name) || placement.epoch() < work.epoch) {
+        return work;
       }
+      requirePlaced(worker, work, placement);
+      return hasOutlivedExpiry(worker, work, placement) ? new Work(work.epoch, work.since, position, work.stage) : work;
     });
   }
 
+  /** Returns whether the lease is valid again and the work has kept its place, so the expiry excuses nothing more. */
+  private boolean hasOutlivedExpiry(Worker worker, Work work, PlacementRecord placement) {
+    Member member = member(worker.source);
+    return member.hasLease && member.expiredAt > work.placedAt && worker.source.hosts(placement, work.epoch);
+  }
+
   private void requirePlaced(Worker worker, Work work, PlacementRecord placement) {
-    findings.require(
-        isPlaced(worker.source, work.epoch, placement)
-            || mayOutlastPlacement(worker.source, worker.name, work.epoch, work.since),
-        Property.WORKS_ONLY_WHILE_PLACED, () -> worker.source + " works for " + worker.name + " in epoch " + work.epoch
+    findings.require(worker.source.hosts(placement, work.epoch) || mayOutlastPlacement(worker, work),
+        Guarantee.WORKS_ONLY_WHILE_PLACED, () -> worker.source + " works for " + worker.name + " in epoch " + work.epoch
             + ", but it is " + Event.describe(placement));
   }
 
@@ -243,22 +276,25 @@ public final class HistoryChecker {
    * Returns whether the application is allowed to keep running after its placement has ended. That requires a lease
    * expiry, a kill, a drain timeout or a timed-out start callback.
    */
-  private boolean mayOutlastPlacement(Source source, Name name, long epoch, int since) {
-    Member member = member(source);
-    boolean hasExpired = source.isExact() ? member.expiredAt > since : !member.hasLeaseSince(since);
-    return hasExpired || member.isKilled || member.leaveOverdueAt > since || isOverdue(source, name, epoch)
-        || isGivenUp(source, name, epoch);
+  private boolean mayOutlastPlacement(Worker worker, Work work) {
+    Member member = member(worker.source);
+    boolean hasExpired = worker.source.isExact() ? member.expiredAt > work.placedAt : !member.hasLeaseSince(work.since);
+    return hasExpired || member.isKilled || hasTimedOut(worker.source, worker.name, work.epoch, work.since);
+  }
+
+  private boolean hasTimedOut(Source source, Name name, long epoch, int since) {
+    return member(source).leaveOverdueAt > since || isOverdue(source, name, epoch) || isGivenUp(source, name, epoch);
   }
 
   /** Returns whether the member may have dropped the name without an orderly stop and release. */
   boolean mayHaveLost(Source source, Name name, long epoch, int since) {
     Member member = member(source);
-    return !member.hasLeaseSince(since) || member.isAskedToClose || mayOutlastPlacement(source, name, epoch, since);
+    return !member.hasLeaseSince(since) || member.isAskedToClose || hasTimedOut(source, name, epoch, since);
   }
 
   /** Returns whether the drain of this epoch has timed out. */
   boolean isOverdue(Source source, Name name, long epoch) {
-    return drained.contains(new Drained(source, name, epoch));
+    return member(source).isOverlapGranted || drained.contains(new Drained(source, name, epoch));
   }
 
   boolean isGivenUp(Source source, Name name, long epoch) {
@@ -271,16 +307,19 @@ public final class HistoryChecker {
     boolean hasFailed = failed.remove(worker);
     boolean isTrue = work != null && switch (event.reason()) {
       case FAILED -> hasFailed;
-      case HANDOVER -> !hasFailed && member.hasLease && isPlaced(worker.source, work.epoch, event.stored());
+      case HANDOVER -> !hasFailed && member.hasLease && worker.source.hosts(event.stored(), work.epoch);
       case LOST -> !hasFailed && mayHaveLost(worker.source, worker.name, work.epoch, work.since);
     };
-    findings.require(isTrue || member.isDying(), Property.CLOSE_REASON_IS_TRUE,
+    findings.require(isTrue || member.isDying(), Guarantee.CLOSE_REASON_IS_TRUE,
         () -> worker.source + " closes its " + (hasFailed ? "failed " : "") + "worker of " + worker.name + " as "
             + event.reason() + (member.hasLease ? " with" : " without") + " a lease; the actor is "
             + Event.describe(event.stored()));
   }
 
-  private void callback(Member member, Event.Callback event) {
+  private void callback(Event.Callback event) {
+    if (event.stage() == Stage.STARTS) {
+      requireEarlierWorkEnded(event);
+    }
     Worker worker = new Worker(event.source(), event.name(), event.worker());
     Work work = works.get(worker);
     Stage expected = switch (event.stage()) {
@@ -290,14 +329,12 @@ public final class HistoryChecker {
       case STOPPED -> Stage.STOPS;
     };
     findings.require(work == null ? expected == null : work.stage == expected && work.epoch == event.epoch(),
-        Property.CALLBACKS_ALTERNATE,
+        Guarantee.CALLBACKS_ALTERNATE,
         () -> event + (work == null ? " without a start" : " after " + work.stage + " in epoch " + work.epoch));
-    Work next = new Work(event.epoch(), work == null ? position : work.since, event.stage());
+    Work next = work == null ? new Work(event.epoch(), position, position, event.stage())
+        : new Work(event.epoch(), work.since, work.placedAt, event.stage());
     works.put(worker, next);
     expired.remove(worker);
-    if (event.stage() == Stage.STARTS) {
-      starts(member, worker, event);
-    }
     requirePlaced(worker, next, event.stored());
     learn(event.name(), event.stored());
     if (event.stage() == Stage.FAILED || event.stage() == Stage.STOPPED) {
@@ -305,63 +342,64 @@ public final class HistoryChecker {
     }
   }
 
-  private void starts(Member member, Worker worker, Event.Callback event) {
-    Source source = event.source();
-    findings.require(!member.isClosed, Property.NOTHING_STARTS_AFTER_CLOSE, event::toString);
-    findings.require(
-        !source.isExact() || member.isDying() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
-        Property.STARTS_ONLY_UNDER_LEASE,
-        () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
-    findings.require(!member.isLossReported || !source.isSerial() || event.name().isElection() || member.waits > 0,
-        Property.STARTS_ONLY_UNDER_LEASE, () -> event + " after leaseLost");
-    Work before = latestStarts.put(worker, new Work(event.epoch(), position, Stage.STARTS));
-    if (before != null) {
-      boolean reopens = isOfFactory(worker) && before.epoch == event.epoch() && !member.hasLeaseSince(before.since);
-      findings.require(before.epoch < event.epoch() || reopens, Property.EPOCHS_RISE,
-          () -> event + " after epoch " + before.epoch);
-    }
-    Source other = starters.put(new Term(event.name(), event.epoch()), source);
-    findings.require(other == null || other.equals(source), Property.EPOCHS_RISE, () -> event + ", as did " + other);
+  /** The listeners, jobs and services of one term run together, but a lock has a single holder. */
+  private void requireEarlierWorkEnded(Event.Callback start) {
+    boolean isLock = start.name().isLock();
+    works.forEach((worker, work) -> findings.require(
+        !worker.source.equals(start.source()) || !worker.name.equals(start.name())
+            || (!isLock && work.epoch == start.epoch()),
+        isLock ? Guarantee.ONE_THREAD_HOLDS : Guarantee.CALLBACKS_ALTERNATE,
+        () -> start + " before its work in epoch " + work.epoch + " has ended"));
   }
 
   /** Returns the first violation of each safety property so far. */
-  public Map<Property, String> violations() {
+  public Map<Guarantee, String> violations() {
     return new EnumMap<>(findings.found);
   }
 
   /**
    * Returns the safety and liveness violations. The cluster must be quiescent: all faults have ended, and each member
    * was {@linkplain Seen sampled} after it became idle. More events may be added after this call.
+   *
+   * @param primary the stored primary
    */
-  public Map<Property, String> violationsAtRest() {
+  public Map<Guarantee, String> violationsAtRest(Optional<PrimaryInfo> primary) {
     Findings atRest = new Findings();
     atRest.found.putAll(findings.found);
     members.forEach((source, member) -> atRest.require(!member.isLossReportDue || member.isClosed,
-        Property.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
+        Guarantee.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
     works.forEach((worker, work) -> atRest.require(
-        work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,
+        work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Guarantee.CALLBACKS_ALTERNATE,
         () -> worker.source + " has lost " + worker.name + " in epoch " + work.epoch
             + ", but has not stopped it"));
-    expired.forEach(worker -> atRest.require(false, Property.STOPS_WITH_LEASE,
+    expired.forEach(worker -> atRest.require(false, Guarantee.STOPS_WITH_LEASE,
         () -> "the lease of " + worker.source + " expired, but its worker of " + worker.name + " stayed open"));
-    failed.forEach(worker -> atRest.require(false, Property.FAILED_WORKERS_CLOSE,
+    failed.forEach(worker -> atRest.require(false, Guarantee.FAILED_WORKERS_CLOSE,
         () -> "the worker of " + worker.name + " at " + worker.source + " failed, but stayed open"));
     stored.forEach((name, placement) -> {
       // An election without candidates may keep the record of a leader that is gone.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()
           .anyMatch(each -> each.getValue().isActive()
               && (name.isElection() ? each.getKey().hosts(placement) : each.getValue().hostsActors));
-      atRest.require(!mustRun || isServed(name, placement.epoch()), Property.NOTHING_LEFT_BEHIND,
+      atRest.require(!mustRun || isServed(name, placement.epoch()), Guarantee.NOTHING_LEFT_BEHIND,
           () -> name + " is " + Event.describe(placement) + ", but does not run");
     });
+    subscribers.forEach(worker -> atRest.require(runs(worker.source, worker.name) == 0 || works.containsKey(worker),
+        Guarantee.NOTHING_LEFT_BEHIND, () -> worker.source + " leads " + worker.name + ", but gained did not follow"));
+    listeners.values().forEach(listener -> listener.atRest(primary, atRest));
     requests.atRest(atRest);
     checksAtRest.forEach(check -> check.accept(this, atRest));
     return atRest.found;
   }
 
   private boolean isServed(Name name, long epoch) {
+    boolean needsWork = !name.isElection() || name.isLock();
     return members.keySet().stream()
-        .anyMatch(source -> runs(source, name) == epoch && (name.isElection() || works(source, name, 0)));
+        .anyMatch(source -> runs(source, name) == epoch && (!needsWork || works(source, name)));
+  }
+
+  ListenerChecker listener(Source source) {
+    return listeners.computeIfAbsent(source, any -> new ListenerChecker(this, source));
   }
 
   Member member(Source source) {
@@ -384,12 +422,26 @@ public final class HistoryChecker {
     return works.containsKey(new Worker(source, name, worker));
   }
 
+  boolean works(Source source, Name name) {
+    return works.keySet().stream().anyMatch(worker -> worker.source.equals(source) && worker.name.equals(name));
+  }
+
+  boolean worksOnActors(Source source) {
+    return works.keySet().stream().anyMatch(worker -> worker.source.equals(source) && !worker.name.isElection());
+  }
+
+  /** Returns the workers whose exemption after an expiry ends with the next sample, if their placement is unchanged. */
+  List<Worker> survivorsOfExpiry() {
+    return works.keySet().stream().filter(worker -> hasOutlivedExpiry(worker, works.get(worker), stored(worker.name)))
+        .toList();
+  }
+
   List<Name> namesAtWork() {
     return works.keySet().stream().map(Worker::name).distinct().toList();
   }
 
   boolean hasStarted(Source source, Name name, long epoch) {
-    return source.equals(starters.get(new Term(name, epoch)));
+    return starts.hasStarted(source, name, epoch);
   }
 
   PlacementRecord stored(Name name) {

@@ -5,6 +5,7 @@ import dev.rollcall.Election;
 import dev.rollcall.Fence;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -33,7 +34,7 @@ public record Host(
   }
 
   /** Creates a host whose member reports the time left on its lease, in nanoseconds. */
-  Host(Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
+  public Host(Actors actors, Function<String, Election> elections, LongSupplier clock, LongSupplier leaseLeft,
       Duration drainTimeout) {
     this(actors, elections, clock, new LeaseSource.Reported(clock, leaseLeft), drainTimeout);
   }
@@ -44,6 +45,10 @@ public record Host(
 
   /** Returns the member's fencing token (the epoch) for the actor or election, or 0 if it has none. */
   long runs(Name name) {
-    return (name.isElection() ? election(name).fence() : actors.fence(name.id())).map(Fence::token).orElse(0L);
+    return fence(name).map(Fence::token).orElse(0L);
+  }
+
+  Optional<Fence> fence(Name name) {
+    return name.isElection() ? election(name).fence() : actors.fence(name.id());
   }
 }

@@ -65,7 +65,7 @@ public final class LockHistory {
         request.isRefused = failure instanceof IllegalStateException && !request.future.isCancelled();
         // This also allows CancellationException, which extends IllegalStateException.
         history.require(failure == null || failure instanceof IllegalStateException
-            || (onlyTries && failure instanceof StoreUnavailableException), Property.FUTURES_TELL_THE_TRUTH,
+            || (onlyTries && failure instanceof StoreUnavailableException), Guarantee.FUTURES_TELL_THE_TRUTH,
             () -> request + " fails with " + failure);
       }
     });
@@ -82,7 +82,7 @@ public final class LockHistory {
       for (int j = i + 1; j < open.size(); j++) {
         Request second = open.get(j);
         if (second.name.equals(first.name) && second.isHeld()) {
-          history.require(false, Property.SINGLE_HOLDER, () -> first + " and " + second + " are both held");
+          history.require(false, Guarantee.SINGLE_HOLDER, () -> first + " and " + second + " are both held");
         }
       }
     }
@@ -100,17 +100,17 @@ public final class LockHistory {
   private void atRest(HistoryChecker checker, Findings findings) {
     for (Request request : open) {
       HistoryChecker.Member member = checker.member(request.application.source());
-      findings.require(!member.isActive() && !member.isClosed, Property.FUTURES_COMPLETE,
+      findings.require(!member.isActive() && !member.isClosed, Guarantee.FUTURES_COMPLETE,
           () -> request + " has not ended");
     }
     ReadView now = store.get();
     Predicate<ActorHost> isLive = host -> checker.isActive(host.node()) && new Registry(now, keys).isActive(host);
     for (Name name : terms.keySet()) {
       name.read(now, keys).host().ifPresent(holder -> findings.require(!isLive.test(holder),
-          Property.NOTHING_LEFT_BEHIND, () -> name + " is still placed at " + holder));
+          Guarantee.NOTHING_LEFT_BEHIND, () -> name + " is still placed at " + holder));
       for (KeyValue entry : now.getRange(keys.elections().actors().waiters(name.id()))) {
         ActorHost waiter = StoredKey.of(keys, entry.key()).orElseThrow().host();
-        findings.require(!isLive.test(waiter), Property.NOTHING_LEFT_BEHIND,
+        findings.require(!isLive.test(waiter), Guarantee.NOTHING_LEFT_BEHIND,
             () -> waiter + " is still in the queue of " + name);
       }
     }
@@ -139,12 +139,12 @@ public final class LockHistory {
       log.accept(this + " is granted term " + granted.term());
       for (Request other : open) {
         history.require(!other.isGranted() || !other.name.equals(name)
-            || (!other.isOf(application) && !(other.held.isHeld() && granted.isHeld())), Property.SINGLE_HOLDER,
+            || (!other.isOf(application) && !(other.held.isHeld() && granted.isHeld())), Guarantee.SINGLE_HOLDER,
             () -> this + " is granted while " + other + " holds it");
       }
       held = granted;
       long latest = held.isHeld() ? terms.get(name).last() : termBefore;
-      history.require(terms.get(name).add(held.term()) && held.term() > latest, Property.EPOCHS_RISE,
+      history.require(terms.get(name).add(held.term()) && held.term() > latest, Guarantee.EPOCHS_RISE,
           () -> this + " is granted term " + held.term() + ", but term " + terms.get(name).last() + " was granted");
       if (held.isHeld()) {
         endWork = application.beginWork(name, number, held.term());

@@ -7,14 +7,29 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadView;
 
-/** The name of an actor or an election. */
+/** The name of an actor, an election or a lock. A lock is stored as an election. */
 public record Name(boolean isElection, ActorId id) {
+  private static final String LOCK_PREFIX = "lock-";
+
   public static Name actor(String name) {
     return new Name(false, ActorId.of(name));
   }
 
   public static Name election(String name) {
     return new Name(true, ActorId.of(name));
+  }
+
+  public static Name lock(String name) {
+    return election(LOCK_PREFIX + name);
+  }
+
+  /** Returns the name that the application gave, without a lock's prefix. */
+  public String given() {
+    return isLock() ? id.value().substring(LOCK_PREFIX.length()) : id.value();
+  }
+
+  boolean isLock() {
+    return isElection && id.value().startsWith(LOCK_PREFIX);
   }
 
   /**

@@ -103,10 +103,10 @@ final class RequestChecker {
       request.answer = answer;
       request.answeredAt = position;
       findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
-          Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
+          Guarantee.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
       if (request.is(Method.CAMPAIGN) && request.is(Outcome.REFUSED) && answer.source().isExact()) {
         // A refusal ends the duty to lead, so it needs a cause.
-        findings.require(!wasActiveThroughout(request), Property.FUTURES_TELL_THE_TRUTH,
+        findings.require(!wasActiveThroughout(request), Guarantee.FUTURES_TELL_THE_TRUTH,
             () -> request + ", although the member stays");
       }
     } else if (event instanceof Event.WorkerFailed failure) {
@@ -160,7 +160,7 @@ final class RequestChecker {
       case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)
           && other.isOf(call.source()) && other.calledAt < request.calledAt && other.call.runs() >= answer.epoch());
       case RESIGN -> !isStillHere || !member.hasLeaseSince(request.calledAt) || member.isLeaveOverdue
-          || member.isAskedToClose;
+          || member.isOverlapGranted || member.isAskedToClose;
       case SERVE -> false;
     };
   }
@@ -173,14 +173,14 @@ final class RequestChecker {
       // cluster.
       boolean mayWait = request.is(Method.SERVE)
           || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
-      findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
+      findings.require(request.answer != null || mayWait, Guarantee.FUTURES_COMPLETE,
           () -> request + ", which never completes");
       if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
         long epoch = request.answer.epoch();
         findings.require(
             history.hasStarted(source, name, epoch) || request.endedBehindLateCallback()
                 || history.mayHaveLost(source, name, epoch, request.calledAt),
-            Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
+            Guarantee.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }
     }
     byName.forEach((name, requests) -> {
@@ -198,7 +198,7 @@ final class RequestChecker {
     List<Request> effective = requests.stream().filter(request -> !request.is(Outcome.REFUSED)).toList();
     PlacementRecord stored = history.stored(actor);
     if (effective.isEmpty()) {
-      findings.require(stored.isVacant(), Property.FUTURES_TELL_THE_TRUTH,
+      findings.require(stored.isVacant(), Guarantee.FUTURES_TELL_THE_TRUTH,
           () -> "all requests for " + actor + " were refused, but it is " + Event.describe(stored));
       return;
     }
@@ -210,9 +210,9 @@ final class RequestChecker {
     Member member = history.member(source);
     boolean mustStay = last.is(Method.ACTIVATE) && last == requests.get(requests.size() - 1)
         && member.hasLeaseSince(last.calledAt) && member.isActive() && member.askedToLeaveAt < last.calledAt
-        && failedAt.getOrDefault(actor, 0) < last.calledAt && !last.meetsHungStart;
+        && failedAt.getOrDefault(actor, 0) < last.calledAt && !last.meetsHungStart && !member.isOverlapGranted;
     findings.require(mustStay ? history.runs(source, actor) > 0 : stored.isVacant() == last.is(Method.DEACTIVATE),
-        Property.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
+        Guarantee.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
   }
 
   /**
@@ -235,14 +235,14 @@ final class RequestChecker {
     }
     reasons.removeIf(reason -> reason.is(Outcome.CANCELLED) || reason.is(Outcome.REFUSED));
     boolean leads = history.runs(source, election) > 0;
-    findings.require(!reasons.isEmpty() || !leads, Property.LAST_REQUEST_WINS,
+    findings.require(!reasons.isEmpty() || !leads, Guarantee.LAST_REQUEST_WINS,
         () -> source + " is no candidate for " + election + ", but leads");
     findings.require(reasons.isEmpty() || !history.member(source).isActive() || history.runsAnywhere(election),
-        Property.LAST_REQUEST_WINS, () -> source + " is a candidate for " + election + ", but nobody leads");
+        Guarantee.LAST_REQUEST_WINS, () -> source + " is a candidate for " + election + ", but nobody leads");
     for (Request service : requests) {
       if (service.isOf(source) && service.is(Method.SERVE)) {
         boolean isOpen = history.works(source, election, service.call.number());
-        findings.require(isOpen == (leads && reasons.contains(service)), Property.LAST_REQUEST_WINS,
+        findings.require(isOpen == (leads && reasons.contains(service)), Guarantee.LAST_REQUEST_WINS,
             () -> service + ", which " + (isOpen ? "outlasts the resignation" : "is not open although it leads"));
       }
     }

@@ -1,6 +1,7 @@
 /**
- * Checks what applications observe against the guarantees of {@code OwnershipProperties.tla}, in virtual time or with
- * real threads. Start with {@link dev.rollcall.tools.history.Application}, which records one member's calls and
- * callbacks, and {@link dev.rollcall.tools.history.HistoryChecker}, which checks them.
+ * The one judge of whole members: scenarios, schedules, interleavings and real threads record the same events here.
+ * Start with {@link dev.rollcall.tools.history.Guarantee}, which lists what is checked,
+ * {@link dev.rollcall.tools.history.Application}, which records one member's calls and callbacks, and
+ * {@link dev.rollcall.tools.history.HistoryChecker}, which has the rules.
  */
 package dev.rollcall.tools.history;

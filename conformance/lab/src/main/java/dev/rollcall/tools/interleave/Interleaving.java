@@ -4,12 +4,12 @@ import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.dispatch.Purpose;
@@ -19,11 +19,11 @@ import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Host;
 import dev.rollcall.tools.history.LockHistory;
 import dev.rollcall.tools.history.Name;
-import dev.rollcall.tools.history.Property;
 import dev.rollcall.tools.interleave.Chooser.Point;
 import dev.rollcall.tools.interleave.Chooser.Point.Kind;
 import dev.rollcall.tools.interleave.Scheduler.Task;
@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,8 +73,6 @@ final class Interleaving {
   private final Scheduler scheduler;
   private final History history;
   private final LockHistory locks;
-  private final Map<Name, PlacementRecord> placements = new HashMap<>();
-  private MemorySnapshot contents;
   private boolean isOver;
 
   /** Prepares a run. Logging is optional, because it slows the search. */
@@ -83,17 +80,9 @@ final class Interleaving {
     this.chooser = chooser;
     this.factory = factory;
     this.isLogging = isLogging;
-    this.history = new History(this::stored, event -> log(() -> "  " + event));
+    this.history = new History(store, KEYS, event -> log(() -> "  " + event));
     this.locks = new LockHistory(history, store::snapshot, KEYS, line -> log(() -> "  " + line));
     this.scheduler = new Scheduler(chooser, this::log, history::sample);
-  }
-
-  private PlacementRecord stored(Name name) {
-    if (contents != store.snapshot()) {
-      contents = store.snapshot();
-      placements.clear();
-    }
-    return placements.computeIfAbsent(name, any -> name.read(contents, KEYS));
   }
 
   private void log(Supplier<String> line) {
@@ -108,7 +97,7 @@ final class Interleaving {
   }
 
   /** Executes the run, and returns a description of each violated property. */
-  Map<Property, String> run() {
+  Map<Guarantee, String> run() {
     int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, FREE_LOCK + 2));
     boolean isSerial = setup < 2;
     Name name = setup < 4 ? Name.actor("actor") : Name.election("election");
@@ -189,7 +178,7 @@ final class Interleaving {
    * Runs the cluster until two consecutive liveness checks pass. The interval between checks exceeds any retry backoff.
    * On a safety violation or a timeout, stops and returns the violations.
    */
-  private Map<Property, String> quiesce() {
+  private Map<Guarantee, String> quiesce() {
     boolean wasQuiescent = history.violationsAtRest().isEmpty();
     for (long left = QUIESCENCE_TIMEOUT.dividedBy(STEP); left > 0 && history.violations().isEmpty(); left--) {
       scheduler.pass(STEP, task -> false);
@@ -221,7 +210,8 @@ final class Interleaving {
       NodeContext context = new NodeContext(node, "", KEYS, lease.observe(new InterleavedStore(store, scheduler, node)),
           scheduler::nanos, lease.wallClock(), peer -> true, CONFIG,
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
-      this.driver = factory.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
+      MembershipListener listener = application.listener(MembershipListener.SILENT);
+      this.driver = factory.start(context, SETTINGS, new MemberEnvironment(listener, application, MemberMetrics.NONE,
           executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
           executor("worker"), this::executor, executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
           new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,

@@ -1,6 +1,6 @@
 package dev.rollcall.tools.interleave;
 
-import dev.rollcall.tools.history.Property;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.interleave.Chooser.Point;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,12 +23,12 @@ public final class Interleavings {
   private static final int MAX_RANDOM_DEVIATIONS = 12;
 
   private final MemberFactory factory;
-  private final Map<Property, Choices> failures = new EnumMap<>(Property.class);
+  private final Map<Guarantee, Choices> failures = new EnumMap<>(Guarantee.class);
   private long runs;
   private long failed;
 
   /** A run and its log. The log shows the applications' events, and marks each choice with a star. */
-  public record Replay(Choices choices, List<String> lines, Map<Property, String> violations) {}
+  public record Replay(Choices choices, List<String> lines, Map<Guarantee, String> violations) {}
 
   public Interleavings(MemberFactory factory) {
     this.factory = factory;
@@ -55,7 +55,7 @@ public final class Interleavings {
 
   private RecordingChooser run(Chooser chooser) {
     RecordingChooser recorded = new RecordingChooser(chooser);
-    Set<Property> broken;
+    Set<Guarantee> broken;
     try {
       broken = new Interleaving(recorded, factory, false).run().keySet();
     } catch (RuntimeException e) {
@@ -146,15 +146,15 @@ public final class Interleavings {
   }
 
   /** Returns a minimized failing run for each violated property. */
-  public Map<Property, Replay> failures() {
-    Map<Property, Replay> shortest = new EnumMap<>(Property.class);
+  public Map<Guarantee, Replay> failures() {
+    Map<Guarantee, Replay> shortest = new EnumMap<>(Guarantee.class);
     failures.forEach((property, choices) -> shortest.put(property, replay(shrink(choices, property))));
     return shortest;
   }
 
   public Replay replay(Choices choices) {
     Interleaving interleaving = new Interleaving(choices.replay(), factory, true);
-    Map<Property, String> violations = interleaving.run();
+    Map<Guarantee, String> violations = interleaving.run();
     return new Replay(choices, interleaving.lines(), violations);
   }
 
@@ -162,7 +162,7 @@ public final class Interleavings {
    * Minimizes a failing run by removing non-default choices. A removal can change the number of choice points, so the
    * later choices are also tried at shifted positions.
    */
-  private Choices shrink(Choices failing, Property property) {
+  private Choices shrink(Choices failing, Guarantee property) {
     Choices smallest = failing;
     for (int at = smallest.options().size() - 1; at > 0; at--) {
       if (at < smallest.options().size() && smallest.options().get(at) != 0) {

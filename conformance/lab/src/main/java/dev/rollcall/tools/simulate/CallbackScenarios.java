@@ -1,13 +1,13 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.CALLBACKS_ALTERNATE;
-import static dev.rollcall.tools.simulate.Guarantee.FUTURES_COMPLETE;
-import static dev.rollcall.tools.simulate.Guarantee.NOTHING_LEFT_BEHIND;
-import static dev.rollcall.tools.simulate.Guarantee.NOTHING_OPENS_AFTER_LEAVE;
-import static dev.rollcall.tools.simulate.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
-import static dev.rollcall.tools.simulate.Guarantee.ONLY_STARTED_ACTORS_RESUME;
-import static dev.rollcall.tools.simulate.Guarantee.STARTS_ONLY_UNDER_LEASE;
-import static dev.rollcall.tools.simulate.Guarantee.STOPS_PRECEDE_LEFT;
+import static dev.rollcall.tools.history.Guarantee.CALLBACKS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_OPENS_AFTER_LEAVE;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
+import static dev.rollcall.tools.history.Guarantee.ONLY_STARTED_ACTORS_RESUME;
+import static dev.rollcall.tools.history.Guarantee.STARTS_ONLY_UNDER_LEASE;
+import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.simulate.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.WorkKind.LEADER;
 import static dev.rollcall.tools.simulate.WorkKind.LISTENER;

@@ -181,7 +181,7 @@ abstract class ClusterScript extends Script {
       }
       process = outcome.process();
     }
-    run().changes(); // Records the changes before the store's log drops them.
+    fleet.history().sampleViews(); // Records the changes before the store's log drops them.
   }
 
   private static List<NodeId> nodes(List<ScriptedMember> members) {

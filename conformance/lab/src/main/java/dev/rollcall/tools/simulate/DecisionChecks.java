@@ -5,12 +5,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.tools.history.Guarantee;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,16 +25,14 @@ final class DecisionChecks {
   private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
 
   private final Fleet fleet;
-  private final Map<Guarantee, Violation> violations = new LinkedHashMap<>();
 
-  DecisionChecks(Fleet fleet) {
+  private DecisionChecks(Fleet fleet) {
     this.fleet = fleet;
-    fleet.afterEachCommit(this::check);
   }
 
-  /** Returns the first violation of each property. */
-  Collection<Violation> violations() {
-    return violations.values();
+  /** Starts checking the cluster's decisions, and reports violations to it. */
+  static void watch(Fleet fleet) {
+    fleet.afterEachCommit(new DecisionChecks(fleet)::check);
   }
 
   private void check(FleetMember member, FaultyStore.Change change) {
@@ -79,13 +75,13 @@ final class DecisionChecks {
       council.add(member.node());
       List<NodeId> reached = council.stream().filter(other -> reaches(member, other, action)).toList();
       if (2 * reached.size() <= council.size()) {
-        violated(Guarantee.MINORITY_DECIDES_NOTHING,
+        fleet.violated(Guarantee.MINORITY_DECIDES_NOTHING,
             member.node() + " performed " + action + " although it reaches only " + reached + " of " + council);
       }
     }
     for (NodeId node : stored.active()) {
       if (after.state(node) == NodeState.FAILED && votes.applyAsInt(node) < needed) {
-        violated(Guarantee.VOTES_FAIL_NODES,
+        fleet.violated(Guarantee.VOTES_FAIL_NODES,
             member.node() + " failed " + node + " with " + votes.applyAsInt(node) + " of " + needed + " votes");
       }
     }
@@ -102,9 +98,5 @@ final class DecisionChecks {
     }
     boolean isCutEitherWay = isCut || fleet.network().isCutFor(other, member.node(), DETECTION_TIME);
     return !isCutEitherWay || !fleet.network().hasProbeFailed(member, other);
-  }
-
-  private void violated(Guarantee property, String why) {
-    violations.putIfAbsent(property, new Violation(fleet.time().now(), property.toString(), why));
   }
 }

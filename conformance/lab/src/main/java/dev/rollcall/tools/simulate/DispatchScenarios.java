@@ -1,7 +1,7 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.FUTURES_COMPLETE;
-import static dev.rollcall.tools.simulate.Guarantee.HANDLERS_KEEP_ORDER;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
+import static dev.rollcall.tools.history.Guarantee.HANDLERS_KEEP_ORDER;
 import static dev.rollcall.tools.simulate.WorkKind.WORKER;
 
 import dev.rollcall.ActorId;

@@ -1,15 +1,15 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
-import static dev.rollcall.tools.simulate.Guarantee.CHANGE_MATCHES_THE_STORE;
-import static dev.rollcall.tools.simulate.Guarantee.DROPPED_EVENTS_ARE_COUNTED;
-import static dev.rollcall.tools.simulate.Guarantee.HEALTH_ISSUES_ARE_REPORTED;
-import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_ALTERNATE;
-import static dev.rollcall.tools.simulate.Guarantee.OBSERVER_GETS_EACH_CHANGE;
-import static dev.rollcall.tools.simulate.Guarantee.PRIMARY_EVENTS_ALTERNATE;
-import static dev.rollcall.tools.simulate.Guarantee.SLOW_LISTENER_KEEPS_LEASE;
-import static dev.rollcall.tools.simulate.Guarantee.SUSPICION_IS_REPORTED;
-import static dev.rollcall.tools.simulate.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
+import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
+import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
+import static dev.rollcall.tools.history.Guarantee.DROPPED_EVENTS_ARE_COUNTED;
+import static dev.rollcall.tools.history.Guarantee.HEALTH_ISSUES_ARE_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.OBSERVER_GETS_EACH_CHANGE;
+import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.SLOW_LISTENER_KEEPS_LEASE;
+import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
@@ -19,7 +19,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.protocol.schema.Keys;
 
-/** Scenarios for the events of members and observers. {@link CheckedListener} compares each one with the store. */
+/** Scenarios for the events of members and observers. The history compares each one with the store. */
 final class EventScenarios extends Script {
 
   @Checks({CHANGES_ARE_DELIVERED_ONCE, VIEW_PRECEDES_ITS_EVENTS, CHANGE_MATCHES_THE_STORE})

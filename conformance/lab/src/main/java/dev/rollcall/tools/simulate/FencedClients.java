@@ -8,12 +8,11 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.RegisterHistory.Call;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -125,15 +124,9 @@ final class FencedClients {
     return refused;
   }
 
-  /** Returns a violation for each register whose history is not linearizable. */
-  List<Violation> violations() {
-    List<Violation> broken = new ArrayList<>();
-    histories.forEach((register, history) -> {
-      if (!history.isLinearizable()) {
-        broken.add(new Violation(fleet.time().now(), "FencedWrites",
-            "the writes of " + register + " are not linearizable: a stale one took effect"));
-      }
-    });
-    return broken;
+  /** Reports to the cluster if the history of a register is not linearizable. */
+  void checkRegisters() {
+    histories.forEach((register, history) -> fleet.history().require(history.isLinearizable(), Guarantee.FENCED_WRITES,
+        () -> "the writes of " + register + " are not linearizable: a stale one took effect"));
   }
 }

@@ -11,6 +11,8 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +42,8 @@ public final class Fleet {
   private final Keys keys = new Keys(CLUSTER);
   private final MemoryStore store;
   private final Store wrappedStore;
+  private final History history;
+  private final List<Violation> violations = new ArrayList<>();
   private final MembershipConfig config;
   private final MemberSettings settings;
   private final Listener listener;
@@ -97,6 +101,8 @@ public final class Fleet {
     this.settings = settings;
     this.listener = listener;
     this.random = new SplittableRandom(seed);
+    this.history = new History(store, keys, event -> {});
+    history.onViolation((guarantee, why) -> violations.add(new Violation(time.now(), guarantee, why)));
   }
 
   /** Receives the events of all members, in the order of virtual time. */
@@ -210,6 +216,20 @@ public final class Fleet {
 
   Optional<FleetApplications> applications() {
     return applications;
+  }
+
+  /** Returns the judge of this cluster, to which every check reports. */
+  History history() {
+    return history;
+  }
+
+  void violated(Guarantee guarantee, String why) {
+    history.require(false, guarantee, () -> why);
+  }
+
+  /** Returns the first violation of each guarantee, oldest first. */
+  List<Violation> violations() {
+    return List.copyOf(violations);
   }
 
   public VirtualTime time() {

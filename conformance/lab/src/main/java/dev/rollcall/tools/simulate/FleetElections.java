@@ -8,6 +8,7 @@ import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.tools.history.Guarantee;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,6 @@ public final class FleetElections {
   private final Map<ClusterMember, Set<ActorId>> subscriptions = new HashMap<>();
   /** For each election, the processes that have received {@code gained} but not yet {@code lost}. */
   private final Map<ActorId, Map<ClusterMember, FleetMember>> services = new TreeMap<>();
-  private final Map<String, Violation> violations = new TreeMap<>();
 
   FleetElections(Fleet fleet) {
     this.fleet = fleet;
@@ -82,7 +82,7 @@ public final class FleetElections {
   private void onGained(ActorId election, ClusterMember process, FleetMember member) {
     Map<ClusterMember, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
     running.forEach((other, at) -> require(other != at.api() || !at.simulated().lease().isValid(),
-        "ServicesDoNotOverlap", () -> member.node() + " begins to lead " + election + " while " + at.node()
+        Guarantee.SERVICES_DO_NOT_OVERLAP, () -> member.node() + " begins to lead " + election + " while " + at.node()
             + " still works for it under a live lease"));
     running.put(process, member);
   }
@@ -97,12 +97,12 @@ public final class FleetElections {
         Optional<Fence> fence = asked.fence();
         if (fence.isPresent() || asked.isLeader()) {
           FleetMember other = leaders.put(election, member);
-          require(other == null, "SingleLeader",
+          require(other == null, Guarantee.SINGLE_LEADER,
               () -> member.node() + " and " + other.node() + " both lead " + election + " under live leases");
           long term = fence.map(Fence::token).orElse(0L);
           PlacementRecord stored = placements.placement(election);
           require(stored.epoch() == term
-              && stored.isAt(new ActorHost(member.node(), member.process().incarnation())), "LeadsAsStored",
+              && stored.isAt(new ActorHost(member.node(), member.process().incarnation())), Guarantee.LEADS_AS_STORED,
               () -> member.node() + " leads " + election + " in term " + term + ", but the store has "
                   + stored);
         }
@@ -110,15 +110,8 @@ public final class FleetElections {
     }
   }
 
-  private void require(boolean holds, String property, Supplier<String> otherwise) {
-    if (!holds) {
-      violations.computeIfAbsent(property, any -> new Violation(fleet.time().now(), property, otherwise.get()));
-    }
-  }
-
-  /** Returns the first violation of each property. */
-  List<Violation> violations() {
-    return List.copyOf(violations.values());
+  private void require(boolean holds, Guarantee guarantee, Supplier<String> otherwise) {
+    fleet.history().require(holds, guarantee, otherwise);
   }
 
   /** Returns the fence of each election that the process leads. */

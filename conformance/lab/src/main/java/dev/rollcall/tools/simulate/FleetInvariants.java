@@ -15,6 +15,7 @@ import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.history.CommittedLease;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.membership.ProductionInvariants;
 import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
 import java.util.ArrayList;
@@ -39,46 +40,19 @@ import java.util.function.Supplier;
  */
 @SuppressWarnings("EnumOrdinal") // Ordinals only index the counters.
 public final class FleetInvariants {
-  /** A safety property. It has the same name as in the specification, if it appears there. */
-  public enum Property {
-    NO_SPLIT_BRAIN("NoSplitBrain", "at most one node acts as primary with a valid lease"),
-    MEMBERSHIP_CONSISTENCY("MembershipConsistency", "equal view numbers mean equal members"),
-    FAILED_MEANS_LEASE_OVER("FailedMeansLeaseOver", "no node with a valid lease is marked as failed"),
-    LIVE_LEASE_NOT_SUSPECTED("LiveLeaseNotSuspected", "no node with a valid lease is suspected"),
-    PRIMARY_CLAIM_IS_CURRENT("PrimaryClaimIsCurrent", "a live claim is the store's primary and term"),
-    ONE_PRIMARY_PER_TERM("OnePrimaryPerTerm", "a term has one primary"),
-    PRIMARY_IS_ACTIVE("PrimaryIsActive", "the primary is an Active node"),
-    TERMS_NEVER_FALL("TermsNeverFall", "terms only rise"),
-    VIEW_NUMBERS_NEVER_FALL("ViewNumbersNeverFall", "view numbers only rise"),
-    SINGLE_ACTIVATION("SingleActivation", "an actor runs at one member at most"),
-    RUNS_WHERE_PLACED("RunsWherePlaced", "an actor runs where the store places it"),
-    EPOCHS_NEVER_FALL("EpochsNeverFall", "an actor's epochs only rise");
-
-    private final String specName;
-    private final String description;
-
-    Property(String specName, String description) {
-      this.specName = specName;
-      this.description = description;
-    }
-
-    /** Returns a short description of the property. */
-    public String description() {
-      return description;
-    }
-
-    @Override
-    public String toString() {
-      return specName;
-    }
-  }
+  /** The properties that are checked here, in the order of a report. */
+  public static final List<Guarantee> CHECKED =
+      List.of(Guarantee.NO_SPLIT_BRAIN, Guarantee.MEMBERSHIP_CONSISTENCY, Guarantee.FAILED_MEANS_LEASE_OVER,
+          Guarantee.LIVE_LEASE_NOT_SUSPECTED, Guarantee.PRIMARY_CLAIM_IS_CURRENT, Guarantee.ONE_PRIMARY_PER_TERM,
+          Guarantee.PRIMARY_IS_ACTIVE, Guarantee.TERMS_NEVER_FALL, Guarantee.VIEW_NUMBERS_NEVER_FALL,
+          Guarantee.SINGLE_ACTIVATION, Guarantee.RUNS_WHERE_PLACED, Guarantee.EPOCHS_NEVER_FALL);
 
   private final Fleet fleet;
   private final Map<Long, SortedSet<NodeId>> membersOf = new HashMap<>();
   private final Map<Long, String> holderOf = new HashMap<>();
   private final Map<ActorId, Long> epochOf = new HashMap<>();
-  private final long[] evaluations = new long[Property.values().length];
-  private final Map<Property, Long> broken = new EnumMap<>(Property.class);
+  private final long[] evaluations = new long[Guarantee.values().length];
+  private final Map<Guarantee, Long> broken = new EnumMap<>(Guarantee.class);
   private final List<Violation> violations = new ArrayList<>();
   private Optional<Violation> damage = Optional.empty();
   private long checked;
@@ -100,12 +74,12 @@ public final class FleetInvariants {
   }
 
   /** Returns the properties that were violated. */
-  public Set<Property> broken() {
+  public Set<Guarantee> broken() {
     return Set.copyOf(broken.keySet());
   }
 
   /** Returns how often the property was violated. */
-  public long broken(Property property) {
+  public long broken(Guarantee property) {
     return broken.getOrDefault(property, 0L);
   }
 
@@ -113,7 +87,7 @@ public final class FleetInvariants {
    * Returns how often the property was evaluated. Depending on the property, that happens once per state, or once for
    * each process, actor or primary in a state.
    */
-  public long evaluations(Property property) {
+  public long evaluations(Guarantee property) {
     return evaluations[property.ordinal()];
   }
 
@@ -128,7 +102,7 @@ public final class FleetInvariants {
   }
 
   private void skip(DamagedValueException cause) {
-    damage = damage.or(() -> Optional.of(new Violation(fleet.time().now(), "Doctor", cause.getMessage())));
+    damage = damage.or(() -> Optional.of(new Violation(fleet.time().now(), Guarantee.DOCTOR, cause.getMessage())));
   }
 
   private void check() {
@@ -145,7 +119,7 @@ public final class FleetInvariants {
       processes.add(new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()));
     }
     Optional<String> twoClaims = ProductionInvariants.noSplitBrain(processes);
-    require(Property.NO_SPLIT_BRAIN, twoClaims.isPresent() ? twoClaims : noSplitBrain());
+    require(Guarantee.NO_SPLIT_BRAIN, twoClaims.isPresent() ? twoClaims : noSplitBrain());
     singleActivation();
     if (changed) {
       try {
@@ -170,8 +144,8 @@ public final class FleetInvariants {
     CommittedLease lease = member.simulated().lease();
     try {
       if (lease.isValid()
-          && isFirstViolation(Property.FAILED_MEANS_LEASE_OVER, lease.stateIn(registry) != NodeState.FAILED)) {
-        report(Property.FAILED_MEANS_LEASE_OVER, member.node() + " is marked as failed before its lease has expired");
+          && isFirstViolation(Guarantee.FAILED_MEANS_LEASE_OVER, lease.stateIn(registry) != NodeState.FAILED)) {
+        report(Guarantee.FAILED_MEANS_LEASE_OVER, member.node() + " is marked as failed before its lease has expired");
       }
     } catch (DamagedValueException e) {
       skip(e);
@@ -204,12 +178,13 @@ public final class FleetInvariants {
     }
     Fence fence = api.fence().orElse(null);
     boolean isPrimary = api.isPrimary();
-    if ((isPrimary || fence != null) && isFirstViolation(Property.PRIMARY_CLAIM_IS_CURRENT,
+    if ((isPrimary || fence != null) && isFirstViolation(Guarantee.PRIMARY_CLAIM_IS_CURRENT,
         isPrimary && process.claimsPrimary() && fence != null && fence.token() == process.state().primaryTerm())) {
-      report(Property.PRIMARY_CLAIM_IS_CURRENT, process.name() + " answers isPrimary() with " + isPrimary + ", and has "
-          + (fence == null ? "no fence" : "a fence of term " + fence.token()) + ", but "
-          + (process.claimsPrimary() ? "is primary in term " + process.state().primaryTerm()
-              : "is not primary under a valid lease"));
+      report(Guarantee.PRIMARY_CLAIM_IS_CURRENT,
+          process.name() + " answers isPrimary() with " + isPrimary + ", and has "
+              + (fence == null ? "no fence" : "a fence of term " + fence.token()) + ", but "
+              + (process.claimsPrimary() ? "is primary in term " + process.state().primaryTerm()
+                  : "is not primary under a valid lease"));
     }
   }
 
@@ -223,8 +198,8 @@ public final class FleetInvariants {
       for (Map.Entry<ActorId, Long> each : actors.running().entrySet()) {
         ActorId actor = each.getKey();
         if (actors.runs(actor)) {
-          if (isFirstViolation(Property.SINGLE_ACTIVATION, running.add(actor))) {
-            report(Property.SINGLE_ACTIVATION, actor + " runs at " + member.node() + " and another");
+          if (isFirstViolation(Guarantee.SINGLE_ACTIVATION, running.add(actor))) {
+            report(Guarantee.SINGLE_ACTIVATION, actor + " runs at " + member.node() + " and another");
           }
           runsWherePlaced(member, actor, each.getValue());
         }
@@ -241,13 +216,13 @@ public final class FleetInvariants {
       return;
     }
     ActorHost host = new ActorHost(member.node(), member.process().incarnation());
-    if (isFirstViolation(Property.RUNS_WHERE_PLACED, placement.epoch() == epoch && placement.isAt(host))) {
-      report(Property.RUNS_WHERE_PLACED,
+    if (isFirstViolation(Guarantee.RUNS_WHERE_PLACED, placement.epoch() == epoch && placement.isAt(host))) {
+      report(Guarantee.RUNS_WHERE_PLACED,
           actor + " runs at " + member.node() + " in epoch " + epoch + ", but is placed " + describe(placement));
     }
     long before = epochOf.merge(actor, epoch, Math::max);
-    if (isFirstViolation(Property.EPOCHS_NEVER_FALL, before <= epoch)) {
-      report(Property.EPOCHS_NEVER_FALL, actor + " runs in " + epoch + " after " + before);
+    if (isFirstViolation(Guarantee.EPOCHS_NEVER_FALL, before <= epoch)) {
+      report(Guarantee.EPOCHS_NEVER_FALL, actor + " runs in " + epoch + " after " + before);
     }
   }
 
@@ -258,18 +233,18 @@ public final class FleetInvariants {
   private void historyOnlyGrows() {
     MembershipView view = registry.view();
     PrimaryRecord primary = registry.primary();
-    require(view.number() >= viewNumber, Property.VIEW_NUMBERS_NEVER_FALL,
+    require(view.number() >= viewNumber, Guarantee.VIEW_NUMBERS_NEVER_FALL,
         () -> view.number() + " after " + viewNumber);
-    require(primary.term() >= term, Property.TERMS_NEVER_FALL, () -> primary.term() + " after " + term);
+    require(primary.term() >= term, Guarantee.TERMS_NEVER_FALL, () -> primary.term() + " after " + term);
     viewNumber = view.number();
     term = primary.term();
     consistent(view, "the store");
     primary.holder().ifPresent(holder -> {
       String who = holder.node() + "/" + holder.incarnation();
       String other = holderOf.putIfAbsent(primary.term(), who);
-      require(other == null || other.equals(who), Property.ONE_PRIMARY_PER_TERM,
+      require(other == null || other.equals(who), Guarantee.ONE_PRIMARY_PER_TERM,
           () -> other + " and " + who + " in " + primary.term());
-      require(Property.PRIMARY_IS_ACTIVE, ProductionInvariants.primaryIsActive(registry));
+      require(Guarantee.PRIMARY_IS_ACTIVE, ProductionInvariants.primaryIsActive(registry));
     });
   }
 
@@ -277,20 +252,20 @@ public final class FleetInvariants {
     consistent(process.state().view(), process.name());
     // Check a property only where its premise holds, so that vacuous checks are not counted as evaluations.
     if (process.hasValidLease()) {
-      require(Property.FAILED_MEANS_LEASE_OVER, process, ProductionInvariants::failedMeansLeaseOver);
-      require(Property.LIVE_LEASE_NOT_SUSPECTED, process, ProductionInvariants::liveLeaseNotSuspected);
+      require(Guarantee.FAILED_MEANS_LEASE_OVER, process, ProductionInvariants::failedMeansLeaseOver);
+      require(Guarantee.LIVE_LEASE_NOT_SUSPECTED, process, ProductionInvariants::liveLeaseNotSuspected);
     }
     if (process.claimsPrimary()) {
-      require(Property.PRIMARY_CLAIM_IS_CURRENT, process, ProductionInvariants::primaryClaimIsCurrent);
+      require(Guarantee.PRIMARY_CLAIM_IS_CURRENT, process, ProductionInvariants::primaryClaimIsCurrent);
     }
   }
 
   private void consistent(MembershipView view, String where) {
-    require(Property.MEMBERSHIP_CONSISTENCY, ProductionInvariants.membershipConsistency(where, view, membersOf));
+    require(Guarantee.MEMBERSHIP_CONSISTENCY, ProductionInvariants.membershipConsistency(where, view, membersOf));
   }
 
   private void require(
-      Property property, ObservedProcess process, BiFunction<ObservedProcess, Registry, Optional<String>> invariant) {
+      Guarantee property, ObservedProcess process, BiFunction<ObservedProcess, Registry, Optional<String>> invariant) {
     try {
       require(property, invariant.apply(process, registry));
     } catch (DamagedValueException e) {
@@ -298,25 +273,26 @@ public final class FleetInvariants {
     }
   }
 
-  private void require(Property property, Optional<String> violation) {
+  private void require(Guarantee property, Optional<String> violation) {
     if (isFirstViolation(property, violation.isEmpty())) {
       report(property, violation.orElseThrow());
     }
   }
 
-  private void require(boolean holds, Property property, Supplier<String> otherwise) {
+  private void require(boolean holds, Guarantee property, Supplier<String> otherwise) {
     if (isFirstViolation(property, holds)) {
       report(property, otherwise.get());
     }
   }
 
   /** Counts one evaluation of the property, and returns whether it is the first that failed. */
-  private boolean isFirstViolation(Property property, boolean holds) {
+  private boolean isFirstViolation(Guarantee property, boolean holds) {
     evaluations[property.ordinal()]++;
     return !holds && broken.merge(property, 1L, Long::sum) == 1;
   }
 
-  private void report(Property property, String why) {
-    violations.add(new Violation(fleet.time().now(), property.toString(), why));
+  private void report(Guarantee property, String why) {
+    violations.add(new Violation(fleet.time().now(), property, why));
+    fleet.violated(property, why);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.tools.history.Guarantee;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;

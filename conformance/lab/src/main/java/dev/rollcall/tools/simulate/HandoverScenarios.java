@@ -1,13 +1,13 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.CLOSED_MEMBER_FAILS_OVER;
-import static dev.rollcall.tools.simulate.Guarantee.CLOSE_RELEASES_ELECTIONS;
-import static dev.rollcall.tools.simulate.Guarantee.DRAIN_TIMEOUT_RELEASES;
-import static dev.rollcall.tools.simulate.Guarantee.EXPIRY_UNBLOCKS_OTHERS;
-import static dev.rollcall.tools.simulate.Guarantee.SELF_WAIT_RELEASES;
-import static dev.rollcall.tools.simulate.Guarantee.START_TIMEOUT_RELEASES;
-import static dev.rollcall.tools.simulate.Guarantee.TERM_ENDS_IN_ORDER;
-import static dev.rollcall.tools.simulate.Guarantee.WORKS_ONLY_WHILE_PLACED;
+import static dev.rollcall.tools.history.Guarantee.CLOSED_MEMBER_FAILS_OVER;
+import static dev.rollcall.tools.history.Guarantee.CLOSE_RELEASES_ELECTIONS;
+import static dev.rollcall.tools.history.Guarantee.DRAIN_TIMEOUT_RELEASES;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_UNBLOCKS_OTHERS;
+import static dev.rollcall.tools.history.Guarantee.SELF_WAIT_RELEASES;
+import static dev.rollcall.tools.history.Guarantee.START_TIMEOUT_RELEASES;
+import static dev.rollcall.tools.history.Guarantee.TERM_ENDS_IN_ORDER;
+import static dev.rollcall.tools.history.Guarantee.WORKS_ONLY_WHILE_PLACED;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 import static dev.rollcall.tools.simulate.WorkKind.JOB;

@@ -1,9 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.DRAIN_TIMEOUT_RELEASES;
-import static dev.rollcall.tools.simulate.Guarantee.LAST_REQUEST_WINS;
-import static dev.rollcall.tools.simulate.Guarantee.NOTHING_LEFT_BEHIND;
-import static dev.rollcall.tools.simulate.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.DRAIN_TIMEOUT_RELEASES;
+import static dev.rollcall.tools.history.Guarantee.LAST_REQUEST_WINS;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED_LATER;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;

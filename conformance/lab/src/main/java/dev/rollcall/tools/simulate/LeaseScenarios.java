@@ -1,16 +1,16 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.CLOSED_WORKERS_ARE_FENCED;
-import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
-import static dev.rollcall.tools.simulate.Guarantee.EVERY_EXPIRY_IS_REPORTED;
-import static dev.rollcall.tools.simulate.Guarantee.EXPIRY_IS_PROMPT;
-import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_ALTERNATE;
-import static dev.rollcall.tools.simulate.Guarantee.LEASE_EVENTS_KEEP_ORDER;
-import static dev.rollcall.tools.simulate.Guarantee.LOSS_IS_TOLD;
-import static dev.rollcall.tools.simulate.Guarantee.RUNS_ONLY_WHILE_PLACED;
-import static dev.rollcall.tools.simulate.Guarantee.STOPS_ONLY_FOR_CAUSE;
-import static dev.rollcall.tools.simulate.Guarantee.STOPS_WITH_LEASE;
-import static dev.rollcall.tools.simulate.Guarantee.WORK_RESUMES;
+import static dev.rollcall.tools.history.Guarantee.CLOSED_WORKERS_ARE_FENCED;
+import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
+import static dev.rollcall.tools.history.Guarantee.EVERY_EXPIRY_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_IS_PROMPT;
+import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_KEEP_ORDER;
+import static dev.rollcall.tools.history.Guarantee.LOSS_IS_TOLD;
+import static dev.rollcall.tools.history.Guarantee.RUNS_ONLY_WHILE_PLACED;
+import static dev.rollcall.tools.history.Guarantee.STOPS_ONLY_FOR_CAUSE;
+import static dev.rollcall.tools.history.Guarantee.STOPS_WITH_LEASE;
+import static dev.rollcall.tools.history.Guarantee.WORK_RESUMES;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_PAUSE;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;

@@ -1,7 +1,7 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.ONLY_STARTED_ACTORS_RESUME;
-import static dev.rollcall.tools.simulate.Guarantee.STOPS_PRECEDE_LEFT;
+import static dev.rollcall.tools.history.Guarantee.ONLY_STARTED_ACTORS_RESUME;
+import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.simulate.WorkKind.LISTENER;
 
 import dev.rollcall.ActorId;

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ClusterLock;
+import dev.rollcall.tools.history.Name;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -64,15 +65,14 @@ final class LockCaller {
   }
 
   private void work(ClusterLock.Held handle) {
-    WorkChecks works = member.run().works();
     handle.lost().thenRun(() -> {
       isNotified = true;
       end.complete(null);
       member.callback("lost " + lock.name());
     });
-    works.start(member, WorkKind.LOCK, lock.name(), handle.term(), Optional.of(handle.fence()));
+    Runnable stop = member.application().hold(Name.lock(lock.name()), handle);
     member.threads().join(end);
-    works.stop(member, lock.name(), handle.term());
+    stop.run();
     handle.close();
   }
 

@@ -1,16 +1,16 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.EVERY_WAITER_IS_SERVED;
-import static dev.rollcall.tools.simulate.Guarantee.FIRST_COME_FIRST_SERVED;
-import static dev.rollcall.tools.simulate.Guarantee.LOSS_IS_TOLD;
-import static dev.rollcall.tools.simulate.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
-import static dev.rollcall.tools.simulate.Guarantee.NO_PROCESS_STARVES;
-import static dev.rollcall.tools.simulate.Guarantee.NO_THREAD_OVERTAKES;
-import static dev.rollcall.tools.simulate.Guarantee.NO_TRY_GETS_A_STALE_ANSWER;
-import static dev.rollcall.tools.simulate.Guarantee.NO_TRY_WAITS_FOR_THE_HOLDER;
-import static dev.rollcall.tools.simulate.Guarantee.ONE_THREAD_HOLDS;
-import static dev.rollcall.tools.simulate.Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES;
-import static dev.rollcall.tools.simulate.Guarantee.WAITERS_KEEP_THEIR_PLACE;
+import static dev.rollcall.tools.history.Guarantee.EVERY_WAITER_IS_SERVED;
+import static dev.rollcall.tools.history.Guarantee.FIRST_COME_FIRST_SERVED;
+import static dev.rollcall.tools.history.Guarantee.LOSS_IS_TOLD;
+import static dev.rollcall.tools.history.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.NO_PROCESS_STARVES;
+import static dev.rollcall.tools.history.Guarantee.NO_THREAD_OVERTAKES;
+import static dev.rollcall.tools.history.Guarantee.NO_TRY_GETS_A_STALE_ANSWER;
+import static dev.rollcall.tools.history.Guarantee.NO_TRY_WAITS_FOR_THE_HOLDER;
+import static dev.rollcall.tools.history.Guarantee.ONE_THREAD_HOLDS;
+import static dev.rollcall.tools.history.Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES;
+import static dev.rollcall.tools.history.Guarantee.WAITERS_KEEP_THEIR_PLACE;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_PAUSE;

@@ -17,6 +17,11 @@ public interface MemberBuild {
     return Protocol.standard();
   }
 
+  /** Returns false for an earlier release, whose listeners need not get the events that are promised today. */
+  default boolean isCurrent() {
+    return true;
+  }
+
   /**
    * A running member.
    *

@@ -1,10 +1,10 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.ACTORS_FAIL_OVER;
-import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
-import static dev.rollcall.tools.simulate.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
-import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
-import static dev.rollcall.tools.simulate.Guarantee.SIZE_CHANGES_NOTHING;
+import static dev.rollcall.tools.history.Guarantee.ACTORS_FAIL_OVER;
+import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
+import static dev.rollcall.tools.history.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
+import static dev.rollcall.tools.history.Guarantee.SETTINGS_TAKE_EFFECT;
+import static dev.rollcall.tools.history.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
@@ -361,7 +361,7 @@ final class PlacementScenarios extends ClusterScript {
         .toList();
   }
 
-  /** Starts a member whose actors are only counted. {@link WorkChecks} would take quadratic time for so many. */
+  /** Starts a member whose actors are only counted. The history would take quadratic time for so many. */
   private ScriptedMember host(Consumer<MemberBuilder> options) {
     return member(WorkKind.LISTENER, options.andThen(builder -> builder.actorListener(ActorListener.SILENT)));
   }

@@ -1,7 +1,7 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.MINORITY_IS_REPORTED;
-import static dev.rollcall.tools.simulate.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
+import static dev.rollcall.tools.history.Guarantee.MINORITY_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
 
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.runtime.MemberBuilder;

@@ -1,9 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.FUTURES_COMPLETE;
-import static dev.rollcall.tools.simulate.Guarantee.FUTURES_TELL_THE_TRUTH;
-import static dev.rollcall.tools.simulate.Guarantee.LAST_REQUEST_WINS;
-import static dev.rollcall.tools.simulate.Guarantee.NOTHING_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_TELL_THE_TRUTH;
+import static dev.rollcall.tools.history.Guarantee.LAST_REQUEST_WINS;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
 import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;
 import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED_LATER;

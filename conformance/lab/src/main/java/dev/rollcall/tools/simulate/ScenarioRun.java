@@ -1,10 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.MemberSettings;
-import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.MembershipView;
-import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.PrimaryRecord;
@@ -13,11 +10,17 @@ import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.Name;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,19 +46,14 @@ final class ScenarioRun {
   private final Fleet fleet;
   private final VirtualTime time;
   private final ScheduleSteps steps;
-  private final FleetInvariants invariants;
-  private final DecisionChecks decisions;
-  private final WorkChecks works;
+  private final History history;
+  private final Map<String, WorkKind> kinds = new LinkedHashMap<>();
   private final List<ScriptedMember> members = new ArrayList<>();
   private final List<Call<?>> calls = new ArrayList<>();
-  private final List<MembershipChange> changes = new ArrayList<>();
   private final List<String> timeline = new ArrayList<>();
   private Optional<Violation> violation = Optional.empty();
   /** What the script is waiting for, or null while it runs. */
   private Wait wait;
-  /** The empty view that the first member finds in the store. */
-  private MembershipView firstView = MembershipView.NONE;
-  private long droppedChanges;
   private long variants = 1;
   private int work;
   private boolean isOver;
@@ -76,15 +74,16 @@ final class ScenarioRun {
         new Fleet(Fleet.newStore(), MembershipConfig.DEFAULT, SETTINGS, Fleet.Listener.SILENT, random.nextLong());
     this.time = fleet.time();
     this.steps = new ScheduleSteps(fleet);
-    this.invariants = new FleetInvariants(fleet);
-    this.decisions = new DecisionChecks(fleet);
-    this.works = new WorkChecks(fleet, this::violated);
+    this.history = fleet.history();
     fleet.useBuilds((node, at) -> build);
   }
 
   GuaranteeScenario.Outcome run() {
     fleet.network().disableProbes();
-    fleet.afterEachRun(() -> members.forEach(works::checkQueries));
+    history.onViolation(this::violated);
+    new FleetInvariants(fleet);
+    DecisionChecks.watch(fleet);
+    fleet.afterEachRun(() -> members.forEach(ScriptedMember::sampleQueries));
     fleet.afterEachRun(this::check);
     fleet.afterEachWork(this::spendBudget);
     time.allowSleep();
@@ -98,7 +97,7 @@ final class ScenarioRun {
       fleet.shutDown();
     } catch (IllegalStateException e) {
       violation = violation.or(
-          () -> Optional.of(new Violation(time.now(), subject().toString(), "a thread died of " + e.getCause())));
+          () -> Optional.of(new Violation(time.now(), subject(), "a thread died of " + e.getCause())));
     }
     return new GuaranteeScenario.Outcome(scenario, seed, variants, violation, timeline);
   }
@@ -120,14 +119,16 @@ final class ScenarioRun {
     for (Call<?> call : List.copyOf(calls)) {
       await(Guarantee.FUTURES_COMPLETE, call.isDone(), Script.RECOVERY);
     }
-    for (ScriptedMember member : members) {
-      await(Guarantee.NOTHING_LEFT_BEHIND, works.hasNoOrphans(member), Script.RECOVERY);
-      member.listeners().forEach(listener -> await(listener.delivery(), listener.hasCaughtUp(), Script.RECOVERY));
+    // Other tasks run between the event that ends a wait and the script, and may start new work.
+    Duration deadline = time.now().plus(Script.RECOVERY);
+    while (!history.isAtRest() && time.now().compareTo(deadline) < 0) {
+      passUntil(history::isAtRest, deadline.minus(time.now()));
     }
+    history.violationsAtRest().forEach(this::violated);
     for (ScriptedMember member : members) {
       if (member.isLive()) {
         await(Guarantee.FUTURES_COMPLETE, member.close().succeeds(), Script.LEASE);
-        await(Guarantee.CALLBACKS_ALTERNATE, works.hasNoOrphans(member), Script.SOON);
+        await(Guarantee.CALLBACKS_ALTERNATE, member.isIdle(), Script.SOON);
       }
     }
   }
@@ -135,7 +136,7 @@ final class ScenarioRun {
   private void spendBudget() {
     if (++work > MAX_TASKS_AND_TRANSACTIONS) {
       String why = "the members have run " + work + " tasks and transactions, which exceeds the budget";
-      violated(new Violation(time.now(), Simulation.COMES_TO_REST, why));
+      violated(Guarantee.COMES_TO_REST, why);
       time.abort(new IllegalStateException(why));
     }
   }
@@ -147,11 +148,9 @@ final class ScenarioRun {
 
   private void check() {
     if (!isOver) {
-      works.checkPlaced();
+      history.sampleChanges();
       // Between events, ask only stopped members. A query would wake the timer of a running one, and hide its delay.
-      members.stream().filter(member -> member.machine().isStopped()).forEach(works::checkQueries);
-      invariants.violations().forEach(this::violated);
-      decisions.violations().forEach(this::violated);
+      members.stream().filter(member -> member.machine().isStopped()).forEach(ScriptedMember::sampleQueries);
       poll();
     }
   }
@@ -216,14 +215,10 @@ final class ScenarioRun {
     return scenario.guarantees().get(0);
   }
 
-  void violated(Guarantee guarantee, String why) {
-    violated(new Violation(time.now(), guarantee.toString(), why));
-  }
-
-  private void violated(Violation found) {
+  private void violated(Guarantee guarantee, String why) {
     if (!isOver) {
       isOver = true;
-      violation = Optional.of(found);
+      violation = Optional.of(new Violation(time.now(), guarantee, why));
       wake(wait);
     }
   }
@@ -251,22 +246,28 @@ final class ScenarioRun {
     return member;
   }
 
-  /** Returns every membership change that the store has ever had. */
-  List<MembershipChange> changes() {
-    changes.addAll(registry().changesSince(firstView.number() + changes.size()));
-    return changes;
+  /** Records whether the name is an actor, an election or a lock, and returns it as the store knows it. */
+  Name declare(String name, WorkKind kind) {
+    kinds.putIfAbsent(name, kind);
+    history.placement(stored(name));
+    return stored(name);
   }
 
-  /** Returns the view that the store had under this number. */
-  MembershipView view(long number) {
-    return number == 0 ? MembershipView.NONE
-        : firstView.after(changes().stream().takeWhile(change -> change.viewNumber() <= number).toList());
+  Set<String> names() {
+    return kinds.keySet();
+  }
+
+  WorkKind kindOf(String name) {
+    return kinds.getOrDefault(name, WorkKind.LISTENER);
+  }
+
+  Name stored(String name) {
+    return kindOf(name).stored(name);
   }
 
   /** Makes views, terms, incarnations and epochs continue after this number. No member may have started yet. */
   void countFrom(long number) {
     log("* all counters start at " + number);
-    firstView = new MembershipView(number, List.of());
     Keys keys = fleet.keys();
     fleet.store().run(transaction -> {
       WritableRegistry registry = Registry.writable(transaction, keys);
@@ -278,17 +279,13 @@ final class ScenarioRun {
       transaction.set(keys.viewNumber(), encoded);
       transaction.set(keys.actors().epochFloor(), encoded);
     });
+    history.sampleViews();
   }
 
   void dropChangeLog() {
     log("* the change log is dropped");
-    droppedChanges = firstView.number() + changes().size();
+    history.sampleViews();
     fleet.store().run(transaction -> transaction.clearRange(fleet.keys().changes()));
-  }
-
-  /** Returns the number of the last view whose change is missing from the store. */
-  long droppedChanges() {
-    return Math.max(droppedChanges, firstView.number() + changes().size() - ChangeLog.MAX_ENTRIES);
   }
 
   Registry registry() {
@@ -301,10 +298,6 @@ final class ScenarioRun {
 
   ScheduleSteps steps() {
     return steps;
-  }
-
-  WorkChecks works() {
-    return works;
   }
 
   List<Call<?>> calls() {

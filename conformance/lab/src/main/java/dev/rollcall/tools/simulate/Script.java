@@ -5,6 +5,8 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -16,7 +18,7 @@ import java.util.function.Function;
 
 /**
  * The vocabulary of scenarios. A scenario is a method of a subclass with {@link Checks}. It runs in virtual time, once
- * for each combination of its choices. Besides its own expectations, {@link WorkChecks}, {@link CheckedListener},
+ * for each combination of its choices. Besides its own expectations, the rules of the {@link History},
  * {@link FleetInvariants} and {@link DecisionChecks} apply after every event.
  */
 abstract class Script {

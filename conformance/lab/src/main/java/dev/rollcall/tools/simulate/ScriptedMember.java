@@ -9,23 +9,27 @@ import static dev.rollcall.tools.simulate.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.WorkKind.WORKER;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
-import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.dispatch.Events;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.observer.RunningObserver;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.ListenerRecorder;
+import dev.rollcall.tools.history.Name;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,59 +37,59 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The application of a {@link ScriptedProcess}: it makes the script's calls, and reports its work to
- * {@link WorkChecks}. Not thread-safe.
+ * The application of a {@link ScriptedProcess}: it makes the script's calls, and records them and its work in
+ * the {@link History}. Not thread-safe.
  */
 final class ScriptedMember extends ScriptedProcess {
+  /** No timeout excuses an overlap by itself: the script must grant it with {@link #mayOverlapAfter}. */
+  private static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
+
   private final WorkKind kind;
-  private final WorkChecks works;
-  private final List<CheckedListener> listeners = new ArrayList<>();
+  private final History history;
+  private final Application application;
+  private final List<ListenerRecorder> observerListeners = new ArrayList<>();
   private final List<ClusterObserver> observers = new ArrayList<>();
   private final List<LockCaller> lockCallers = new ArrayList<>();
   private final Set<String> listenedElections = new HashSet<>();
   private final List<Call<Long>> campaigns = new ArrayList<>();
-  private long overlapNanos = Long.MAX_VALUE;
-  private long closedNanos = Long.MAX_VALUE;
-  private boolean isLeaving;
 
   /** @param kind how the member hosts actors, and what {@link #request} asks for by default */
   ScriptedMember(ScenarioRun run, FleetMember machine, WorkKind kind) {
     super(run, machine);
     this.kind = kind;
-    this.works = run.works();
+    this.history = run.fleet().history();
+    this.application = new Application(history, node(), true, kind != WORKER && kind != PARALLEL_LISTENER,
+        (self, name, isStart) -> inCallback(name, isStart));
   }
 
   void start(Consumer<MemberBuilder> options) {
-    listeners.add(CheckedListener.ofMember(this));
     launch(builder -> {
-      builder.listener(listeners.get(0)).executor(task -> process().inBackground(task))
-          .tag("zone", "zone-of-" + this).rebalance(false);
+      builder.listener(application.listener(new ScriptedListener(this::callback)))
+          .executor(task -> process().inBackground(task)).tag("zone", "zone-of-" + this).rebalance(false);
       hostActors(builder);
       options.accept(builder);
     });
+    application.attach(
+        new Host(api().actors(), api()::election, machine().clock()::nanos, process().lease(), NO_TIMEOUT));
+    if (!process().hostsActors()) {
+      application.hostsNoActors();
+    }
+  }
+
+  private void inCallback(Name name, boolean isStart) {
+    if (!name.isElection()) {
+      run().declare(name.given(), LISTENER);
+    }
+    callback((isStart ? "start " : "stop ") + name.given());
   }
 
   private void hostActors(MemberBuilder builder) {
     if (kind == WORKER) {
-      builder.actorFactory((actor, fence) -> {
-        works.start(this, WORKER, actor.value(), fence.token(), Optional.of(fence));
-        return () -> works.stop(this, actor.value(), fence.token());
-      });
-      return;
-    }
-    builder.actorListener(new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        works.start(ScriptedMember.this, LISTENER, actor.value(), epoch, api().actors().fence(actor));
-      }
-
-      @Override
-      public void deactivated(ActorId actor, long epoch) {
-        works.stop(ScriptedMember.this, actor.value(), epoch);
-      }
-    });
-    if (kind == PARALLEL_LISTENER) {
-      builder.actorExecutor(task -> process().inBackground(task));
+      builder.actorFactory(application::openWorker);
+    } else if (kind == PARALLEL_LISTENER) {
+      builder.actorListener(application).actorExecutor(task -> process().inBackground(task));
+    } else {
+      builder.actorListener(application);
     }
   }
 
@@ -109,31 +113,20 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Activates an actor, enters an election, or waits for a lock. */
   void request(WorkKind as, String name) {
-    works.declare(name, as);
+    Name stored = run().declare(name, as);
     switch (as) {
       case LISTENER, PARALLEL_LISTENER, WORKER -> activate(name);
       case LEADER -> campaign(name);
       case JOB -> {
         announce("whileLeading(" + name + ")");
-        api().election(name).whileLeading(() -> {
-          AutoCloseable work = open(JOB, name);
-          awaitInterrupt();
-          work.close();
-        });
+        application.runJob(stored, this::awaitInterrupt);
       }
       case SERVICE -> {
         announce("openWhileLeading(" + name + ")");
-        api().election(name).openWhileLeading(() -> open(SERVICE, name));
+        application.call(Method.SERVE, stored, node());
       }
       case LOCK -> lock(name).acquire(Duration.ofHours(1));
     }
-  }
-
-  /** A job or service is not given its term, so this takes it from the store. */
-  private AutoCloseable open(WorkKind as, String name) {
-    long term = works.placement(name).epoch();
-    works.start(this, as, name, term, api().election(name).fence());
-    return () -> works.stop(this, name, term);
   }
 
   /** The body of a further job, which is not tracked as work. Its callbacks are "NAME" and "NAME interrupted". */
@@ -153,7 +146,7 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Undoes {@link #request}. */
   void release(String name) {
-    switch (works.kindOf(name)) {
+    switch (run().kindOf(name)) {
       case LISTENER, PARALLEL_LISTENER, WORKER -> deactivate(name);
       case LEADER, JOB, SERVICE -> resign(name);
       case LOCK -> lockCallers.stream().filter(caller -> caller.isFor(name)).forEach(LockCaller::close);
@@ -162,7 +155,7 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Moves an actor, or releases an election or lock for which the other member waits. */
   void handOver(String name, ScriptedMember to) {
-    if (works.kindOf(name).isActor()) {
+    if (run().kindOf(name).isActor()) {
       move(name, to);
     } else {
       release(name);
@@ -170,40 +163,32 @@ final class ScriptedMember extends ScriptedProcess {
   }
 
   Call<Long> activate(String actor) {
-    works.declare(actor, LISTENER);
-    return call("activate(" + actor + ")", api -> api.actors().activate(ActorId.of(actor)));
+    return record("activate(" + actor + ")", Method.ACTIVATE, run().declare(actor, LISTENER), node());
   }
 
   Call<Placement> place(String actor) {
-    works.declare(actor, LISTENER);
-    return call("place(" + actor + ")", api -> api.actors().place(ActorId.of(actor)));
+    return record("place(" + actor + ")", Method.PLACE, run().declare(actor, LISTENER), node());
   }
 
   Call<Void> deactivate(String actor) {
-    return call("deactivate(" + actor + ")", api -> api.actors().deactivate(ActorId.of(actor)));
+    return record("deactivate(" + actor + ")", Method.DEACTIVATE, Name.actor(actor), node());
   }
 
   Call<Placement> move(String actor, ScriptedMember to) {
-    return call("move(" + actor + ", " + to + ")", api -> api.actors().move(ActorId.of(actor), to.node()));
+    return record("move(" + actor + ", " + to + ")", Method.MOVE, Name.actor(actor), to.node());
+  }
+
+  @SuppressWarnings("unchecked") // The method determines the result, and scripts need the member's own future.
+  private <T> Call<T> record(String text, Method method, Name name, NodeId target) {
+    return call(text, api -> (CompletableFuture<T>) application.call(method, name, target).future());
   }
 
   Call<Long> campaign(String name) {
-    works.declare(name, LEADER);
-    Election election = api().election(name);
+    Name election = run().declare(name, LEADER);
     if (listenedElections.add(name)) {
-      election.listen(new ElectionListener() {
-        @Override
-        public void gained(long term) {
-          works.start(ScriptedMember.this, LEADER, name, term, election.fence());
-        }
-
-        @Override
-        public void lost(long term) {
-          works.stop(ScriptedMember.this, name, term);
-        }
-      });
+      application.listen(election);
     }
-    Call<Long> campaign = call("campaign(" + name + ")", api -> election.campaign());
+    Call<Long> campaign = record("campaign(" + name + ")", Method.CAMPAIGN, election, node());
     campaigns.add(campaign);
     return campaign;
   }
@@ -225,25 +210,23 @@ final class ScriptedMember extends ScriptedProcess {
   }
 
   Call<Void> resign(String election) {
-    return call("resign(" + election + ")", api -> api.election(election).resign());
+    return record("resign(" + election + ")", Method.RESIGN, Name.election(election), node());
   }
 
   /** Returns a new thread for one request of the lock. */
   LockCaller lock(String name) {
-    works.declare(name, LOCK);
+    run().declare(name, LOCK);
     LockCaller caller = new LockCaller(this, name, lockCallers.size() + 1);
     lockCallers.add(caller);
     return caller;
   }
 
   Call<MembershipView> join() {
-    isLeaving = false;
-    return call("join()", ClusterMember::join);
+    return call("join()", api -> application.join(api::join));
   }
 
   Call<Void> leave() {
-    isLeaving = true;
-    return call("leave()", ClusterMember::leave);
+    return call("leave()", api -> application.leave(api::leave));
   }
 
   /** Calls {@code close()} on a new thread. The process keeps running. */
@@ -256,8 +239,9 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Calls {@code close()} in the current callback or job. */
   void closeHere() {
-    closedNanos = Math.min(closedNanos, nowNanos());
+    application.askedToClose();
     process().close();
+    application.closed();
   }
 
   /** Makes a call that does not block. Its future must have completed by the end of the run. */
@@ -287,11 +271,12 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Opens an observer in this process. The names of its callbacks begin with "observer: ". */
   ClusterObserver openObserver() {
-    CheckedListener listener = CheckedListener.ofObserver(this);
+    ListenerRecorder listener =
+        history.observer(node(), true, new ScriptedListener(event -> callback("observer: " + event)));
     MachineClock clock = machine().clock();
     RunningObserver observer = new RunningObserver(process().store(), run().fleet().keys(), listener,
         new Supervisor(failure -> {}), process().newLoop(() -> {}), Runnable::run, clock::nanos, clock, () -> 0.5);
-    listeners.add(listener);
+    observerListeners.add(listener);
     observers.add(observer);
     run().await(onThread("ClusterObserver.open()", () -> observer.start(() -> {})).succeeds(), Script.SOON);
     return observer;
@@ -321,17 +306,22 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Grants one of the documented exceptions: after this time, the member may release names whose work still runs. */
   void mayOverlapAfter(Duration time) {
-    overlapNanos = nowNanos() + time.toNanos();
+    run().after(time, application::grantOverlap);
   }
 
   /** The work has started here, and its stop callback has not returned. */
   Condition works(String name) {
-    return new Condition(this + " works on " + name, () -> works.isWorking(this, name));
+    return new Condition(this + " works on " + name, () -> application.works(run().stored(name)));
+  }
+
+  Condition isIdle() {
+    return new Condition(this + " has no work", () -> run().names().stream().noneMatch(name -> works(name).holds()));
   }
 
   /** The store assigns the name to this member. */
   Condition owns(String name) {
-    return new Condition("the store assigns " + name + " to " + this, () -> works.isOwner(this, name));
+    return new Condition("the store assigns " + name + " to " + this, () -> history.placement(run().stored(name))
+        .host().filter(host -> !host.isReleased() && host.node().equals(node())).isPresent());
   }
 
   /** Some query of the member's API says that it owns the name. */
@@ -339,8 +329,18 @@ final class ScriptedMember extends ScriptedProcess {
     return new Condition(this + " reports that it owns " + name, () -> isReporting(name));
   }
 
-  boolean isReporting(String name) {
-    return switch (works.kindOf(name)) {
+  /** Records each name for which the member reports ownership. */
+  void sampleQueries() {
+    application.sampleClocks();
+    for (String name : run().names()) {
+      if (!hasCrashed() && isReporting(name)) {
+        application.claims(run().stored(name));
+      }
+    }
+  }
+
+  private boolean isReporting(String name) {
+    return switch (run().kindOf(name)) {
       case LISTENER, PARALLEL_LISTENER, WORKER ->
           api().actors().runs(ActorId.of(name)) || api().actors().fence(ActorId.of(name)).isPresent();
       case LEADER, JOB, SERVICE -> api().election(name).isLeader() || api().election(name).fence().isPresent();
@@ -357,34 +357,24 @@ final class ScriptedMember extends ScriptedProcess {
   }
 
   @Override
+  void evict() {
+    application.evicted();
+    super.evict();
+  }
+
+  @Override
   void crash() {
     super.crash();
     lockCallers.forEach(LockCaller::close);
     observers.forEach(ClusterObserver::close);
-  }
-
-  boolean mayOverlap() {
-    return nowNanos() >= overlapNanos;
-  }
-
-  /** A start that was decided just before {@code close()} may still reach its thread in the same instant. */
-  boolean wasClosedEarlier() {
-    return nowNanos() > closedNanos;
-  }
-
-  boolean isLeaving() {
-    return isLeaving;
+    observerListeners.forEach(ListenerRecorder::closed);
   }
 
   WorkKind kind() {
     return kind;
   }
 
-  List<CheckedListener> listeners() {
-    return listeners;
-  }
-
-  private long nowNanos() {
-    return run().fleet().time().nowNanos();
+  Application application() {
+    return application;
   }
 }

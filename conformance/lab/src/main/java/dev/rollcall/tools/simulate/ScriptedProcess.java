@@ -184,7 +184,7 @@ abstract class ScriptedProcess {
     unblockAll();
   }
 
-  final void evict() {
+  void evict() {
     run.log("* an operator evicts " + this);
     Eviction.ask(run.fleet().store(), Fleet.CLUSTER, node(), run.registry().existingRecord(node()).incarnation());
   }

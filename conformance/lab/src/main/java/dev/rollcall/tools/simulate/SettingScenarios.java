@@ -1,10 +1,10 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
-import static dev.rollcall.tools.simulate.Guarantee.NO_SPLIT_BRAIN;
-import static dev.rollcall.tools.simulate.Guarantee.RESIGNATION_ENDS_TERM;
-import static dev.rollcall.tools.simulate.Guarantee.SETTINGS_TAKE_EFFECT;
-import static dev.rollcall.tools.simulate.Guarantee.VOTES_FAIL_NODES;
+import static dev.rollcall.tools.history.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
+import static dev.rollcall.tools.history.Guarantee.NO_SPLIT_BRAIN;
+import static dev.rollcall.tools.history.Guarantee.RESIGNATION_ENDS_TERM;
+import static dev.rollcall.tools.history.Guarantee.SETTINGS_TAKE_EFFECT;
+import static dev.rollcall.tools.history.Guarantee.VOTES_FAIL_NODES;
 import static dev.rollcall.tools.simulate.ScheduledAction.DRIFT_CLOCK;
 import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.ScheduledAction.STEP_CLOCK;

@@ -9,6 +9,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.observer.RunningObserver;
 import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.Name;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ final class SimulatedObserver {
   private void check(Name name, MemberInfo host, long epoch) {
     PlacementRecord stored = name.read(fleet.store().snapshot(), fleet.keys());
     if (epoch == stored.epoch() && stored.host().filter(at -> !at.node().equals(host.node())).isPresent()) {
-      fleet.applications().orElseThrow().violated("ObserverLocatesAsStored",
+      fleet.violated(Guarantee.OBSERVER_LOCATES_AS_STORED,
           name + " is reported at " + host.node() + " in epoch " + epoch + ", but the store has " + stored);
     }
   }

@@ -12,10 +12,10 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +37,6 @@ import java.util.function.Supplier;
  * points.
  */
 public final class Simulation {
-  static final String COMES_TO_REST = "ComesToRest";
   /** The number of invariant checks between two runs of the store's consistency check (the doctor). */
   private static final int DOCTOR_INTERVAL = 500;
   /** The number of round trips for which an actor may be down while it is rebalanced. */
@@ -61,7 +60,6 @@ public final class Simulation {
   private final MemoryStore store;
   private final Fleet fleet;
   private final FleetInvariants invariants;
-  private final DecisionChecks decisions;
   private final FencedClients clients;
   private final ScheduleSteps steps;
   private final Timeline timeline;
@@ -69,7 +67,7 @@ public final class Simulation {
   private FleetTrace trace;
   private final Map<ScheduledAction, Long> done = new TreeMap<>();
   private Set<Long> states = Set.of();
-  private final Map<String, Violation> defects = new TreeMap<>();
+  private boolean isAborted;
   private int idle;
   private long work;
   private Duration healedAt;
@@ -110,7 +108,7 @@ public final class Simulation {
       fleet.network().disableProbes();
     }
     this.invariants = new FleetInvariants(fleet);
-    this.decisions = new DecisionChecks(fleet);
+    DecisionChecks.watch(fleet);
     fleet.afterEachRun(this::runDoctor);
     fleet.afterEachWork(this::spendBudget);
     this.clients = new FencedClients(fleet, schedule.seed());
@@ -172,7 +170,7 @@ public final class Simulation {
 
   public SimulationResult run() {
     SimulationResult result = runWithoutShutdown();
-    if (!defects.containsKey(COMES_TO_REST)) {
+    if (!isAborted) {
       fleet.shutDown();
     }
     return result;
@@ -190,21 +188,22 @@ public final class Simulation {
       time.pass(schedule.lasts());
       time.at(time.nowNanos(), this::heal);
       SimulationResult.Recovery recovery = awaitRecovery();
-      Collection<Violation> atRest = fleet.applications().map(this::awaitRest).orElse(List.of());
+      fleet.applications().ifPresent(this::awaitRest);
       awaitObservers();
-      return result(recovery, atRest);
+      return result(recovery);
     } catch (IllegalStateException e) {
-      if (!defects.containsKey(COMES_TO_REST)) {
+      if (!isAborted) {
         throw e;
       }
-      return result(new SimulationResult.Recovery(bound(), Optional.empty(), "the run was ended"), List.of());
+      return result(new SimulationResult.Recovery(bound(), Optional.empty(), "the run was ended"));
     }
   }
 
   private void spendBudget() {
     if (++work > BASE_BUDGET + BUDGET_PER_SECOND * fleet.members().size() * (time.nowNanos() / 1_000_000_000)) {
       String why = "the members have run " + work + " tasks and transactions, which exceeds the budget";
-      defects.put(COMES_TO_REST, new Violation(time.now(), COMES_TO_REST, why));
+      isAborted = true;
+      fleet.violated(Guarantee.COMES_TO_REST, why);
       time.abort(new IllegalStateException(why));
     }
   }
@@ -213,18 +212,14 @@ public final class Simulation {
     Supplier<Optional<String>> lag = () -> fleet.members().stream().filter(FleetMember::isRunning)
         .flatMap(member -> member.simulated().observer().flatMap(SimulatedObserver::lag).stream()).findFirst();
     fleet.passUntil(() -> lag.get().isEmpty(), OBSERVER_LAG);
-    lag.get().ifPresent(why -> defects.put(why, new Violation(time.now(), "ObserverCatchesUp", why)));
+    lag.get().ifPresent(why -> fleet.violated(Guarantee.OBSERVER_CATCHES_UP, why));
   }
 
-  private SimulationResult result(SimulationResult.Recovery recovery, Collection<Violation> atRest) {
-    List<Violation> violations = new ArrayList<>(atRest);
-    violations.addAll(invariants.violations());
+  private SimulationResult result(SimulationResult.Recovery recovery) {
+    clients.checkRegisters();
+    List<Violation> violations = new ArrayList<>(fleet.violations());
     invariants.damage().ifPresent(violations::add);
-    violations.addAll(decisions.violations());
-    violations.addAll(clients.violations());
-    violations.addAll(fleet.elections().violations());
-    violations.addAll(defects.values());
-    steps.firstLoss().filter(any -> !defects.containsKey(COMES_TO_REST)).ifPresent(loss -> {
+    steps.firstLoss().filter(any -> !isAborted).ifPresent(loss -> {
       // No safety property survives a loss of commits. Once the cluster has recovered, they must all hold again.
       violations.removeIf(violation -> violation.at().compareTo(loss) >= 0);
       FleetInvariants afterwards = new FleetInvariants(fleet);
@@ -232,7 +227,7 @@ public final class Simulation {
       violations.addAll(afterwards.violations());
     });
     if (!recovery.isWithin(recovery.bound())) {
-      violations.add(new Violation(time.now(), "Recovery", recovery.toString()));
+      violations.add(new Violation(time.now(), Guarantee.RECOVERY, recovery.toString()));
     }
     fleet.injectedFaults().forEach((fault, count) -> done.merge(fault, count, Long::sum));
     return new SimulationResult(schedule, violations, recovery, done, idle, invariants.checked(), clients.refused(),
@@ -244,7 +239,7 @@ public final class Simulation {
     if (invariants.checked() % DOCTOR_INTERVAL == 0) {
       new Doctor(fleet.store(), Fleet.CLUSTER).examine().ifPresent(found -> found.defects().stream()
           .map(defect -> Keys.describe(defect.key()) + ": " + defect.problem())
-          .forEach(defect -> defects.putIfAbsent(defect, new Violation(time.now(), "Doctor", defect))));
+          .forEach(defect -> fleet.violated(Guarantee.DOCTOR, defect)));
     }
   }
 
@@ -318,13 +313,13 @@ public final class Simulation {
   }
 
   /** Waits for quiescence, since a recovered cluster may still be rebalancing actors or serving a lock's queue. */
-  private Collection<Violation> awaitRest(FleetApplications applications) {
+  private void awaitRest(FleetApplications applications) {
     long trips = MOVE_TRIPS + (long) HAND_OVER_TRIPS * applications.openLockRequests();
     long maxPolls = 4 + schedule.slowestTrip().multipliedBy(trips).dividedBy(settings.pollInterval());
-    for (long polls = 0; polls < maxPolls && !applications.isAtRest(); polls++) {
+    for (long polls = 0; polls < maxPolls && !fleet.history().isAtRest(); polls++) {
       time.pass(settings.pollInterval());
     }
-    return applications.violations();
+    fleet.history().violationsAtRest().forEach(fleet::violated);
   }
 
   /** Returns whether the faults entitle a member to back off before it starts an actor or joins again. */
@@ -372,7 +367,7 @@ public final class Simulation {
       timeline.onEvent(member, event, about);
     }
     if (event.equals("leaseLost") && isHealthy(member)) {
-      defects.putIfAbsent(event, new Violation(time.now(), "HealthyKeepsLease", member.node() + " lost its lease"));
+      fleet.violated(Guarantee.HEALTHY_KEEPS_LEASE, member.node() + " lost its lease");
     } else if (event.equals("superseded") && mayBeSuperseded(member)) {
       // A real application exits once another process has taken over its node id. Any other member must recover.
       time.at(time.nowNanos(), member::crash);

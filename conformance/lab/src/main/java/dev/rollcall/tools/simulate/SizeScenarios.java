@@ -1,6 +1,6 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.SIZE_CHANGES_NOTHING;
+import static dev.rollcall.tools.history.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;

@@ -25,6 +25,6 @@ enum WorkKind {
 
   /** Returns the name under which the store records the owner. */
   Name stored(String name) {
-    return isActor() ? Name.actor(name) : Name.election(this == LOCK ? "lock-" + name : name);
+    return isActor() ? Name.actor(name) : this == LOCK ? Name.lock(name) : Name.election(name);
   }
 }

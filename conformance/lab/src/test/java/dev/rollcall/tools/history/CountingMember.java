@@ -7,10 +7,10 @@ import dev.rollcall.Election;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.store.Bytes;
@@ -18,7 +18,6 @@ import dev.rollcall.store.ConflictException;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbStore;
 import dev.rollcall.tools.history.Timeline.Entry;
 import dev.rollcall.tools.history.Timeline.Increment;
@@ -64,13 +63,13 @@ final class CountingMember {
 
   private static final List<String> LOCKS = List.of(BUSY_LOCK, QUIET_LOCK);
   /** At rest, these properties need the histories of all members. The test waits for every role to write instead. */
-  private static final Set<Property> CLUSTER_WIDE = Set.of(Property.NOTHING_LEFT_BEHIND, Property.LAST_REQUEST_WINS);
+  private static final Set<Guarantee> CLUSTER_WIDE = Set.of(Guarantee.NOTHING_LEFT_BEHIND, Guarantee.LAST_REQUEST_WINS);
 
   private final String process;
   private final Store store;
   private final MembershipConfig config;
-  private final History history = new History(this::placement, this::log);
-  private final History unfencedHistory = new History(any -> placement(Name.election(LEADER)), event -> {});
+  private final History history;
+  private final History unfencedHistory;
   private final Application application;
   private final ClusterMember member;
   private final Map<String, Fence> workers = new ConcurrentHashMap<>();
@@ -101,12 +100,15 @@ final class CountingMember {
     this.process = process;
     this.store = FdbStore.open(ReplicatedDatabase.options(clusterFile));
     this.config = MembershipConfig.builder().leaseDuration(lease).build();
+    this.history = new History(store, KEYS, this::log);
+    this.unfencedHistory = new History(store, KEYS, event -> {});
     this.application = new Application(history, node, false, false, (self, name, isStart) -> {});
     this.member = ClusterMember.builder(KEYS.cluster(), node, store).config(config).warmUp(false)
-        .journal(Duration.ofDays(1)).listener(application).requiredActors(ACTORS.stream().map(ActorId::of).toList())
-        .actorFactory(this::openWorker).start();
+        .journal(Duration.ofDays(1)).listener(application.listener(MembershipListener.SILENT))
+        .requiredActors(ACTORS.stream().map(ActorId::of).toList()).actorFactory(this::openWorker).start();
     application.attach(host(name -> name.equals(LEADER) ? member.election(name) : claiming(name)));
-    new Application(unfencedHistory, node, false, false, (self, name, isStart) -> {}).attach(host(this::claiming));
+    new Application(unfencedHistory, node, false, false, (self, name, isStart) -> {})
+        .attach(host(leader -> claiming(UNFENCED)));
     reportViolations(history, node.value());
     reportViolations(unfencedHistory, UNFENCED);
   }
@@ -123,12 +125,7 @@ final class CountingMember {
   }
 
   private void reportViolations(History of, String subject) {
-    Set<Property> reported = ConcurrentHashMap.newKeySet();
-    of.onViolation((property, why) -> {
-      if (reported.add(property)) {
-        print(System.nanoTime(), Kind.VIOLATED, subject + " " + property + ": " + why);
-      }
-    });
+    of.onViolation((property, why) -> print(System.nanoTime(), Kind.VIOLATED, subject + " " + property + ": " + why));
   }
 
   private AutoCloseable openWorker(ActorId actor, Fence fence) {
@@ -160,7 +157,7 @@ final class CountingMember {
     application.call(Event.Method.SERVE, Name.election(LEADER), application.node());
     // A history samples the names that it has read.
     LOCKS.forEach(lock -> history.read(Name.election(lock)));
-    unfencedHistory.read(Name.election(UNFENCED));
+    unfencedHistory.read(Name.election(LEADER));
     repeat(1000, () -> List.of(history, unfencedHistory).forEach(History::sample));
     repeat(100, this::printClaims);
     for (String role : List.of(PRIMARY, LEADER, UNFENCED)) {
@@ -239,8 +236,8 @@ final class CountingMember {
     for (Thread thread : threads) {
       thread.join();
     }
-    Supplier<Map<Property, String>> atRest = () -> {
-      Map<Property, String> violations = history.violationsAtRest();
+    Supplier<Map<Guarantee, String>> atRest = () -> {
+      Map<Guarantee, String> violations = history.violationsAtRest();
       violations.keySet()
           .removeIf(property -> CLUSTER_WIDE.contains(property) || history.violations().containsKey(property));
       return violations;
@@ -252,20 +249,9 @@ final class CountingMember {
 
   private boolean isLeftBehind(String lock) {
     Name name = Name.election(lock);
-    return application.source().hosts(placement(name))
+    return application.source().hosts(history.placement(name))
         || store.call(transaction -> transaction.getRange(KEYS.elections().actors().waiters(name.id()))).stream()
             .anyMatch(waiter -> StoredKey.of(KEYS, waiter.key()).orElseThrow().host().node().equals(member.node()));
-  }
-
-  /** Reads a placement for a history, and waits for the store if necessary. */
-  private PlacementRecord placement(Name name) {
-    while (true) {
-      try (Transaction transaction = store.begin()) {
-        return name.read(transaction.snapshot(), KEYS);
-      } catch (StoreUnavailableException e) {
-        sleep(100);
-      }
-    }
   }
 
   private void log(Event event) {

@@ -1,13 +1,13 @@
 package dev.rollcall.tools.history;
 
-import static dev.rollcall.tools.history.Property.CALLBACKS_ALTERNATE;
-import static dev.rollcall.tools.history.Property.EPOCHS_RISE;
-import static dev.rollcall.tools.history.Property.EVERY_EXPIRY_IS_REPORTED;
-import static dev.rollcall.tools.history.Property.NOTHING_LEFT_BEHIND;
-import static dev.rollcall.tools.history.Property.NOTHING_STARTS_AFTER_CLOSE;
-import static dev.rollcall.tools.history.Property.RUNS_ONLY_WHILE_PLACED;
-import static dev.rollcall.tools.history.Property.STARTS_ONLY_UNDER_LEASE;
-import static dev.rollcall.tools.history.Property.WORKS_ONLY_WHILE_PLACED;
+import static dev.rollcall.tools.history.Guarantee.CALLBACKS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
+import static dev.rollcall.tools.history.Guarantee.EVERY_EXPIRY_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
+import static dev.rollcall.tools.history.Guarantee.RUNS_ONLY_WHILE_PLACED;
+import static dev.rollcall.tools.history.Guarantee.STARTS_ONLY_UNDER_LEASE;
+import static dev.rollcall.tools.history.Guarantee.WORKS_ONLY_WHILE_PLACED;
 
 import dev.rollcall.ActorWorker.CloseReason;
 import dev.rollcall.tools.history.Event.Drained;
@@ -39,14 +39,14 @@ class HistoryCheckerTest extends HistoryFixture {
     start(N1);
     happens(fact);
     vacate();
-    violatesAtOnce(Property.WORKS_ONLY_WHILE_PLACED);
+    violatesAtOnce(Guarantee.WORKS_ONLY_WHILE_PLACED);
   }
 
   @Test
   void a_member_may_not_leave_while_its_work_runs() {
     start(N1);
     happens(Fact.ASKED_TO_LEAVE, Fact.LEASE_RETURNED);
-    violatesAtOnce(Property.WORKS_ONLY_WHILE_PLACED);
+    violatesAtOnce(Guarantee.WORKS_ONLY_WHILE_PLACED);
   }
 
   @Test
@@ -62,7 +62,7 @@ class HistoryCheckerTest extends HistoryFixture {
     start(N1);
     happens(Fact.LEASE_EXPIRED);
     see(N1, 1);
-    violatesAtOnce(Property.RUNS_ONLY_WHILE_PLACED);
+    violatesAtOnce(Guarantee.RUNS_ONLY_WHILE_PLACED);
   }
 
   @Test
@@ -81,7 +81,7 @@ class HistoryCheckerTest extends HistoryFixture {
     happens(Fact.HAS_FACTORY);
     start(N1);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
-    violatesAtOnce(Property.EPOCHS_RISE);
+    violatesAtOnce(Guarantee.EPOCHS_RISE);
   }
 
   @Test
@@ -89,7 +89,7 @@ class HistoryCheckerTest extends HistoryFixture {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
-    violatesAtOnce(Property.EPOCHS_RISE);
+    violatesAtOnce(Guarantee.EPOCHS_RISE);
   }
 
   @Test
@@ -97,7 +97,7 @@ class HistoryCheckerTest extends HistoryFixture {
     happens(Fact.HAS_FACTORY);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
-    violatesAtRest(Property.STOPS_WITH_LEASE);
+    violatesAtRest(Guarantee.STOPS_WITH_LEASE);
   }
 
   @Test
@@ -203,7 +203,7 @@ class HistoryCheckerTest extends HistoryFixture {
       checker.accept(new Event.WorkerFailed(N1, name));
     }
     checker.accept(new Event.Closing(N1, name, reported, stored));
-    violatesAtOnce(Property.CLOSE_REASON_IS_TRUE);
+    violatesAtOnce(Guarantee.CLOSE_REASON_IS_TRUE);
   }
 
   @Test
@@ -247,6 +247,6 @@ class HistoryCheckerTest extends HistoryFixture {
   @Test
   void reporting_a_lease_as_regained_without_reporting_its_loss_is_a_violation() {
     happens(Fact.LEASE_REGAINED);
-    violatesAtOnce(EVERY_EXPIRY_IS_REPORTED);
+    violatesAtOnce(Guarantee.LEASE_EVENTS_ALTERNATE);
   }
 }

@@ -14,6 +14,8 @@ import dev.rollcall.tools.history.Event.Outcome;
 import dev.rollcall.tools.history.Event.Seen;
 import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -86,12 +88,16 @@ abstract class HistoryFixture {
     answer(Outcome.GRANTED, 1);
   }
 
-  void violatesAtOnce(Property... properties) {
+  Map<Guarantee, String> violationsAtRest() {
+    return checker.violationsAtRest(Optional.empty());
+  }
+
+  void violatesAtOnce(Guarantee... properties) {
     assertThat(checker.violations().keySet()).containsExactlyInAnyOrder(properties);
   }
 
-  void violatesAtRest(Property... properties) {
+  void violatesAtRest(Guarantee... properties) {
     violatesAtOnce();
-    assertThat(checker.violationsAtRest().keySet()).containsExactlyInAnyOrder(properties);
+    assertThat(violationsAtRest().keySet()).containsExactlyInAnyOrder(properties);
   }
 }

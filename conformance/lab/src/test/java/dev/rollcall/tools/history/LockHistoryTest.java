@@ -26,7 +26,7 @@ class LockHistoryTest {
 
   private final MemoryStore store = Fleet.newStore();
   private final Fleet fleet = new Fleet(store, MembershipConfig.DEFAULT, SETTINGS, Fleet.Listener.SILENT, 1);
-  private final History history = new History(name -> name.read(store.snapshot(), KEYS), event -> {});
+  private final History history = new History(store, KEYS, event -> {});
   private final LockHistory locks = new LockHistory(history, store::snapshot, KEYS, line -> {});
   private final User first = new User();
   private final User second = new User();
@@ -89,7 +89,7 @@ class LockHistoryTest {
     first.receives(1, isFirstHeld);
     (isSameMember ? first : second).receives(2, true);
 
-    assertThat(history.violations().containsKey(Property.SINGLE_HOLDER)).isEqualTo(isViolation);
+    assertThat(history.violations().containsKey(Guarantee.SINGLE_HOLDER)).isEqualTo(isViolation);
   }
 
   @ParameterizedTest
@@ -98,7 +98,7 @@ class LockHistoryTest {
     first.receives(2, false).end();
     second.receives(term, false);
 
-    assertThat(history.violations()).containsOnlyKeys(Property.EPOCHS_RISE);
+    assertThat(history.violations()).containsOnlyKeys(Guarantee.EPOCHS_RISE);
   }
 
   @Test
@@ -109,17 +109,17 @@ class LockHistoryTest {
     settle();
     history.sample();
 
-    assertThat(history.violations()).containsOnlyKeys(Property.WORKS_ONLY_WHILE_PLACED);
+    assertThat(history.violations()).containsOnlyKeys(Guarantee.WORKS_ONLY_WHILE_PLACED);
   }
 
   @Test
   void a_lock_request_that_never_ends_or_throws_an_undocumented_exception_is_a_violation() {
     CompletableFuture<ClusterLock.Held> answer = new CompletableFuture<>();
     first.receives(answer);
-    assertThat(history.violationsAtRest()).containsOnlyKeys(Property.FUTURES_COMPLETE);
+    assertThat(history.violationsAtRest()).containsOnlyKeys(Guarantee.FUTURES_COMPLETE);
 
     answer.completeExceptionally(new StoreUnavailableException("only a try may fail so"));
-    assertThat(history.violationsAtRest()).containsOnlyKeys(Property.FUTURES_TELL_THE_TRUTH);
+    assertThat(history.violationsAtRest()).containsOnlyKeys(Guarantee.FUTURES_TELL_THE_TRUTH);
   }
 
   @Test
@@ -127,7 +127,7 @@ class LockHistoryTest {
     first.receives(new CompletableFuture<>()).end();
     first.acquire();
 
-    assertThat(history.violationsAtRest().get(Property.NOTHING_LEFT_BEHIND)).contains("still placed at n1");
+    assertThat(history.violationsAtRest().get(Guarantee.NOTHING_LEFT_BEHIND)).contains("still placed at n1");
   }
 
   @Test
@@ -136,6 +136,6 @@ class LockHistoryTest {
     first.application.closed();
     second.receives(second.acquire().copy()).end();
 
-    assertThat(history.violationsAtRest().get(Property.NOTHING_LEFT_BEHIND)).contains("n2", "still in the queue");
+    assertThat(history.violationsAtRest().get(Guarantee.NOTHING_LEFT_BEHIND)).contains("n2", "still in the queue");
   }
 }

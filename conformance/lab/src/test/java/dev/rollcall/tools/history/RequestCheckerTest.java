@@ -1,8 +1,8 @@
 package dev.rollcall.tools.history;
 
-import static dev.rollcall.tools.history.Property.FUTURES_COMPLETE;
-import static dev.rollcall.tools.history.Property.FUTURES_TELL_THE_TRUTH;
-import static dev.rollcall.tools.history.Property.LAST_REQUEST_WINS;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
+import static dev.rollcall.tools.history.Guarantee.FUTURES_TELL_THE_TRUTH;
+import static dev.rollcall.tools.history.Guarantee.LAST_REQUEST_WINS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.protocol.schema.PlacementRecord;
@@ -24,7 +24,7 @@ class RequestCheckerTest extends HistoryFixture {
     name = Name.election("e");
     call(Method.CAMPAIGN, 0);
     answer(Outcome.REFUSED, 0);
-    violatesAtOnce(Property.FUTURES_TELL_THE_TRUTH);
+    violatesAtOnce(Guarantee.FUTURES_TELL_THE_TRUTH);
   }
 
   @ParameterizedTest
@@ -49,7 +49,7 @@ class RequestCheckerTest extends HistoryFixture {
     if (isHeldUp) {
       callbacks(N1, 1, Stage.STOPPED);
     }
-    assertThat(checker.violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(isViolation);
+    assertThat(violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(isViolation);
   }
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class RequestCheckerTest extends HistoryFixture {
     stored = PlacementRecord.NONE;
     see(N1, 0);
     callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
-    assertThat(checker.violationsAtRest()).doesNotContainKey(FUTURES_TELL_THE_TRUTH);
+    assertThat(violationsAtRest()).doesNotContainKey(FUTURES_TELL_THE_TRUTH);
   }
 
   @ParameterizedTest
@@ -82,7 +82,7 @@ class RequestCheckerTest extends HistoryFixture {
     timesOut(2, isStartTimeout);
     vacate();
     callbacks(N1, 2, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
-    assertThat(checker.violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
+    assertThat(violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
   }
 
   @ParameterizedTest
@@ -98,7 +98,7 @@ class RequestCheckerTest extends HistoryFixture {
     placeAt(N1);
     answer(Outcome.GRANTED, 2);
     vacate();
-    assertThat(checker.violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
+    assertThat(violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
   }
 
   private void timesOut(long epoch, boolean isStartTimeout) {

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.Store;
-import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.ScriptedStore;
@@ -68,7 +66,7 @@ class SoakTest {
 
   private final Store store;
   private final Random random = new Random(SEED);
-  private final History history = new History(this::read, this::log);
+  private final History history;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<NodeId, Participant> processes = new ConcurrentHashMap<>();
   private final Queue<Application> closedLate = new ConcurrentLinkedQueue<>();
@@ -81,6 +79,7 @@ class SoakTest {
 
   SoakTest(FdbCluster.Place place) {
     this.store = place.open();
+    this.history = new History(store, KEYS, this::log);
     history.onViolation((property, why) -> isViolated = true);
   }
 
@@ -107,7 +106,7 @@ class SoakTest {
     List<CompletableFuture<?>> joins =
         processes.values().stream().<CompletableFuture<?>>map(Participant::join).toList();
 
-    AtomicReference<Map<Property, String>> violations = new AtomicReference<>();
+    AtomicReference<Map<Guarantee, String>> violations = new AtomicReference<>();
     watch(Duration.ofSeconds(WAIT_SECONDS), () -> {
       boolean haveJoined = joins.stream().allMatch(CompletableFuture::isDone);
       violations.set(history.violationsAtRest());
@@ -130,25 +129,6 @@ class SoakTest {
     while (!isOver.getAsBoolean() && System.nanoTime() - began < atMost.toNanos()) {
       Thread.sleep(20);
       history.sample();
-    }
-  }
-
-  /** Reads a placement, with retries because the calling job may be interrupted during the read. */
-  private PlacementRecord read(Name name) {
-    boolean isInterrupted = false;
-    while (true) {
-      isInterrupted |= Thread.interrupted();
-      try (Transaction transaction = store.begin()) {
-        PlacementRecord placement = name.read(transaction.snapshot(), KEYS);
-        if (isInterrupted) {
-          Thread.currentThread().interrupt();
-        }
-        return placement;
-      } catch (StoreUnavailableException e) {
-        if (threads.isShutdown()) {
-          throw e;
-        }
-      }
     }
   }
 
@@ -198,7 +178,8 @@ class SoakTest {
       this.application = new Application(history, node, false, isSerial, (self, name, isStart) -> during(name));
       ClusterMember.Builder builder =
           ClusterMember.builder(KEYS.cluster(), node, new ScriptedStore(store, n -> fault()))
-              .config(CONFIG).settings(SETTINGS).listener(application).actorListener(application).warmUp(false);
+              .config(CONFIG).settings(SETTINGS).listener(application.listener(MembershipListener.SILENT))
+              .actorListener(application).warmUp(false);
       this.member = (isSerial ? builder : builder.actorExecutor(threads)).start();
       application.attach(new Host(member.actors(), member::election, System::nanoTime,
           () -> member.leaseLeft().toNanos(), SETTINGS.drainTimeout()));
@@ -235,7 +216,7 @@ class SoakTest {
       } else if (choice < 30) {
         application.latest().ifPresent(request -> request.future().cancel(false));
       } else if (choice < 60) {
-        application.runJob(pick(ELECTIONS));
+        application.runJob(pick(ELECTIONS), () -> Thread.sleep(Long.MAX_VALUE));
       } else {
         call(pick(random.nextInt(3) == 0 ? ELECTIONS : ACTORS));
       }

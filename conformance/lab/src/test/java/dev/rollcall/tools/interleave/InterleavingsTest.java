@@ -11,7 +11,7 @@ import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.history.Application;
-import dev.rollcall.tools.history.Property;
+import dev.rollcall.tools.history.Guarantee;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -82,7 +82,7 @@ class InterleavingsTest {
       broken.sample(seed);
     }
 
-    Interleavings.Replay run = broken.failures().get(Property.WORKS_ONLY_WHILE_PLACED);
+    Interleavings.Replay run = broken.failures().get(Guarantee.WORKS_ONLY_WHILE_PLACED);
     assertThat(run.lines()).hasSizeLessThan(40);
     Choices printed = Choices.parse(run.choices().toString());
     assertThat(new Interleavings(InterleavingsTest::stoppingLater).replay(printed)).isEqualTo(run);

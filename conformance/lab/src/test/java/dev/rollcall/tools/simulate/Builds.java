@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberEnvironment;
@@ -37,6 +38,10 @@ final class Builds {
 
   static MemberBuild withProbes(UnaryOperator<PeerProbes> change) {
     return withEnvironment(all -> with(all, "probes", change.apply(all.probes())));
+  }
+
+  static MemberBuild withListener(UnaryOperator<MembershipListener> change) {
+    return withEnvironment(all -> with(all, "listener", change.apply(all.listener())));
   }
 
   /** Returns a copy of a record in which one component is replaced. */

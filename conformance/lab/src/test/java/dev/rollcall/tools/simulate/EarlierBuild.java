@@ -54,6 +54,11 @@ public final class EarlierBuild implements MemberBuild {
   }
 
   @Override
+  public boolean isCurrent() {
+    return false;
+  }
+
+  @Override
   public Started start(Assembly assembly) {
     NodeContext context = assembly.context();
     Driver driver = open(Driver.class, "runtime.MemberDriver", toEarlier.same(context),

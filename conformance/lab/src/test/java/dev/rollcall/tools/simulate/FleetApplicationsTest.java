@@ -57,10 +57,10 @@ class FleetApplicationsTest {
   @Test
   void the_simulation_detects_a_lease_expiry_that_is_not_reported_to_the_application() {
     Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
-    MemberBuild silent = Builds.withEnvironment(all -> Builds.with(all, "listener", MembershipListener.SILENT));
+    MemberBuild silent = Builds.withListener(listener -> MembershipListener.SILENT);
     simulation.fleet().useBuilds((node, time) -> silent);
 
-    assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
+    assertThat(simulation.run().broken()).containsExactly("ChangesAreDeliveredOnce", "EveryExpiryIsReported");
   }
 
   @Test

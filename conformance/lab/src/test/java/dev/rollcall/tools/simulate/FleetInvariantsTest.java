@@ -15,6 +15,7 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.history.Guarantee;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,9 +72,9 @@ class FleetInvariantsTest {
     FleetInvariants invariants = started(fleet);
     assertThat(invariants.violations()).isEmpty();
     assertThat(invariants.broken()).isEmpty();
-    assertThat(FleetInvariants.Property.values())
+    assertThat(FleetInvariants.CHECKED)
         .allSatisfy(property -> assertThat(invariants.evaluations(property)).isPositive());
-    assertThat(invariants.evaluations(FleetInvariants.Property.NO_SPLIT_BRAIN)).isEqualTo(invariants.checked());
+    assertThat(invariants.evaluations(Guarantee.NO_SPLIT_BRAIN)).isEqualTo(invariants.checked());
   }
 
   /** The mutant lets a paused primary renew its lease after it was marked as failed and replaced. */
@@ -92,10 +93,10 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).isEmpty();
     primary.resume();
     fleet.time().pass(MINUTE);
-    assertThat(invariants.broken()).isEqualTo(EnumSet.of(FleetInvariants.Property.NO_SPLIT_BRAIN,
-        FleetInvariants.Property.FAILED_MEANS_LEASE_OVER, FleetInvariants.Property.PRIMARY_CLAIM_IS_CURRENT,
-        FleetInvariants.Property.SINGLE_ACTIVATION, FleetInvariants.Property.RUNS_WHERE_PLACED,
-        FleetInvariants.Property.EPOCHS_NEVER_FALL));
+    assertThat(invariants.broken()).isEqualTo(EnumSet.of(Guarantee.NO_SPLIT_BRAIN,
+        Guarantee.FAILED_MEANS_LEASE_OVER, Guarantee.PRIMARY_CLAIM_IS_CURRENT,
+        Guarantee.SINGLE_ACTIVATION, Guarantee.RUNS_WHERE_PLACED,
+        Guarantee.EPOCHS_NEVER_FALL));
     assertThat(invariants.violations()).hasSize(6).first().asString().startsWith("NoSplitBrain: n1 and n");
   }
 
@@ -115,9 +116,9 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).isEmpty();
     restore.run();
     fleet.time().pass(MINUTE);
-    assertThat(invariants.broken()).contains(FleetInvariants.Property.TERMS_NEVER_FALL,
-        FleetInvariants.Property.VIEW_NUMBERS_NEVER_FALL,
-        FleetInvariants.Property.ONE_PRIMARY_PER_TERM);
+    assertThat(invariants.broken()).contains(Guarantee.TERMS_NEVER_FALL,
+        Guarantee.VIEW_NUMBERS_NEVER_FALL,
+        Guarantee.ONE_PRIMARY_PER_TERM);
   }
 
   @Test
@@ -133,7 +134,7 @@ class FleetInvariantsTest {
     fleet.members().get(4).crash();
     fleet.time().pass(MINUTE);
     assertThat(invariants.broken())
-        .contains(FleetInvariants.Property.VIEW_NUMBERS_NEVER_FALL, FleetInvariants.Property.MEMBERSHIP_CONSISTENCY);
+        .contains(Guarantee.VIEW_NUMBERS_NEVER_FALL, Guarantee.MEMBERSHIP_CONSISTENCY);
     assertThat(invariants.violations())
         .anyMatch(violation -> violation.toString().contains("MembershipConsistency: view 6 is [n2, n3, n4, n5]"));
   }
@@ -145,8 +146,8 @@ class FleetInvariantsTest {
     Bytes record = fleet.keys().node(fleet.primary().orElseThrow().node());
     change(transaction -> transaction.clear(record));
     fleet.time().pass(Duration.ofSeconds(10));
-    assertThat(invariants.broken()).isEqualTo(Set.of(FleetInvariants.Property.PRIMARY_IS_ACTIVE,
-        FleetInvariants.Property.PRIMARY_CLAIM_IS_CURRENT,
-        FleetInvariants.Property.FAILED_MEANS_LEASE_OVER, FleetInvariants.Property.MEMBERSHIP_CONSISTENCY));
+    assertThat(invariants.broken()).isEqualTo(Set.of(Guarantee.PRIMARY_IS_ACTIVE,
+        Guarantee.PRIMARY_CLAIM_IS_CURRENT,
+        Guarantee.FAILED_MEANS_LEASE_OVER, Guarantee.MEMBERSHIP_CONSISTENCY));
   }
 }

@@ -1,16 +1,18 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.Guarantee.EPOCHS_RISE;
+import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.tools.history.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -45,8 +47,8 @@ class GuaranteeScenariosTest {
   void the_manual_and_the_scenarios_have_the_same_properties() throws IOException {
     List<Guarantee> checked = GuaranteeScenario.all().stream().flatMap(each -> each.guarantees().stream()).toList();
 
-    assertThat(checked).contains(Guarantee.values()).map(Guarantee::toString)
-        .hasSameElementsAs(propertiesIn(promises()));
+    assertThat(checked).containsAll(EnumSet.range(Guarantee.NO_SPLIT_BRAIN, Guarantee.OBSERVER_GETS_EACH_CHANGE))
+        .map(Guarantee::toString).hasSameElementsAs(propertiesIn(promises()));
     assertThat(GuaranteeScenario.all()).map(GuaranteeScenario::name).doesNotHaveDuplicates();
   }
 

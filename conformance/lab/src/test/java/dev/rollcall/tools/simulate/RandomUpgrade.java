@@ -1,6 +1,8 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.simulate.Schedule.Entry;
@@ -36,7 +38,7 @@ final class RandomUpgrade {
   private final Schedule schedule;
   private final Map<Boolean, Set<String>> steps = Map.of(true, new TreeSet<>(), false, new TreeSet<>());
   private MemoryStore store;
-  private ListenerChecks listeners;
+  private int skipped;
 
   /** @param rates the relative frequencies of faults and requests, like {@link ScheduleGenerator#RATES} */
   RandomUpgrade(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
@@ -96,11 +98,11 @@ final class RandomUpgrade {
 
   private SimulationResult run(Schedule part, boolean recordsTimeline) {
     Simulation simulation = new Simulation(part, MemberActions.STANDARD, recordsTimeline);
-    listeners = new ListenerChecks(MemberActions.STANDARD);
+    MemberBuild current = Builds.withListener(this::countingSkips);
     Map<NodeId, Boolean> runsEarlier = new HashMap<>();
     simulation.fleet().useBuilds((node, time) -> {
       runsEarlier.put(node, isEarlier(node, time));
-      return runsEarlier.get(node) ? earlier : listeners;
+      return runsEarlier.get(node) ? earlier : current;
     });
     simulation.fleet().afterEachStep((member, step) -> steps.get(runsEarlier.get(member.node())).add(step));
     simulation.fleet().afterEachStep((member, step) -> {
@@ -112,6 +114,16 @@ final class RandomUpgrade {
     SimulationResult result = simulation.run();
     store = new MemoryStore(simulation.contents(), () -> 0);
     return result;
+  }
+
+  private MembershipListener countingSkips(MembershipListener listener) {
+    return Builds.replacing(MembershipListener.class, listener, "viewChanged", views -> {
+      MembershipView before = (MembershipView) views[0];
+      MembershipView after = (MembershipView) views[1];
+      skipped += before.number() > 0 && after.number() > before.number() + 1 ? 1 : 0;
+      listener.viewChanged(before, after);
+      return null;
+    });
   }
 
   private void recordSuccessions(Fleet fleet, Map<NodeId, Boolean> runsEarlier) {
@@ -146,9 +158,9 @@ final class RandomUpgrade {
     return steps;
   }
 
-  /** Returns the checker of the membership events that the current build's members delivered in the latest run. */
-  ListenerChecks listeners() {
-    return listeners;
+  /** Returns how often a listener of the current build skipped views, because of a gap in the store's change log. */
+  int skipped() {
+    return skipped;
   }
 
   /** Returns the store's contents at the end of the latest run. */

@@ -83,9 +83,8 @@ class UpgradeTest {
       RandomUpgrade upgrade = new RandomUpgrade(seed, build, rates);
       SimulationResult result = upgrade.run();
       assertThat(result.passed()).as(() -> result.passed() ? "" : upgrade.explain(result)).isTrue();
-      assertThat(upgrade.listeners().violations()).as("seed %d", seed).isEmpty();
       earlierToolsRead(build, upgrade.store());
-      skipped.addAndGet(upgrade.listeners().skipped());
+      skipped.addAndGet(upgrade.skipped());
       upgrade.steps().forEach((earlier, taken) -> steps.get(earlier).addAll(taken));
     });
     assertThat(steps.values()).as("taken by processes of each build").allSatisfy(taken -> assertThat(taken)

@@ -1,11 +1,14 @@
-package dev.rollcall.tools.simulate;
+package dev.rollcall.tools.history;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the manual promises to applications. Each guarantee has at least one {@link GuaranteeScenario}. */
-enum Guarantee {
+/**
+ * Every property that a run of whole members can violate. Those up to {@link #OBSERVER_GETS_EACH_CHANGE} are the
+ * manual's promises to applications, and each has a scenario. The names match the TLA+ properties, where those exist.
+ */
+public enum Guarantee {
   // Membership
   NO_SPLIT_BRAIN,
   MINORITY_DECIDES_NOTHING,
@@ -83,7 +86,36 @@ enum Guarantee {
   LEASE_EVENTS_ALTERNATE,
   HEALTH_ISSUES_ARE_REPORTED,
   DROPPED_EVENTS_ARE_COUNTED,
-  OBSERVER_GETS_EACH_CHANGE;
+  OBSERVER_GETS_EACH_CHANGE,
+
+  // Invariants of the protocol's state
+  MEMBERSHIP_CONSISTENCY,
+  FAILED_MEANS_LEASE_OVER,
+  LIVE_LEASE_NOT_SUSPECTED,
+  PRIMARY_CLAIM_IS_CURRENT,
+  ONE_PRIMARY_PER_TERM,
+  PRIMARY_IS_ACTIVE,
+  TERMS_NEVER_FALL,
+  VIEW_NUMBERS_NEVER_FALL,
+  RUNS_WHERE_PLACED,
+  EPOCHS_NEVER_FALL,
+  SINGLE_LEADER,
+  LEADS_AS_STORED,
+  SERVICES_DO_NOT_OVERLAP,
+
+  // Further checks of random runs, which docs/guides/simulation.md describes
+  SINGLE_HOLDER,
+  LOCKS_FOLLOW_LIFECYCLE,
+  CALLBACKS_BEGIN_UNINTERRUPTED,
+  FAILED_WORKERS_CLOSE,
+  CLOSE_REASON_IS_TRUE,
+  FENCED_WRITES,
+  OBSERVER_CATCHES_UP,
+  OBSERVER_LOCATES_AS_STORED,
+  HEALTHY_KEEPS_LEASE,
+  COMES_TO_REST,
+  RECOVERY,
+  DOCTOR;
 
   /** Returns the name of the property in the manual. */
   @Override

@@ -1,0 +1,162 @@
+package dev.rollcall.tools.history;
+
+import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
+import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
+import static dev.rollcall.tools.history.Guarantee.OBSERVER_GETS_EACH_CHANGE;
+import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
+import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.HistoryChecker.Findings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The part of the {@link HistoryChecker} that compares each event of one membership listener with the store's changes,
+ * and with the events before it. Not thread-safe.
+ */
+final class ListenerChecker {
+  private final HistoryChecker history;
+  private final Source source;
+  private final HistoryChecker.Member member;
+  /** The incarnations of the members, as an application would track them from {@code changed}. */
+  private final Map<NodeId, Long> tracked = new HashMap<>();
+  /** The view of the latest {@code viewChanged}, until the node itself departs. */
+  private MembershipView view = MembershipView.NONE;
+  /** The change whose {@code joined}, {@code left} or {@code failed} must come next, or null. */
+  private MembershipChange announced;
+  private Optional<PrimaryInfo> primary = Optional.empty();
+  private long newestView;
+  private long newestTerm;
+  private boolean hasMissed;
+
+  ListenerChecker(HistoryChecker history, Source source) {
+    this.history = history;
+    this.source = source;
+    this.member = history.member(source);
+  }
+
+  void accept(Notification event) {
+    if (event instanceof Notification.ViewChanged changed) {
+      viewChanged(changed);
+    } else if (event instanceof Notification.Changed changed) {
+      changed(changed);
+    } else if (event instanceof Notification.NodeChanged changed) {
+      nodeChanged(changed);
+    } else if (event instanceof Notification.PrimaryElected elected) {
+      require(primary.isEmpty(), PRIMARY_EVENTS_ALTERNATE, event, "before primaryLost");
+      require(elected.primary().term() >= newestTerm, PRIMARY_EVENTS_ALTERNATE, event, "after a later term");
+      primary = Optional.of(elected.primary());
+      newestTerm = elected.primary().term();
+    } else if (event instanceof Notification.PrimaryLost lost) {
+      require(primary.equals(Optional.of(lost.former())), PRIMARY_EVENTS_ALTERNATE, event, "without its election");
+      primary = Optional.empty();
+    } else if (event instanceof Notification.Suspected suspected) {
+      require(!suspected.node().equals(source.node()), SUSPICION_IS_REPORTED, event, "about itself");
+    } else if (event instanceof Notification.Superseded) {
+      endIncarnation(event);
+    } else if (event instanceof Notification.Missed) {
+      hasMissed = true;
+    }
+  }
+
+  private void viewChanged(Notification.ViewChanged event) {
+    requireComplete(event);
+    require(event.before().equals(view) || hasMissed, delivery(), event, "although that was not its last view");
+    require(history.views.allows(event.after()), CHANGE_MATCHES_THE_STORE, event, "although the store never had it");
+    require(event.after().number() > newestView, delivery(), event, "although it is not new");
+    require(!event.skipsLoggedViews(), delivery(), event, "although the store has the views in between");
+    boolean isOwnJoin = event.before().number() == 0 && !member.isObserver;
+    tracked.clear();
+    tracked.putAll(incarnations(isOwnJoin ? event.after() : event.before()));
+    if (isOwnJoin) {
+      tracked.remove(source.node());
+    }
+    view = event.after();
+    newestView = view.number();
+    hasMissed = false;
+  }
+
+  private void changed(Notification.Changed event) {
+    MembershipChange change = event.change();
+    require(event.view().equals(view) && announced == null, VIEW_PRECEDES_ITS_EVENTS, event, "out of order");
+    require(change.viewNumber() == event.view().number() && history.views.allows(change), CHANGE_MATCHES_THE_STORE,
+        event, "although the store never had it");
+    require(change.kind() == Kind.JOINED ? tracked.put(change.node(), change.incarnation()) == null
+        : tracked.remove(change.node(), change.incarnation()), delivery(), event, "although it changes nothing");
+    announced = change;
+  }
+
+  private void nodeChanged(Notification.NodeChanged event) {
+    if (!member.isObserver && event.kind() != Kind.JOINED && event.node().equals(source.node())) {
+      departed(event);
+    } else {
+      require(event.view().equals(view) && announced != null, VIEW_PRECEDES_ITS_EVENTS, event, "out of order");
+      require(announced == null || (announced.kind() == event.kind() && announced.node().equals(event.node())),
+          delivery(), event, "for another change");
+    }
+    announced = null;
+  }
+
+  private void departed(Notification.NodeChanged event) {
+    // A node that abandons its join has left without ever being in a view.
+    Long own = tracked.get(event.node());
+    require(own == null ? event.kind() == Kind.LEFT
+        : history.views.allows(new MembershipChange(view.number(), event.node(), event.kind(), own)),
+        delivery(), event, "although it is repeated or never happened");
+    require(event.kind() != Kind.LEFT || !source.isSerial() || member.waits > 0 || !history.worksOnActors(source),
+        STOPS_PRECEDE_LEFT, event, "before the deactivated of an actor");
+    endIncarnation(event);
+  }
+
+  private void endIncarnation(Notification event) {
+    requireComplete(event);
+    view = MembershipView.NONE;
+    tracked.clear();
+  }
+
+  private void requireComplete(Notification event) {
+    require(isComplete(), delivery(), event, "before all events of its last view");
+  }
+
+  private boolean isComplete() {
+    return announced == null && tracked.equals(incarnations(view));
+  }
+
+  private static Map<NodeId, Long> incarnations(MembershipView of) {
+    return of.members().stream().collect(Collectors.toMap(node -> node, of::incarnation));
+  }
+
+  /** Checks that the listener has caught up with the store. */
+  void atRest(Optional<PrimaryInfo> storedPrimary, Findings findings) {
+    boolean isOwedEvents =
+        (member.isObserver || member.hasLease) && !member.isAskedToClose && !member.isClosed && !hasMissed;
+    MembershipView stored = history.views.latest();
+    findings.require(!isOwedEvents || (view.equals(stored) && isComplete() && primary.equals(storedPrimary)),
+        delivery(), () -> this + " has the events up to " + view + " and " + primary + ", but the store has " + stored
+            + " and " + storedPrimary);
+  }
+
+  /** Returns the guarantee that a lost or repeated change violates. */
+  private Guarantee delivery() {
+    return member.isObserver ? OBSERVER_GETS_EACH_CHANGE : CHANGES_ARE_DELIVERED_ONCE;
+  }
+
+  private void require(boolean holds, Guarantee guarantee, Notification event, String circumstance) {
+    history.findings.require(holds, guarantee, () -> this + " receives " + event + " " + circumstance);
+  }
+
+  @Override
+  public String toString() {
+    return (member.isObserver ? "the observer at " : "the listener of ") + source;
+  }
+}

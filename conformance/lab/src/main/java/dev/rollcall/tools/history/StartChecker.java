@@ -1,0 +1,88 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.HistoryChecker.Findings;
+import dev.rollcall.tools.history.HistoryChecker.Member;
+import dev.rollcall.tools.history.HistoryChecker.Worker;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The part of the {@link HistoryChecker} that checks when work may start, and in which epoch. Not thread-safe. */
+final class StartChecker {
+  private final HistoryChecker history;
+  private final Findings findings;
+  private final Map<Worker, Start> latestStarts = new HashMap<>();
+  private final Map<Term, Source> starters = new HashMap<>();
+  /** The least epoch in which each name may start: that of its latest start, or the next one once it stops. */
+  private final Map<Name, Long> leastEpochs = new HashMap<>();
+
+  private record Start(long epoch, int position) {}
+
+  private record Term(Name name, long epoch) {}
+
+  StartChecker(HistoryChecker history) {
+    this.history = history;
+    this.findings = history.findings;
+  }
+
+  void accept(Event event, int position) {
+    if (event instanceof Event.FencesTried tried) {
+      checkFences(tried);
+    } else if (event instanceof Event.Callback callback && callback.stage() == Event.Stage.STARTS) {
+      checkLifecycle(callback);
+      checkLease(callback);
+      checkEpoch(callback, position);
+    } else if (event instanceof Event.Callback callback && callback.stage() == Event.Stage.STOPS) {
+      leastEpochs.merge(callback.name(), callback.epoch() + 1, Math::max);
+    }
+  }
+
+  /** Returns whether the member's state at a start is the state in which it decided on that start. */
+  private boolean isPrompt(Source source) {
+    return source.isExact() && !history.member(source).isDying();
+  }
+
+  private void checkLifecycle(Event.Callback start) {
+    Member member = history.member(start.source());
+    findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect),
+        Guarantee.NOTHING_STARTS_AFTER_CLOSE, () -> start + " after close()");
+    findings.require(!start.source().isExact() || !member.usesFactory(start.name()) || !member.hasCalledLeave,
+        Guarantee.NOTHING_OPENS_AFTER_LEAVE, () -> start + " after leave()");
+  }
+
+  private void checkLease(Event.Callback start) {
+    Source source = start.source();
+    Member member = history.member(source);
+    findings.require(!isPrompt(source) || (member.hasLease && source.hosts(start.stored(), start.epoch())),
+        Guarantee.STARTS_ONLY_UNDER_LEASE,
+        () -> start + (member.hasLease ? ", but it is " + Event.describe(start.stored()) : " without a lease"));
+    findings.require(!member.isLossReported || !source.isSerial() || start.name().isElection() || member.waits > 0,
+        Guarantee.STARTS_ONLY_UNDER_LEASE, () -> start + " after leaseLost");
+  }
+
+  private void checkEpoch(Event.Callback start, int position) {
+    Source source = start.source();
+    Member member = history.member(source);
+    long epoch = start.epoch();
+    Start before = latestStarts.put(new Worker(source, start.name(), start.worker()), new Start(epoch, position));
+    boolean reopens = before != null && member.usesFactory(start.name()) && before.epoch == epoch
+        && !member.hasLeaseSince(before.position);
+    findings.require(before == null || before.epoch < epoch || reopens, Guarantee.EPOCHS_RISE,
+        () -> start + " after epoch " + before.epoch);
+    Source other = starters.put(new Term(start.name(), epoch), source);
+    findings.require(other == null || other.equals(source), Guarantee.EPOCHS_RISE, () -> start + ", as did " + other);
+    long least = leastEpochs.merge(start.name(), epoch, Math::max);
+    findings.require(least == epoch || reopens || !isPrompt(source), Guarantee.EPOCHS_RISE,
+        () -> start + ", which has ended");
+  }
+
+  private void checkFences(Event.FencesTried tried) {
+    Guarantee fencing = history.member(tried.source()).usesFactory(tried.name()) ? Guarantee.CLOSED_WORKERS_ARE_FENCED
+        : Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES;
+    findings.require(!tried.formerWrites() && !(tried.isStale() && isPrompt(tried.source())), fencing, tried::toString);
+  }
+
+  boolean hasStarted(Source source, Name name, long epoch) {
+    return source.equals(starters.get(new Term(name, epoch)));
+  }
+}
