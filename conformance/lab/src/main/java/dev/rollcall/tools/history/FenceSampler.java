@@ -37,6 +37,10 @@ final class FenceSampler {
     writers.values().forEach(Writer::renew);
   }
 
+  void abort() {
+    writers.values().forEach(Writer::abort);
+  }
+
   private final class Writer {
     private final Name name;
     /** Null until the first work has started. */
@@ -66,6 +70,11 @@ final class FenceSampler {
         checked.ifPresent(Transaction::close);
         checked = fresh;
       }
+    }
+
+    synchronized void abort() {
+      checked.ifPresent(Transaction::close);
+      checked = Optional.empty();
     }
 
     /** Begins a fenced write, or returns empty if the fence does not pass. */

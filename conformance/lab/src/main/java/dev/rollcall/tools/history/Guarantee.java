@@ -115,7 +115,11 @@ public enum Guarantee {
   HEALTHY_KEEPS_LEASE,
   COMES_TO_REST,
   RECOVERY,
-  DOCTOR;
+  DOCTOR,
+
+  // Checks that need real threads
+  CALLBACKS_ARE_SERIAL,
+  CLOSE_ENDS_THREADS;
 
   /** Returns the name of the property in the manual. */
   @Override

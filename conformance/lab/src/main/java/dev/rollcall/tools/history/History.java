@@ -9,6 +9,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,7 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Puts the events of all applications in a cluster into one total order, and checks each as it is recorded.
@@ -97,6 +100,15 @@ public final class History {
     return checker.works(source, name);
   }
 
+  synchronized PlacementRecord lastKnown(Name name) {
+    return checker.stored(name);
+  }
+
+  /** Reads the store without faults, and waits for it if necessary. The query may run more than once. */
+  public <T> T query(Function<ReadView, T> query) {
+    return store.read(query);
+  }
+
   /** Returns the stored placement, and includes the name in all later samples. */
   public PlacementRecord placement(Name name) {
     synchronized (this) {
@@ -126,7 +138,10 @@ public final class History {
       known = List.copyOf(names);
       all.forEach(MemberSampler::sampleClocks);
     }
-    all.forEach(sampler -> known.forEach(sampler::sample));
+    // All members share one read of each name, because a real store is slow.
+    List<MemberSampler.Sample> samples = all.stream().flatMap(sampler -> known.stream().map(sampler::begin)).toList();
+    Map<Name, PlacementRecord> placements = known.stream().collect(Collectors.toMap(name -> name, this::read));
+    samples.forEach(sample -> sample.end(placements.get(sample.name())));
   }
 
   /** Samples the placements that have changed under running work, before a later expiry can excuse the change. */
@@ -165,6 +180,11 @@ public final class History {
   /** Keeps the open write of each work young enough to commit. Call it about once a second. */
   public void renewWrites() {
     fences.renew();
+  }
+
+  /** Closes the open write of each work. Call it at the end of a run on a real database. */
+  public void abortWrites() {
+    fences.abort();
   }
 
   /** Returns the safety violations so far; see {@link HistoryChecker#violations}. */

@@ -387,6 +387,7 @@ public final class HistoryChecker {
     subscribers.forEach(worker -> atRest.require(runs(worker.source, worker.name) == 0 || works.containsKey(worker),
         Guarantee.NOTHING_LEFT_BEHIND, () -> worker.source + " leads " + worker.name + ", but gained did not follow"));
     listeners.values().forEach(listener -> listener.atRest(primary, atRest));
+    starts.atRest(atRest);
     requests.atRest(atRest);
     checksAtRest.forEach(check -> check.accept(this, atRest));
     return atRest.found;

@@ -108,14 +108,20 @@ final class ListenerChecker {
   }
 
   private void departed(Notification.NodeChanged event) {
-    // A node that abandons its join has left without ever being in a view.
-    Long own = tracked.get(event.node());
-    require(own == null ? event.kind() == Kind.LEFT
-        : history.views.allows(new MembershipChange(view.number(), event.node(), event.kind(), own)),
-        delivery(), event, "although it is repeated or never happened");
+    // A Joining or Leaving node is in no view, so the store's changes do not show that it was marked as failed.
+    boolean mayHaveFailedUnseen = !source.isExact() && hasDeparted(Kind.LEFT);
+    require(hasDeparted(event.kind()) || mayHaveFailedUnseen, delivery(), event,
+        "although it is repeated or never happened");
     require(event.kind() != Kind.LEFT || !source.isSerial() || member.waits > 0 || !history.worksOnActors(source),
         STOPS_PRECEDE_LEFT, event, "before the deactivated of an actor");
     endIncarnation(event);
+  }
+
+  private boolean hasDeparted(Kind kind) {
+    // A node that abandons its join has left without ever being in a view.
+    Long own = tracked.get(source.node());
+    return own == null ? kind == Kind.LEFT
+        : history.views.allows(new MembershipChange(view.number(), source.node(), kind, own));
   }
 
   private void endIncarnation(Notification event) {

@@ -19,22 +19,32 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Records and checks the lock requests of all applications in a cluster. Also records each lock holder as a worker, so
- * that the {@link History} checks the holder against the store. Only for simulated members; not thread-safe.
+ * that the {@link History} checks the holder against the store. Thread-safe.
  */
 public final class LockHistory {
   private final History history;
   private final Supplier<ReadView> store;
   private final Keys keys;
   private final Consumer<String> log;
+
+  // Guarded by the history's lock.
   private final List<Request> open = new ArrayList<>();
   private final Map<Name, NavigableSet<Long>> terms = new LinkedHashMap<>();
+
+  /** A call that blocks until it has the lock, or returns empty if the lock is busy. */
+  public interface BlockingCall {
+    Optional<Held> call() throws InterruptedException, TimeoutException, ExecutionException;
+  }
 
   /** @param store reads the store without faults or latency */
   public LockHistory(History history, Supplier<ReadView> store, Keys keys, Consumer<String> log) {
@@ -50,38 +60,57 @@ public final class LockHistory {
    * request.
    */
   public Request request(Application application, ClusterLock lock, boolean onlyTries, Consumer<Request> onGrant) {
-    Request request = new Request(application, Name.election("lock-" + lock.name()));
-    long termBefore = terms.computeIfAbsent(request.name, any -> new TreeSet<>(Set.of(0L))).last();
-    log.accept(request + (onlyTries ? " tries" : " waits"));
-    open.add(request);
+    Request request = begin(application, lock, onlyTries);
     request.future = onlyTries ? ((MemberLock) lock).tryAcquireAsync() : lock.acquireAsync();
     request.future.whenComplete((value, failure) -> {
       if ((value instanceof Optional<?> tried ? tried.orElse(null) : value) instanceof Held held) {
-        request.granted(held, termBefore);
+        request.granted(held);
         onGrant.accept(request);
       } else {
-        log.accept(request + " ends: " + (failure == null ? "busy" : failure));
-        open.remove(request);
-        request.isRefused = failure instanceof IllegalStateException && !request.future.isCancelled();
-        // This also allows CancellationException, which extends IllegalStateException.
-        history.require(failure == null || failure instanceof IllegalStateException
-            || (onlyTries && failure instanceof StoreUnavailableException), Guarantee.FUTURES_TELL_THE_TRUTH,
-            () -> request + " fails with " + failure);
+        request.denied(failure);
       }
     });
     return request;
   }
 
+  /** Like {@link #request}, for a real thread. Returns once the request is granted, refused or finds the lock busy. */
+  public Request acquire(Application application, ClusterLock lock, boolean onlyTries, BlockingCall call)
+      throws InterruptedException, TimeoutException {
+    Request request = begin(application, lock, onlyTries);
+    try {
+      call.call().ifPresentOrElse(request::granted, () -> request.denied(null));
+    } catch (InterruptedException | TimeoutException e) {
+      request.remove("gives up: " + e);
+      throw e;
+    } catch (ExecutionException e) {
+      request.denied(e.getCause());
+    } catch (RuntimeException e) {
+      request.denied(e);
+    }
+    return request;
+  }
+
+  private Request begin(Application application, ClusterLock lock, boolean onlyTries) {
+    synchronized (history) {
+      Request request = new Request(application, Name.lock(lock.name()), onlyTries);
+      log.accept(request + (onlyTries ? " tries" : " waits"));
+      open.add(request);
+      return request;
+    }
+  }
+
   /** Asks every granted lock whether it is held. At most one of each name may be. */
   public void checkHolders() {
-    for (int i = 0; i < open.size(); i++) {
-      Request first = open.get(i);
+    List<Request> requests = open();
+    for (int i = 0; i < requests.size(); i++) {
+      Request first = requests.get(i);
       if (!first.isHeld()) {
         continue;
       }
-      for (int j = i + 1; j < open.size(); j++) {
-        Request second = open.get(j);
-        if (second.name.equals(first.name) && second.isHeld()) {
+      for (int j = i + 1; j < requests.size(); j++) {
+        Request second = requests.get(j);
+        // On real threads, the lock can pass from the first to the second between two queries.
+        if (second.name.equals(first.name) && second.isHeld() && first.isHeld()) {
           history.require(false, Guarantee.SINGLE_HOLDER, () -> first + " and " + second + " are both held");
         }
       }
@@ -90,7 +119,9 @@ public final class LockHistory {
 
   /** Returns the requests that are waiting for or holding a lock, oldest first. */
   public List<Request> open() {
-    return List.copyOf(open);
+    synchronized (history) {
+      return List.copyOf(open);
+    }
   }
 
   /**
@@ -121,33 +152,63 @@ public final class LockHistory {
     private final Application application;
     private final Name name;
     private final int number = history.nextNumber();
-    private CompletableFuture<?> future;
-    private Held held;
-    private boolean isRefused;
-    private Runnable endWork = () -> {};
+    private final boolean onlyTries;
+    private final long termBefore;
+    private volatile CompletableFuture<?> future = CompletableFuture.completedFuture(null);
+    private volatile Held held;
+    private volatile boolean isRefused;
+    private volatile Runnable endWork = () -> {};
 
-    private Request(Application application, Name name) {
+    private Request(Application application, Name name, boolean onlyTries) {
       this.application = application;
       this.name = name;
+      this.onlyTries = onlyTries;
+      this.termBefore = terms.computeIfAbsent(name, any -> new TreeSet<>(Set.of(0L))).last();
     }
 
     /**
      * Records and checks a grant of the lock. The notification may arrive late, when the lock has already passed to
      * another member.
      */
-    private void granted(Held granted, long termBefore) {
-      log.accept(this + " is granted term " + granted.term());
-      for (Request other : open) {
-        history.require(!other.isGranted() || !other.name.equals(name)
-            || (!other.isOf(application) && !(other.held.isHeld() && granted.isHeld())), Guarantee.SINGLE_HOLDER,
-            () -> this + " is granted while " + other + " holds it");
+    private void granted(Held granted) {
+      synchronized (history) {
+        log.accept(this + " is granted term " + granted.term());
+        for (Request other : open) {
+          history.require(!other.isGranted() || !other.name.equals(name)
+              || (!other.isOf(application) && !(other.held.isHeld() && granted.isHeld())), Guarantee.SINGLE_HOLDER,
+              () -> this + " is granted while " + other + " holds it");
+        }
+        held = granted;
+        long latest = held.isHeld() ? terms.get(name).last() : termBefore;
+        history.require(terms.get(name).add(held.term()) && held.term() > latest, Guarantee.EPOCHS_RISE,
+            () -> this + " is granted term " + held.term() + ", but term " + terms.get(name).last() + " was granted");
+        if (held.isHeld()) {
+          endWork = application.beginWork(name, number, held.term());
+        }
       }
-      held = granted;
-      long latest = held.isHeld() ? terms.get(name).last() : termBefore;
-      history.require(terms.get(name).add(held.term()) && held.term() > latest, Guarantee.EPOCHS_RISE,
-          () -> this + " is granted term " + held.term() + ", but term " + terms.get(name).last() + " was granted");
-      if (held.isHeld()) {
-        endWork = application.beginWork(name, number, held.term());
+    }
+
+    /** @param failure null if the lock was busy */
+    private void denied(Throwable failure) {
+      remove("ends: " + (failure == null ? "busy" : failure));
+      isRefused = failure instanceof IllegalStateException && !(failure instanceof CancellationException);
+      // This also allows CancellationException, which extends IllegalStateException.
+      history.require(failure == null || failure instanceof IllegalStateException
+          || (onlyTries && failure instanceof StoreUnavailableException), Guarantee.FUTURES_TELL_THE_TRUTH,
+          () -> this + " fails with " + failure);
+      // A thread ends each request before it makes the next.
+      history.require(!String.valueOf(failure).contains("not reentrant"), Guarantee.NO_LOCK_IS_LEFT_BEHIND,
+          () -> this + " meets an earlier request of its thread: " + failure);
+    }
+
+    /** Returns false if the request had already ended. */
+    private boolean remove(String how) {
+      synchronized (history) {
+        boolean wasOpen = open.remove(this);
+        if (wasOpen) {
+          log.accept(this + " " + how);
+        }
+        return wasOpen;
       }
     }
 
@@ -169,17 +230,17 @@ public final class LockHistory {
 
     /** Returns whether the lock is open but not held, and {@code lost()} has not completed. */
     public boolean isLostSilently() {
-      return isGranted() && open.contains(this) && !held.isHeld() && !held.lost().toCompletableFuture().isDone();
+      return isGranted() && open().contains(this) && !held.isHeld() && !held.lost().toCompletableFuture().isDone();
     }
 
     /** Closes the lock if it was granted, and otherwise cancels the request. Idempotent. */
     public void end() {
       if (held == null) {
         future.cancel(false);
-      } else if (open.remove(this)) {
-        log.accept(this + " closes");
+      } else if (remove("closes")) {
         endWork.run();
         held.close();
+        history.require(!held.isHeld(), Guarantee.SINGLE_HOLDER, () -> this + " is held after it was closed");
       }
     }
 

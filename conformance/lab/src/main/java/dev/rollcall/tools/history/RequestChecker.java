@@ -146,7 +146,9 @@ final class RequestChecker {
     Answered answer = request.answer;
     Member member = history.member(call.source());
     PlacementRecord now = history.withForgottenEpoch(call.source(), call.name(), answer.stored());
-    boolean wasStored = now.epoch() > answer.epoch() || (now.epoch() == answer.epoch()
+    // On real threads, an epoch can begin, end and be forgotten between two samples.
+    boolean mayBeForgotten = !call.source().isExact() && now.epoch() == 0 && history.stored(call.name()).epoch() > 0;
+    boolean wasStored = mayBeForgotten || now.epoch() > answer.epoch() || (now.epoch() == answer.epoch()
         && now.host().map(host -> host.node().equals(answer.host())).orElse(true));
     boolean isNoOlder = answer.epoch() >= request.before.epoch();
     boolean isStillHere = now.epoch() == request.before.epoch() && call.source().hosts(now);

@@ -15,6 +15,8 @@ final class StartChecker {
   private final Map<Term, Source> starters = new HashMap<>();
   /** The least epoch in which each name may start: that of its latest start, or the next one once it stops. */
   private final Map<Name, Long> leastEpochs = new HashMap<>();
+  /** Reopens that no known expiry explains yet. On real threads, only a late {@code leaseLost} may show a brief one. */
+  private final Map<Source, Event.Callback> unexplainedReopens = new HashMap<>();
 
   private record Start(long epoch, int position) {}
 
@@ -28,6 +30,8 @@ final class StartChecker {
   void accept(Event event, int position) {
     if (event instanceof Event.FencesTried tried) {
       checkFences(tried);
+    } else if (event instanceof Event.Happened happened && happened.fact() == Event.Fact.LEASE_LOST) {
+      unexplainedReopens.remove(event.source());
     } else if (event instanceof Event.Callback callback && callback.stage() == Event.Stage.STARTS) {
       checkLifecycle(callback);
       checkLease(callback);
@@ -65,8 +69,12 @@ final class StartChecker {
     Member member = history.member(source);
     long epoch = start.epoch();
     Start before = latestStarts.put(new Worker(source, start.name(), start.worker()), new Start(epoch, position));
-    boolean reopens = before != null && member.usesFactory(start.name()) && before.epoch == epoch
-        && !member.hasLeaseSince(before.position);
+    boolean repeats = before != null && member.usesFactory(start.name()) && before.epoch == epoch;
+    boolean reopens = repeats && !member.hasLeaseSince(before.position);
+    if (repeats && !reopens && !source.isExact()) {
+      unexplainedReopens.putIfAbsent(source, start);
+      return;
+    }
     findings.require(before == null || before.epoch < epoch || reopens, Guarantee.EPOCHS_RISE,
         () -> start + " after epoch " + before.epoch);
     Source other = starters.put(new Term(start.name(), epoch), source);
@@ -80,6 +88,11 @@ final class StartChecker {
     Guarantee fencing = history.member(tried.source()).usesFactory(tried.name()) ? Guarantee.CLOSED_WORKERS_ARE_FENCED
         : Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES;
     findings.require(!tried.formerWrites() && !(tried.isStale() && isPrompt(tried.source())), fencing, tried::toString);
+  }
+
+  void atRest(Findings atRest) {
+    unexplainedReopens.values().forEach(
+        start -> atRest.require(false, Guarantee.EPOCHS_RISE, () -> start + " again, although no lease has expired"));
   }
 
   boolean hasStarted(Source source, Name name, long epoch) {

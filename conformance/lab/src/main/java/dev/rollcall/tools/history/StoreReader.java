@@ -56,7 +56,7 @@ final class StoreReader {
   }
 
   /** Waits for the store if necessary, also in a job that is interrupted. */
-  private <T> T read(Function<ReadView, T> query) {
+  <T> T read(Function<ReadView, T> query) {
     if (store instanceof MemoryStore memory) {
       return query.apply(memory.snapshot());
     }

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ClusterLock;
 import dev.rollcall.MemberSettings;
@@ -13,7 +14,10 @@ import dev.rollcall.tools.simulate.FleetMember;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +56,10 @@ class LockHistoryTest {
     LockHistory.Request receives(CompletableFuture<ClusterLock.Held> answer) {
       return locks.request(application, stub(ClusterLock.class, Map.of("name", "a", "acquireAsync", answer)), false,
           granted -> {});
+    }
+
+    void blocksIn(LockHistory.BlockingCall call) throws Exception {
+      locks.acquire(application, member.api().lock("a"), false, call);
     }
 
     LockHistory.Request receives(long term, boolean isHeld) {
@@ -137,5 +145,40 @@ class LockHistoryTest {
     second.receives(second.acquire().copy()).end();
 
     assertThat(history.violationsAtRest().get(Guarantee.NOTHING_LEFT_BEHIND)).contains("n2", "still in the queue");
+  }
+
+  @Test
+  void a_lock_that_is_held_after_it_was_closed_is_a_violation() {
+    first.receives(1, true).end();
+
+    assertThat(history.violations().get(Guarantee.SINGLE_HOLDER)).contains("held after it was closed");
+  }
+
+  @Test
+  void a_blocking_call_is_checked_like_a_future() throws Exception {
+    first.blocksIn(() -> Optional.of(first.acquire().join()));
+    assertThat(history.violations()).isEmpty();
+
+    second.blocksIn(() -> Optional.of(stub(ClusterLock.Held.class, Map.of("term", 1L, "isHeld", true))));
+    second.blocksIn(() -> {
+      throw new ExecutionException(new StoreUnavailableException("only a try may fail so"));
+    });
+
+    assertThat(history.violations())
+        .containsKeys(Guarantee.SINGLE_HOLDER, Guarantee.EPOCHS_RISE, Guarantee.FUTURES_TELL_THE_TRUTH);
+  }
+
+  @Test
+  void a_blocking_call_may_time_out_but_must_not_leave_its_request_behind() throws Exception {
+    assertThatThrownBy(() -> first.blocksIn(() -> {
+      throw new TimeoutException();
+    })).isInstanceOf(TimeoutException.class);
+    assertThat(history.violationsAtRest()).isEmpty();
+
+    first.blocksIn(() -> {
+      throw new IllegalStateException("it is not reentrant");
+    });
+
+    assertThat(history.violations()).containsOnlyKeys(Guarantee.NO_LOCK_IS_LEFT_BEHIND);
   }
 }

@@ -1,0 +1,61 @@
+package dev.rollcall.tools.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.tools.history.Event.Fact;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Event.Outcome;
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.Event.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what a history allows a member on real threads, whose samples have gaps, but not a simulated one. */
+class InexactSourceTest extends HistoryFixture {
+  private Source member(boolean isExact) {
+    Source source = new Source(NodeId.of("n3"), 3, isExact, false);
+    checker.accept(new Event.Happened(source, Fact.LEASE_VALID));
+    return source;
+  }
+
+  @Test
+  void a_worker_may_reopen_after_an_expiry_that_no_sample_saw_only_if_lease_lost_follows() {
+    Source source = member(false);
+    checker.accept(new Event.Happened(source, Fact.HAS_FACTORY));
+    start(source);
+    callbacks(source, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS, Stage.STARTED);
+    violatesAtRest(Guarantee.EPOCHS_RISE);
+
+    checker.accept(new Event.Happened(source, Fact.LEASE_LOST));
+
+    violatesAtRest();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void only_on_real_threads_may_an_answer_name_an_epoch_that_was_forgotten_unseen(boolean isExact) {
+    Source source = member(isExact);
+    placeAt(N1);
+    vacate();
+
+    checker.accept(new Event.Called(source, 1, Method.PLACE, name, stored, 0));
+    checker.accept(new Event.Answered(source, 1, Outcome.GRANTED, N2.node(), 2, PlacementRecord.NONE, ""));
+
+    assertThat(checker.violations().containsKey(Guarantee.FUTURES_TELL_THE_TRUTH)).isEqualTo(isExact);
+  }
+
+  @Test
+  void a_node_that_is_in_no_view_may_be_marked_as_failed() {
+    Source source = member(false);
+
+    checker.accept(
+        new Event.Notified(source, new Notification.NodeChanged(Kind.FAILED, source.node(), MembershipView.NONE)));
+
+    violatesAtOnce();
+  }
+}
