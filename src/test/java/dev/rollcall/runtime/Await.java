@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** Waits for conditions, with a timeout that is long enough for an overloaded machine. */
 public final class Await {
-  static final Duration TIMEOUT = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long POLL_NANOS = 2_000_000;
 

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 public final class MemberChecks implements TestCluster.Application, AutoCloseable {
   private final Map<ClusterMember, RecordingListener> listeners = new ConcurrentHashMap<>();
   private final List<String> violations = new CopyOnWriteArrayList<>();
-  private final ClaimSampler sampler = new ClaimSampler(listeners::keySet, List.of(), List.of(), violations::add);
+  private final ClaimSampler sampler = new ClaimSampler(listeners::keySet, violations::add);
 
   @Override
   public ClusterMember start(ClusterMember.Builder builder, Store store) {

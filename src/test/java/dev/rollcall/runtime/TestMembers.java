@@ -96,11 +96,7 @@ public final class TestMembers {
 
   /** Returns the names of the live threads of the member, and of other processes with its node id. */
   public static List<String> threadNames(ClusterMember member) {
-    return threadNames(member.cluster(), member.node());
-  }
-
-  static List<String> threadNames(String cluster, NodeId node) {
-    String prefix = "rollcall-" + cluster + "-" + node;
+    String prefix = "rollcall-" + member.cluster() + "-" + member.node();
     return Thread.getAllStackTraces().keySet().stream().filter(Thread::isAlive).map(Thread::getName)
         .filter(name -> name.equals(prefix) || name.startsWith(prefix + "-")).sorted().toList();
   }

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.history;
 
 import dev.rollcall.runtime.Claims;
-import dev.rollcall.runtime.FencedWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.rollcall.runtime;
+package dev.rollcall.tools.stress;
 
 import java.time.Instant;
 import java.time.InstantSource;

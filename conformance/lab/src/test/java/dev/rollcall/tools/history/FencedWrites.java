@@ -1,24 +1,21 @@
-package dev.rollcall.runtime;
+package dev.rollcall.tools.history;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
-import dev.rollcall.store.KeyValue;
-import dev.rollcall.store.Store;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Logs fenced writes in commit order, and checks that no stale write follows a newer one. The log uses versionstamped
- * keys, so it also captures late commits and commits with an unknown outcome. Only {@link #append} is thread-safe.
+ * keys, so it also captures late commits and commits with an unknown outcome. An instance is not thread-safe.
  */
 public final class FencedWrites {
   private static final Bytes PREFIX = Bytes.utf8("writes/");
 
   private final Map<String, Write> newest = new HashMap<>();
-  private long checked;
 
   /** A fenced write by the process {@code writer}. {@code number} is the fencing token: a term or an actor's epoch. */
   public record Write(String subject, long number, String writer) {
@@ -32,27 +29,19 @@ public final class FencedWrites {
     }
   }
 
-  static void append(Transaction transaction, Write write) {
+  public static void append(Transaction transaction, Write write) {
     transaction.setVersionstampedKey(PREFIX, Bytes.EMPTY, write.encode());
   }
 
-  /** Checks and removes the writes committed since the last call, and returns the violations. */
-  List<String> check(Store store) {
-    List<String> violations = new ArrayList<>();
-    try (Transaction transaction = store.begin()) {
-      List<KeyValue> entries = transaction.snapshot().getRange(KeyRange.prefix(PREFIX));
-      for (KeyValue entry : entries) {
-        violations.addAll(add(Write.decode(entry.value())));
-        transaction.clear(entry.key());
-      }
-      checked += entries.size();
-      transaction.tryCommit();
-    }
-    return violations;
+  /** Checks all writes that have been committed, and returns the violations. */
+  public static List<String> violations(ReadView store) {
+    FencedWrites writes = new FencedWrites();
+    return store.getRange(KeyRange.prefix(PREFIX)).stream()
+        .flatMap(entry -> writes.add(Write.decode(entry.value())).stream()).toList();
   }
 
   /** Checks the next committed write, and returns its violations. */
-  public List<String> add(Write write) {
+  List<String> add(Write write) {
     Write before = newest.get(write.subject);
     if (before != null && before.number > write.number) {
       return List.of("stale write: " + write + " after " + before);
@@ -60,10 +49,5 @@ public final class FencedWrites {
     newest.put(write.subject, write);
     return before == null || before.number < write.number || before.writer.equals(write.writer)
         ? List.of() : List.of("two writers with one fence: " + write + " after " + before);
-  }
-
-  /** Returns the number of writes checked so far. */
-  long checked() {
-    return checked;
   }
 }

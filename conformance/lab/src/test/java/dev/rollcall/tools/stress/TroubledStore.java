@@ -1,6 +1,5 @@
-package dev.rollcall.runtime;
+package dev.rollcall.tools.stress;
 
-import dev.rollcall.runtime.TortureLog.Trouble;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.ReadView;
@@ -14,14 +13,10 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
  * One process's link to a store, with random faults: slow calls, timeouts, replies after the lease has expired,
@@ -34,7 +29,7 @@ final class TroubledStore implements Store {
   private static final double HANGING_CALL = 0.0003;
   private static final int SLOW_MICROS = 4_000;
   private static final int HANGING_MICROS = 400_000;
-  private static final int LATE_MICROS = 60_000;
+  private static final Duration LATE_COMMIT = Duration.ofMillis(60);
   private static final double LATE_REPLY = 0.01;
   private static final int LATE_REPLY_MICROS = 1_500_000;
   private static final double BAD_WATCH = 0.05;
@@ -43,24 +38,20 @@ final class TroubledStore implements Store {
       Trouble.UNKNOWN_NOT_COMMITTED, Trouble.COMMITTED_LATE);
 
   private final Store store;
-  private final Random random;
-  private final TortureLog log;
-  private final BooleanSupplier calm;
-  private final ScheduledExecutorService later;
+  private final Chaos chaos;
+  private final double severity;
   private final Queue<FutureTask<?>> late = new ConcurrentLinkedQueue<>();
   private volatile long unavailableUntilNanos = System.nanoTime();
 
-  /** Creates a link that injects no faults while {@code calm} is true, and runs late commits on {@code later}. */
-  TroubledStore(Store store, Random random, TortureLog log, BooleanSupplier calm, ScheduledExecutorService later) {
+  /** @param severity scales the probability of each fault */
+  TroubledStore(Store store, Chaos chaos, double severity) {
     this.store = store;
-    this.random = random;
-    this.log = log;
-    this.calm = calm;
-    this.later = later;
+    this.chaos = chaos;
+    this.severity = severity;
   }
 
   private boolean happens(double probability) {
-    return !calm.getAsBoolean() && random.nextDouble() < probability;
+    return chaos.happens(severity * probability);
   }
 
   @Override
@@ -71,18 +62,20 @@ final class TroubledStore implements Store {
   @Override
   public Transaction begin(Duration timeout) {
     long end = System.nanoTime() + timeout.toNanos();
-    if (!calm.getAsBoolean() && System.nanoTime() - unavailableUntilNanos < 0) {
+    if (!chaos.isOver() && System.nanoTime() - unavailableUntilNanos < 0) {
       throw StoreUnavailableException.withoutStackTrace("the store is unavailable after a late reply");
     }
-    for (FutureTask<?> commit = late.poll(); commit != null; commit = late.poll()) {
+    // A commit stays queued until it has ended, so that a concurrent call waits for it too.
+    for (FutureTask<?> commit : late) {
       finish(commit);
+      late.remove(commit);
     }
-    Trouble trouble = happens(FAULTY) ? FAULTS.get(random.nextInt(FAULTS.size())) : null;
+    Trouble trouble = happens(FAULTY) ? chaos.pick(FAULTS) : null;
     ScriptedStore scripted = new ScriptedStore(store, FaultScript.always(fault(trouble)));
     try {
       return new Attempt(scripted, scripted.begin(timeout), trouble, end);
     } catch (StoreUnavailableException e) {
-      log.count(Trouble.UNAVAILABLE);
+      chaos.count(Trouble.UNAVAILABLE);
       throw e;
     }
   }
@@ -99,7 +92,7 @@ final class TroubledStore implements Store {
       return Fault.NONE;
     }
     return switch (trouble) {
-      case UNAVAILABLE -> Fault.unavailableAt(random.nextInt(8));
+      case UNAVAILABLE -> Fault.unavailableAt(chaos.nextInt(8));
       case CONFLICT -> Fault.CONFLICT;
       case UNKNOWN_COMMITTED -> Fault.UNKNOWN_COMMITTED;
       case UNKNOWN_NOT_COMMITTED -> Fault.UNKNOWN_NOT_COMMITTED;
@@ -142,7 +135,7 @@ final class TroubledStore implements Store {
     @Override
     public void close() {
       if (scripted.struck() > 0) {
-        log.count(trouble);
+        chaos.count(trouble);
       }
       if (!committing) {
         delegate.close();
@@ -152,11 +145,11 @@ final class TroubledStore implements Store {
     private void delay() {
       boolean hangs = happens(HANGING_CALL);
       if (hangs || happens(SLOW_CALL)) {
-        log.count(Trouble.CALL_DELAYED);
-        LockSupport.parkNanos(1_000L * random.nextInt(hangs ? HANGING_MICROS : SLOW_MICROS));
+        chaos.count(Trouble.CALL_DELAYED);
+        LockSupport.parkNanos(1_000L * chaos.nextInt(hangs ? HANGING_MICROS : SLOW_MICROS));
       }
       if (System.nanoTime() - endNanos > 0) {
-        log.count(Trouble.UNAVAILABLE);
+        chaos.count(Trouble.UNAVAILABLE);
         throw StoreUnavailableException.withoutStackTrace("the transaction took too long");
       }
     }
@@ -168,21 +161,23 @@ final class TroubledStore implements Store {
         committing = true;
         FutureTask<?> commit = new FutureTask<>(this::commitLate, null);
         late.add(commit);
-        later.schedule(commit, random.nextInt(LATE_MICROS), TimeUnit.MICROSECONDS);
+        chaos.after(chaos.upTo(LATE_COMMIT), commit);
         return CommitOutcome.Unknown.INSTANCE;
       }
       CommitOutcome outcome = delegate.tryCommit();
       if (happens(LATE_REPLY)) {
-        log.count(Trouble.REPLY_DELAYED);
-        LockSupport.parkNanos(1_000L * random.nextInt(LATE_REPLY_MICROS));
-        unavailableUntilNanos = System.nanoTime() + 1_000L * random.nextInt(LATE_REPLY_MICROS);
+        chaos.count(Trouble.REPLY_DELAYED);
+        LockSupport.parkNanos(1_000L * chaos.nextInt(LATE_REPLY_MICROS));
+        unavailableUntilNanos = System.nanoTime() + 1_000L * chaos.nextInt(LATE_REPLY_MICROS);
       }
       return outcome;
     }
 
     private void commitLate() {
-      if (delegate.tryCommit() instanceof CommitOutcome.Committed) {
-        log.count(Trouble.COMMITTED_LATE);
+      try (delegate) {
+        if (delegate.tryCommit() instanceof CommitOutcome.Committed) {
+          chaos.count(Trouble.COMMITTED_LATE);
+        }
       }
     }
 
@@ -194,10 +189,10 @@ final class TroubledStore implements Store {
       }
       CompletableFuture<Void> bad = new CompletableFuture<>();
       bad.whenComplete((nothing, failure) -> watch.cancel(false));
-      if (random.nextBoolean()) {
-        log.count(Trouble.WATCH_LOST);
+      if (chaos.nextBoolean()) {
+        chaos.count(Trouble.WATCH_LOST);
       } else {
-        log.count(Trouble.WATCH_FAILED);
+        chaos.count(Trouble.WATCH_FAILED);
         bad.completeExceptionally(new StoreUnavailableException("the watch failed"));
       }
       return bad;

@@ -1,0 +1,258 @@
+package dev.rollcall.tools.stress;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.Name;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** One process under stress: a member with its application, store link, clocks and pending requests. Thread-safe. */
+final class StressMember {
+  private static final Duration FORGET_AFTER = Duration.ofSeconds(4);
+  private static final List<Method> ACTOR_METHODS =
+      List.of(Method.ACTIVATE, Method.DEACTIVATE, Method.PLACE, Method.MOVE, Method.LOCATE);
+  private static final List<Method> ELECTION_METHODS =
+      List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.RESIGN, Method.LEADER);
+
+  private final StressCluster cluster;
+  private final Chaos chaos;
+  private final NodeId node;
+  private final int number;
+  private final DriftingClock clock = new DriftingClock();
+  private final HookedLink link;
+  private final HostileCode code;
+  private final Application application;
+  private final ClusterMember member;
+  private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile boolean hasVanished;
+  private volatile boolean hasCloseTimedOut;
+  private boolean isPaused;
+
+  /** How the application runs its actors. */
+  enum ActorStyle {
+    LISTENER, LISTENER_ON_EXECUTOR, FACTORY, FACTORY_ON_EXECUTOR
+  }
+
+  private record Pending(String call, CompletableFuture<?> future) {}
+
+  /** @param number unique within the cluster */
+  StressMember(StressCluster cluster, NodeId node, int number) {
+    this.cluster = cluster;
+    this.chaos = cluster.chaos();
+    this.node = node;
+    this.number = number;
+    this.link = new HookedLink(cluster.newLink());
+    this.code = new HostileCode(chaos, this::log);
+    ActorStyle style = chaos.pick(List.of(ActorStyle.values()));
+    HostileCallbacks callbacks = new HostileCallbacks(cluster, this, style);
+    this.application = new Application(cluster.history(), node, false, style == ActorStyle.LISTENER, callbacks);
+    this.member = builder(style).listener(application.listener(callbacks.listener())).start();
+    log("starts with " + style + " and a lease of " + member.config().leaseDuration());
+  }
+
+  private ClusterMember.Builder builder(ActorStyle style) {
+    MembershipConfig config = cluster.newConfig();
+    MemberSettings settings = MemberSettings.of(config).withDrainTimeout(cluster.shape().drainTimeout())
+        .withRejoinDelay(cluster.shape().rejoinDelay()).withForgetAfter(FORGET_AFTER);
+    ClusterMember.Builder builder = code.addTo(ClusterMember.builder(StressCluster.KEYS.cluster(), node, link))
+        .config(config).settings(settings).clock(clock).wallClock(clock).warmUp(false);
+    return switch (style) {
+      case LISTENER -> builder.actorListener(application);
+      case LISTENER_ON_EXECUTOR -> builder.actorListener(application).actorExecutor(code::execute);
+      case FACTORY -> builder.actorFactory(application::openWorker);
+      case FACTORY_ON_EXECUTOR -> builder.actorFactory(application::openWorker).actorExecutor(code::execute);
+    };
+  }
+
+  /** Connects the application to the member, and joins. */
+  void begin() {
+    drift();
+    // The member's clocks can stop or differ, so the history times leases and drains by one that outruns both.
+    DriftingClock fastest = new DriftingClock();
+    fastest.run(1 + StressCluster.MAX_DRIFT, 1);
+    application.attach(new Host(member.actors(), member::election, fastest, () -> member.leaseLeft().toNanos(),
+        cluster.shape().drainTimeout()));
+    application.strategyMayThrow(HostileCode::isFailureOfStrategy);
+    // The last election has no listener, so that some terms have no work at all.
+    StressCluster.OCCASIONAL.subList(0, StressCluster.OCCASIONAL.size() - 1).forEach(application::listen);
+    runJob(StressCluster.STEADY);
+    join();
+  }
+
+  ClusterMember api() {
+    return member;
+  }
+
+  Application application() {
+    return application;
+  }
+
+  NodeId node() {
+    return node;
+  }
+
+  HookedLink link() {
+    return link;
+  }
+
+  DriftingClock clock() {
+    return clock;
+  }
+
+  void log(String event) {
+    cluster.events().add(node, this + " " + event);
+  }
+
+  CompletableFuture<?> join() {
+    return trackMembership("join", application.join(member::join));
+  }
+
+  void leave() {
+    trackMembership("leave", application.leave(member::leave));
+  }
+
+  void resign() {
+    trackMembership("resign", member.resign());
+  }
+
+  void runJob(Name election) {
+    application.runJob(election, () -> Thread.sleep(Long.MAX_VALUE));
+  }
+
+  /** Calls a random method of the actor or election. */
+  Application.Request call(Name name) {
+    return call(chaos.pick(name.isElection() ? ELECTION_METHODS : ACTOR_METHODS), name);
+  }
+
+  Application.Request call(Method method, Name name) {
+    Application.Request request = application.call(method, name, chaos.pick(cluster.shape().nodes()));
+    request.future().thenRun(() -> chaos.count(method));
+    track(method + " of " + name, request.future());
+    return request;
+  }
+
+  /** Tracks a join, leave or resignation, whose outcome the history does not record. */
+  CompletableFuture<?> trackMembership(String call, CompletableFuture<?> future) {
+    track(call, future);
+    // This also allows CancellationException, which extends IllegalStateException.
+    future.whenComplete((value, failure) -> cluster.history().require(
+        failure == null || failure instanceof IllegalStateException, Guarantee.FUTURES_TELL_THE_TRUTH,
+        () -> this + ": " + call + " fails with " + failure));
+    return future;
+  }
+
+  private void track(String call, CompletableFuture<?> future) {
+    Pending request = new Pending(call, future);
+    pending.add(request);
+    future.whenComplete((value, failure) -> pending.remove(request));
+  }
+
+  List<String> pendingCalls() {
+    return pending.stream().map(Pending::call).toList();
+  }
+
+  /** Returns whether the process is no member, and has not asked to become one. */
+  boolean isOut() {
+    return member.state() == NodeState.LEFT && !pendingCalls().contains("join");
+  }
+
+  /** Gives the clocks random rates, within the drift that the configuration allows. */
+  void drift() {
+    List<Double> rates = List.of(1.0, 1 + StressCluster.MAX_DRIFT / 2, 1 + StressCluster.MAX_DRIFT);
+    clock.run(chaos.pick(rates), chaos.pick(rates));
+  }
+
+  /** Blocks each thread of the process at its next store call, until {@link #resume}. */
+  synchronized void pause() {
+    if (!isPaused) {
+      isPaused = true;
+      link.pause();
+    }
+  }
+
+  synchronized void resume() {
+    if (isPaused) {
+      isPaused = false;
+      link.resume();
+    }
+  }
+
+  /** Cuts the store link permanently. */
+  void vanish() {
+    hasVanished = true;
+    link.cut();
+  }
+
+  void reconnect() {
+    if (!hasVanished) {
+      link.heal();
+    }
+  }
+
+  /** Ends the temporary faults: a cut link, a pause and clock drift. */
+  void heal() {
+    reconnect();
+    resume();
+    clock.run(1, 1);
+  }
+
+  /** Closes the member without waiting for its final callbacks. Another thread then closes it again, and waits. */
+  void closeFromCallback() {
+    closeMember();
+    chaos.execute(this::close);
+  }
+
+  /** Closes the member, which must complete its pending requests. Idempotent. */
+  void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
+    List<Pending> requests = List.copyOf(pending);
+    long began = System.nanoTime();
+    closeMember();
+    hasCloseTimedOut = System.nanoTime() - began >= member.config().stepTimeout().toNanos();
+    if (!hasCloseTimedOut) {
+      application.closed();
+    }
+    requests.forEach(request -> cluster.history().require(request.future.isDone(), Guarantee.FUTURES_COMPLETE,
+        () -> this + " is closed, but " + request.call + " is pending"));
+    // Unblock the member's threads so that they can end.
+    resume();
+  }
+
+  private void closeMember() {
+    code.memberCloses();
+    application.askedToClose();
+    member.close();
+  }
+
+  /** Records a close that timed out. Until the cluster is at rest, a callback that was dispatched may still begin. */
+  void recordLateClose() {
+    if (hasCloseTimedOut) {
+      hasCloseTimedOut = false;
+      application.closed();
+    }
+  }
+
+  boolean isClosed() {
+    return isClosed.get();
+  }
+
+  @Override
+  public String toString() {
+    return node + "/" + number;
+  }
+}
