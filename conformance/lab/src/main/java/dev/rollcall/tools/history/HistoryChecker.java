@@ -122,6 +122,10 @@ public final class HistoryChecker {
   public void accept(Event event) {
     position++;
     Member member = member(event.source());
+    if (member.isLeaveOverdue && !event.source().isExact()) {
+      // On real threads, only the earliest end of the drain is known. Work can still start before the actual one.
+      member.leaveOverdueAt = position + 1;
+    }
     starts.accept(event, position);
     if (event instanceof Happened happened) {
       happened(member, happened);

@@ -108,7 +108,7 @@ final class ListenerChecker {
   }
 
   private void departed(Notification.NodeChanged event) {
-    // A Joining or Leaving node is in no view, so the store's changes do not show that it was marked as failed.
+    // The store's changes omit the failure of a Joining node, and show that of a Leaving node as a leave.
     boolean mayHaveFailedUnseen = !source.isExact() && hasDeparted(Kind.LEFT);
     require(hasDeparted(event.kind()) || mayHaveFailedUnseen, delivery(), event,
         "although it is repeated or never happened");

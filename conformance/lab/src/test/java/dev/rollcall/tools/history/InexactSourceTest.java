@@ -13,6 +13,7 @@ import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a history allows a member on real threads, whose samples have gaps, but not a simulated one. */
@@ -57,5 +58,22 @@ class InexactSourceTest extends HistoryFixture {
         new Event.Notified(source, new Notification.NodeChanged(Kind.FAILED, source.node(), MembershipView.NONE)));
 
     violatesAtOnce();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false, false", "false, true, true", "true, false, true"})
+  void only_on_real_threads_does_an_overdue_leave_excuse_later_work_and_only_until_the_next_join(
+      boolean isExact, boolean hasJoined, boolean isViolation) {
+    Source source = member(isExact);
+    checker.accept(new Event.Happened(source, Fact.ASKED_TO_LEAVE));
+    checker.accept(new Event.Happened(source, Fact.LEAVE_OVERDUE));
+    if (hasJoined) {
+      checker.accept(new Event.Happened(source, Fact.JOINED));
+    }
+
+    start(source);
+    vacate();
+
+    assertThat(checker.violations().containsKey(Guarantee.WORKS_ONLY_WHILE_PLACED)).isEqualTo(isViolation);
   }
 }
