@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of the {@link HistoryChecker} that compares each event of one membership listener with the store's changes,
@@ -35,6 +36,8 @@ final class ListenerChecker {
   /** The change whose {@code joined}, {@code left} or {@code failed} must come next, or null. */
   private MembershipChange announced;
   private Optional<PrimaryInfo> primary = Optional.empty();
+  /** The node's latest incarnation that was in a view and has departed. */
+  private long departedIncarnation;
   private long newestView;
   private long newestTerm;
   private boolean hasMissed;
@@ -108,20 +111,21 @@ final class ListenerChecker {
   }
 
   private void departed(Notification.NodeChanged event) {
-    // The store's changes omit the failure of a Joining node, and show that of a Leaving node as a leave.
-    boolean mayHaveFailedUnseen = !source.isExact() && hasDeparted(Kind.LEFT);
-    require(hasDeparted(event.kind()) || mayHaveFailedUnseen, delivery(), event,
-        "although it is repeated or never happened");
+    require(mayHaveDeparted(event.kind()), delivery(), event, "although it is repeated or never happened");
+    departedIncarnation = tracked.getOrDefault(source.node(), departedIncarnation);
     require(event.kind() != Kind.LEFT || !source.isSerial() || member.waits > 0 || !history.worksOnActors(source),
         STOPS_PRECEDE_LEFT, event, "before the deactivated of an actor");
     endIncarnation(event);
   }
 
-  private boolean hasDeparted(Kind kind) {
-    // A node that abandons its join has left without ever being in a view.
+  /** The store's changes omit the departure of a Joining node, and show the failure of a Leaving node as a leave. */
+  private boolean mayHaveDeparted(Kind kind) {
     Long own = tracked.get(source.node());
-    return own == null ? kind == Kind.LEFT
-        : history.views.allows(new MembershipChange(view.number(), source.node(), kind, own));
+    if (own == null) {
+      return kind == Kind.LEFT || history.views.hasIncarnationAfter(departedIncarnation);
+    }
+    return Stream.of(kind, Kind.LEFT)
+        .anyMatch(stored -> history.views.allows(new MembershipChange(view.number(), source.node(), stored, own)));
   }
 
   private void endIncarnation(Notification event) {

@@ -3,6 +3,7 @@ package dev.rollcall.tools.history;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipChange.Kind;
 import dev.rollcall.MembershipView;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import java.util.HashMap;
 import java.util.List;
@@ -16,15 +17,18 @@ final class StoredViews {
   private MembershipView latest = MembershipView.NONE;
   /** Whether some changes are unknown, such as those that an earlier release made without logging them. */
   private boolean hasGap;
+  private long lastIncarnation;
 
   /** @param changes the logged changes since a known view, up to the first gap */
-  record Update(List<MembershipChange> changes, MembershipView view) {
+  record Update(List<MembershipChange> changes, MembershipView view, long lastIncarnation) {
     static Update since(MembershipView known, Registry registry) {
-      return new Update(registry.changesSince(known.number()), registry.viewSince(known));
+      return new Update(registry.changesSince(known.number()), registry.viewSince(known),
+          Kinds.INCARNATION.get(registry).orElse(0L));
     }
   }
 
   void apply(Update update) {
+    lastIncarnation = Math.max(lastIncarnation, update.lastIncarnation);
     for (MembershipChange change : update.changes) {
       changes(change.kind()).put(change.incarnation(), change);
       if (change.viewNumber() == latest.number() + 1) {
@@ -45,6 +49,11 @@ final class StoredViews {
 
   private Map<Long, MembershipChange> changes(Kind kind) {
     return kind == Kind.JOINED ? joins : departures;
+  }
+
+  /** Returns whether some process has begun to join after this one. */
+  boolean hasIncarnationAfter(long incarnation) {
+    return lastIncarnation > incarnation;
   }
 
   MembershipView latest() {

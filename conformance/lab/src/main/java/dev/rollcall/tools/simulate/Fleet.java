@@ -63,7 +63,6 @@ public final class Fleet {
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
   private Latency latency = Latency.NONE;
-  private FleetInvariants invariants;
   private boolean hostsActorsEverywhere;
   private boolean tracksWatches;
 
@@ -179,14 +178,6 @@ public final class Fleet {
 
   Latency latency() {
     return latency;
-  }
-
-  /** Returns the checks of the safety properties, which begin with the first call. */
-  FleetInvariants invariants() {
-    if (invariants == null) {
-      invariants = new FleetInvariants(this);
-    }
-    return invariants;
   }
 
   public FleetNetwork network() {

@@ -245,6 +245,7 @@ final class CountingMember {
     Await.until(() -> "the member is at rest, but " + atRest.get(), () -> atRest.get().isEmpty());
     Await.until("the member neither holds nor waits for a lock", () -> LOCKS.stream().noneMatch(this::isLeftBehind));
     Await.result(application.leave(member::leave));
+    history.abortWrites();
   }
 
   private boolean isLeftBehind(String lock) {

@@ -249,4 +249,58 @@ class HistoryCheckerTest extends HistoryFixture {
     happens(Fact.LEASE_REGAINED);
     violatesAtOnce(Guarantee.LEASE_EVENTS_ALTERNATE);
   }
+
+  @Test
+  void an_expiry_excuses_nothing_once_the_work_was_seen_in_its_place_under_a_new_lease() {
+    start(N1);
+    happens(Fact.LEASE_EXPIRED, Fact.LEASE_VALID);
+    checker.accept(new Event.Stored(N1, name, stored));
+    vacate();
+    violatesAtOnce(WORKS_ONLY_WHILE_PLACED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ASKED_TO_LEAVE, NOTHING_OPENS_AFTER_LEAVE", "CLOSE_IN_EFFECT, NOTHING_STARTS_AFTER_CLOSE"})
+  void a_worker_may_not_open_in_a_member_that_stops(Fact stop, Guarantee violated) {
+    happens(Fact.HAS_FACTORY, stop);
+    start(N1);
+    violatesAtOnce(violated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void exactly_the_new_fence_must_pass_at_a_start(boolean isStale, boolean formerWrites) {
+    checker.accept(new Event.FencesTried(N1, name, 2, isStale, formerWrites));
+    violatesAtOnce(Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES);
+  }
+
+  @Test
+  void a_query_may_not_report_a_name_that_is_placed_elsewhere() {
+    placeAt(N2);
+    checker.accept(new Event.Claimed(N1, name, stored));
+    violatesAtOnce(RUNS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_lock_may_not_have_two_holders_in_one_member() {
+    name = Name.lock("l");
+    start(N1);
+    checker.accept(new Event.Callback(N1, name, 7, Stage.STARTS, 1, stored));
+    violatesAtOnce(Guarantee.ONE_THREAD_HOLDS);
+  }
+
+  @Test
+  void no_job_may_start_in_a_term_that_has_begun_to_stop() {
+    lead();
+    stop();
+    checker.accept(new Event.Callback(N1, name, 7, Stage.STARTS, 1, stored));
+    violatesAtOnce(EPOCHS_RISE);
+  }
+
+  @Test
+  void each_listener_of_a_leader_must_receive_gained() {
+    lead();
+    checker.accept(new Event.Subscribed(N1, name, 7));
+    violatesAtRest(NOTHING_LEFT_BEHIND);
+  }
 }

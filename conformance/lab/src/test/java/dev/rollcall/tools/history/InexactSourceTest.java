@@ -2,8 +2,6 @@ package dev.rollcall.tools.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.MembershipChange.Kind;
-import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Fact;
@@ -48,16 +46,6 @@ class InexactSourceTest extends HistoryFixture {
     checker.accept(new Event.Answered(source, 1, Outcome.GRANTED, N2.node(), 2, PlacementRecord.NONE, ""));
 
     assertThat(checker.violations().containsKey(Guarantee.FUTURES_TELL_THE_TRUTH)).isEqualTo(isExact);
-  }
-
-  @Test
-  void a_node_that_is_in_no_view_may_be_marked_as_failed() {
-    Source source = member(false);
-
-    checker.accept(
-        new Event.Notified(source, new Notification.NodeChanged(Kind.FAILED, source.node(), MembershipView.NONE)));
-
-    violatesAtOnce();
   }
 
   @ParameterizedTest

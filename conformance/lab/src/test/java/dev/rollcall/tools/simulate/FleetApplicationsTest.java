@@ -99,7 +99,8 @@ class FleetApplicationsTest {
     }).orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
-    assertThat(brokenByAnOutage(likeListener)).containsOnly("StopsWithLease");
+    assertThat(brokenByAnOutage(likeListener)).as("its workers also get a made-up fence")
+        .containsOnly("StopsWithLease", "ClosedWorkersAreFenced");
   }
 
   private static ActorListener asListener(ActorFactory factory) {

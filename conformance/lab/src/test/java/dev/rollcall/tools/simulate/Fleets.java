@@ -27,7 +27,7 @@ final class Fleets {
   /** Returns a fleet without nodes, whose safety properties are checked. */
   static Fleet checked(MembershipConfig config, MemberSettings settings, boolean probing, long seed) {
     Fleet fleet = new Fleet(Fleet.newStore(), config, settings, Fleet.Listener.SILENT, seed);
-    fleet.invariants();
+    new FleetInvariants(fleet);
     if (!probing) {
       fleet.network().disableProbes();
     }
@@ -140,6 +140,6 @@ final class Fleets {
   }
 
   static void assertNoViolations(Fleet fleet) {
-    assertThat(fleet.invariants().violations()).isEmpty();
+    assertThat(fleet.violations()).isEmpty();
   }
 }

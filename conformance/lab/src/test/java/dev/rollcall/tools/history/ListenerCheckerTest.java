@@ -1,0 +1,119 @@
+package dev.rollcall.tools.history;
+
+import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
+import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
+import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
+import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
+import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.tools.history.Notification.Changed;
+import dev.rollcall.tools.history.Notification.NodeChanged;
+import dev.rollcall.tools.history.Notification.PrimaryElected;
+import dev.rollcall.tools.history.Notification.PrimaryLost;
+import dev.rollcall.tools.history.Notification.ViewChanged;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Forges the events of n1's listener. In the store, n1 and n2 have joined, and then n1 has left. */
+class ListenerCheckerTest extends HistoryFixture {
+  private static final MembershipChange OWN_JOIN = new MembershipChange(1, N1.node(), Kind.JOINED, 3);
+  private static final MembershipChange OTHER_JOIN = new MembershipChange(2, N2.node(), Kind.JOINED, 2);
+  private static final MembershipChange OWN_LEAVE = new MembershipChange(3, N1.node(), Kind.LEFT, 3);
+  private static final MembershipView ALONE = MembershipView.NONE.after(List.of(OWN_JOIN));
+  private static final MembershipView BOTH = ALONE.after(List.of(OTHER_JOIN));
+  private static final MembershipView LAST = BOTH.after(List.of(OWN_LEAVE));
+  private static final PrimaryInfo FIRST = new PrimaryInfo(N1.node(), 1, 1, Instant.EPOCH);
+  private static final PrimaryInfo SECOND = new PrimaryInfo(N2.node(), 2, 2, Instant.EPOCH);
+  private static final Notification NEXT_VIEW = new ViewChanged(ALONE, BOTH, false);
+  private static final Notification LEFT = new NodeChanged(Kind.LEFT, N1.node(), ALONE);
+  private static final Notification FAILED = new NodeChanged(Kind.FAILED, N1.node(), ALONE);
+
+  @BeforeEach
+  void n1_has_joined() {
+    checker.views.apply(new StoredViews.Update(List.of(OWN_JOIN, OTHER_JOIN, OWN_LEAVE), LAST, 3));
+    receives(new ViewChanged(MembershipView.NONE, ALONE, false), new Changed(OWN_JOIN, ALONE),
+        new NodeChanged(Kind.JOINED, N1.node(), ALONE));
+  }
+
+  private void receives(Notification... events) {
+    Stream.of(events).forEach(event -> checker.accept(new Event.Notified(N1, event)));
+  }
+
+  private static Arguments forged(Guarantee violated, Notification... events) {
+    return Arguments.of(violated, List.of(events));
+  }
+
+  static Stream<Arguments> forgeries() {
+    return Stream.of(
+        forged(VIEW_PRECEDES_ITS_EVENTS, new NodeChanged(Kind.JOINED, N1.node(), ALONE)),
+        forged(VIEW_PRECEDES_ITS_EVENTS, new NodeChanged(Kind.FAILED, N2.node(), ALONE)),
+        forged(VIEW_PRECEDES_ITS_EVENTS, new Changed(OTHER_JOIN, BOTH)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, new Changed(OWN_JOIN, ALONE)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, NEXT_VIEW, new Changed(OTHER_JOIN, BOTH),
+            new NodeChanged(Kind.LEFT, N2.node(), BOTH)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, NEXT_VIEW, new ViewChanged(BOTH, LAST, false)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, NEXT_VIEW, new Notification.Superseded()),
+        forged(CHANGES_ARE_DELIVERED_ONCE, new ViewChanged(BOTH, LAST, false)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, new ViewChanged(ALONE, LAST, true)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, LEFT, new ViewChanged(MembershipView.NONE, ALONE, false)),
+        forged(CHANGES_ARE_DELIVERED_ONCE, FAILED, FAILED),
+        forged(CHANGE_MATCHES_THE_STORE, new ViewChanged(ALONE, ALONE.with(NodeId.of("n3")), false)),
+        forged(CHANGE_MATCHES_THE_STORE, NEXT_VIEW,
+            new Changed(new MembershipChange(2, N2.node(), Kind.JOINED, 9), BOTH)),
+        forged(SUSPICION_IS_REPORTED, new Notification.Suspected(N1.node())),
+        forged(PRIMARY_EVENTS_ALTERNATE, new PrimaryLost(FIRST)),
+        forged(PRIMARY_EVENTS_ALTERNATE, new PrimaryElected(FIRST), new PrimaryElected(SECOND)),
+        forged(PRIMARY_EVENTS_ALTERNATE, new PrimaryElected(SECOND), new PrimaryLost(SECOND),
+            new PrimaryElected(FIRST)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("forgeries")
+  void the_last_event_of_a_forged_sequence_is_a_violation(Guarantee violated, List<Notification> events) {
+    for (Notification event : events) {
+      violatesAtOnce();
+      receives(event);
+    }
+    violatesAtOnce(violated);
+  }
+
+  @Test
+  void a_node_may_be_marked_as_failed_while_it_joins_again() {
+    checker.views.apply(new StoredViews.Update(List.of(), LAST, 4));
+    receives(LEFT, FAILED);
+    violatesAtOnce();
+  }
+
+  @Test
+  void lease_events_must_alternate_across_a_departure() {
+    happens(Event.Fact.LEASE_LOST);
+    receives(LEFT);
+    happens(Event.Fact.LEASE_LOST);
+    violatesAtOnce(LEASE_EVENTS_ALTERNATE);
+  }
+
+  @Test
+  void left_may_not_precede_the_stop_of_an_actor() {
+    start(N1);
+    receives(LEFT);
+    violatesAtOnce(STOPS_PRECEDE_LEFT);
+  }
+
+  @Test
+  void a_listener_must_catch_up_with_the_store() {
+    violatesAtRest(CHANGES_ARE_DELIVERED_ONCE);
+  }
+}
