@@ -1,9 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
-import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;
-import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED_LATER;
-import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;
+import static dev.rollcall.tools.simulate.InjectedFault.CONFLICT_COMMITS;
+import static dev.rollcall.tools.simulate.InjectedFault.UNKNOWN_COMMITTED;
+import static dev.rollcall.tools.simulate.InjectedFault.UNKNOWN_COMMITTED_LATER;
+import static dev.rollcall.tools.simulate.InjectedFault.UNKNOWN_NOT_COMMITTED;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
@@ -147,12 +147,12 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   /** Injects the pause and delay of one store call, then throws if the store is unreachable. */
   private void call(long deadline) {
     if (!ended && faults.callsUntilPause > 0 && --faults.callsUntilPause == 0) {
-      fleet.countFault(ScheduledAction.NODE_PAUSE);
+      fleet.countFault(InjectedFault.NODE_PAUSE);
       member.pause();
     }
     long delay = faults.latencyNanos == 0 ? 0 : random.nextLong(faults.latencyNanos);
     if (delay > 0) {
-      fleet.countFault(ScheduledAction.SLOW_STORE);
+      fleet.countFault(InjectedFault.SLOW_STORE);
       fleet.time().sleep(delay);
     }
     receive(deadline);
@@ -238,7 +238,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   /** Decides at random whether to inject the fault into the next commit or watch. Counts each injection. */
-  private boolean shouldInject(ScheduledAction fault) {
+  private boolean shouldInject(InjectedFault fault) {
     Double rate = faults.rates.get(fault);
     boolean shouldInject = rate != null && random.nextDouble() < rate;
     if (shouldInject) {
@@ -312,9 +312,9 @@ final class FaultyStore implements Store, DelayedStore.Timer {
 
   /** The faults that are currently active between one node and the store. Not thread-safe. */
   static final class Faults {
-    private final Map<ScheduledAction, Double> rates = new EnumMap<>(ScheduledAction.class);
+    private final Map<InjectedFault, Double> rates = new EnumMap<>(InjectedFault.class);
     private long latencyNanos;
-    Duration readVersion = Duration.ZERO;
+    private Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
     /** Where range reads time out, or null. */
     private KeyRange timingOut;
@@ -329,6 +329,10 @@ final class FaultyStore implements Store, DelayedStore.Timer {
       latencyNanos = latency.toNanos();
     }
 
+    void delayReadVersions(Duration delay) {
+      readVersion = delay;
+    }
+
     /** Makes each range read time out if it begins in this range. */
     void timeOutReadsOf(KeyRange range) {
       timingOut = range;
@@ -340,7 +344,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
 
     /** Injects the fault into the given fraction of commits or watches. */
-    void set(ScheduledAction fault, double rate) {
+    void set(InjectedFault fault, double rate) {
       rates.put(fault, rate);
     }
 

@@ -1,9 +1,9 @@
 package dev.rollcall.tools.simulate;
 
-import static dev.rollcall.tools.simulate.ScheduledAction.DELAY_WATCHES;
-import static dev.rollcall.tools.simulate.ScheduledAction.FAIL_WATCHES;
-import static dev.rollcall.tools.simulate.ScheduledAction.FIRE_WATCHES;
-import static dev.rollcall.tools.simulate.ScheduledAction.LOSE_WATCHES;
+import static dev.rollcall.tools.simulate.InjectedFault.DELAY_WATCHES;
+import static dev.rollcall.tools.simulate.InjectedFault.FAIL_WATCHES;
+import static dev.rollcall.tools.simulate.InjectedFault.FIRE_WATCHES;
+import static dev.rollcall.tools.simulate.InjectedFault.LOSE_WATCHES;
 
 import dev.rollcall.store.StoreUnavailableException;
 import java.time.Duration;
@@ -19,16 +19,16 @@ import java.util.function.Predicate;
  * already open, because an idle member sets no new ones. Not thread-safe.
  */
 final class FaultyWatches {
-  private static final List<ScheduledAction> FAULTS = List.of(DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES, LOSE_WATCHES);
+  private static final List<InjectedFault> FAULTS = List.of(DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES, LOSE_WATCHES);
   private static final long MAX_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final VirtualTime time;
   private final SplittableRandom random;
-  private final Predicate<ScheduledAction> shouldInject;
+  private final Predicate<InjectedFault> shouldInject;
   private final Set<Watch> open = new LinkedHashSet<>();
 
   /** @param shouldInject decides whether to inject a fault into the next watch */
-  FaultyWatches(VirtualTime time, SplittableRandom random, Predicate<ScheduledAction> shouldInject) {
+  FaultyWatches(VirtualTime time, SplittableRandom random, Predicate<InjectedFault> shouldInject) {
     this.time = time;
     this.random = random;
     this.shouldInject = shouldInject;
@@ -50,7 +50,7 @@ final class FaultyWatches {
 
   private final class Watch {
     private final CompletableFuture<Void> delivered = new CompletableFuture<>();
-    private ScheduledAction fault;
+    private InjectedFault fault;
 
     Watch(CompletableFuture<Void> real) {
       open.add(this);

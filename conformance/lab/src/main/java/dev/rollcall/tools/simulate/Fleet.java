@@ -54,7 +54,7 @@ public final class Fleet {
   private final FleetNetwork network = new FleetNetwork(this);
   private final FleetElections elections = new FleetElections(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
-  private final Map<ScheduledAction, Long> injectedFaults = new EnumMap<>(ScheduledAction.class);
+  private final Map<InjectedFault, Long> injectedFaults = new EnumMap<>(InjectedFault.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
   private BiConsumer<FleetMember, FaultyStore.Change> afterEachCommit = (member, change) -> {};
   private Runnable afterEachWork = () -> {};
@@ -401,7 +401,7 @@ public final class Fleet {
     return journalRetention;
   }
 
-  void countFault(ScheduledAction fault) {
+  void countFault(InjectedFault fault) {
     injectedFaults.merge(fault, 1L, Long::sum);
   }
 
@@ -415,7 +415,7 @@ public final class Fleet {
   }
 
   /** Returns how often each fault was injected. */
-  Map<ScheduledAction, Long> injectedFaults() {
+  Map<InjectedFault, Long> injectedFaults() {
     return Collections.unmodifiableMap(injectedFaults);
   }
 

@@ -69,8 +69,8 @@ public final class ScheduleGenerator {
     this.rates = new EnumMap<>(rates);
     this.rates.values().removeIf(rate -> rate == 0);
     this.applicationRates = new TreeMap<>(this.rates);
-    this.applicationRates.keySet().retainAll(FleetApplications.ACTIONS);
-    this.rates.keySet().removeAll(FleetApplications.ACTIONS);
+    this.applicationRates.keySet().retainAll(ScheduledAction.OF_APPLICATIONS);
+    this.rates.keySet().removeAll(ScheduledAction.OF_APPLICATIONS);
   }
 
   public Schedule generate(long seed) {

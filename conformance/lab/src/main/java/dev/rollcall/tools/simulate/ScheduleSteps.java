@@ -48,9 +48,10 @@ public final class ScheduleSteps {
       case CUT_STORE -> each(entry, member -> !member.isCut(), FleetMember::cut);
       case HEAL_STORE -> each(entry, member -> member.isCut() || member.storeFaults().any(), ScheduleSteps::healStore);
       case SLOW_STORE -> each(entry, member -> true, member -> member.storeFaults().delay(entry.time()));
-      case SLOW_READ_VERSION -> each(entry, member -> true, member -> member.storeFaults().readVersion = entry.time());
+      case SLOW_READ_VERSION ->
+          each(entry, member -> true, member -> member.storeFaults().delayReadVersions(entry.time()));
       case CONFLICT_COMMITS, UNKNOWN_COMMITTED, UNKNOWN_NOT_COMMITTED, UNKNOWN_COMMITTED_LATER ->
-          each(entry, member -> true, member -> member.storeFaults().set(entry.action(), entry.number()));
+          each(entry, member -> true, member -> member.storeFaults().set(entry.action().fault(), entry.number()));
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->
           each(entry, member -> true, member -> injectWatchFault(member, entry));
       case LOSE_COMMITS -> loseCommits(entry.time());
@@ -81,8 +82,10 @@ public final class ScheduleSteps {
         process.inBackground(() -> applications().call(process, (int) entry.number()));
         applications().contend((int) entry.number());
       });
-      case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
-          each(entry, member -> true, member -> applications().inject(member, entry));
+      case SLOW_CALLBACKS, HANG_STARTS ->
+          each(entry, member -> true, member -> applications().delay(member, entry.action().fault(), entry.time()));
+      case FAIL_CALLBACKS, REENTER_CALLBACKS, FAIL_WORKERS ->
+          each(entry, member -> true, member -> applications().inject(member, entry.action().fault(), entry.number()));
       case HEAL_CALLBACKS -> each(entry, applications()::hasFaults, applications()::heal);
     };
   }
@@ -166,7 +169,7 @@ public final class ScheduleSteps {
   }
 
   private static void injectWatchFault(FleetMember member, Entry entry) {
-    member.storeFaults().set(entry.action(), entry.number());
+    member.storeFaults().set(entry.action().fault(), entry.number());
     if (member.isRunning()) {
       member.store().watches().injectFaults();
     }

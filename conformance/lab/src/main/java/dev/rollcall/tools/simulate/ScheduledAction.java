@@ -7,9 +7,12 @@ import dev.rollcall.protocol.Protocol;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +64,10 @@ public enum ScheduledAction {
   FAIL_WORKERS(0, Argument.RATE),
   HEAL_CALLBACKS(0);
 
+  /** The actions that work only if each process runs a simulated application. */
+  static final Set<ScheduledAction> OF_APPLICATIONS =
+      Collections.unmodifiableSet(EnumSet.range(CALL_API, HEAL_CALLBACKS));
+
   private final String specName =
       Stream.of(name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
           .collect(Collectors.joining());
@@ -74,6 +81,16 @@ public enum ScheduledAction {
   ScheduledAction(double rate, Argument argument) {
     this.rate = rate;
     this.argument = argument;
+  }
+
+  /** Returns the action that activates the fault. They have the same name. */
+  static ScheduledAction of(InjectedFault fault) {
+    return valueOf(fault.name());
+  }
+
+  /** @throws IllegalArgumentException if this action activates no {@link InjectedFault} */
+  InjectedFault fault() {
+    return InjectedFault.valueOf(name());
   }
 
   /** Returns the action's default relative frequency in random schedules, or 0 if it is not drawn by default. */

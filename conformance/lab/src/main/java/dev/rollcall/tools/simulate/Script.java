@@ -140,8 +140,8 @@ abstract class Script {
         () -> run.calls().stream().allMatch(call -> call.isDone().holds()));
   }
 
-  final Condition hasOccurred(ScheduledAction fault) {
-    return new Condition(fault + " has occurred", () -> run.fleet().injectedFaults().containsKey(fault));
+  final Condition hasOccurred(ScheduledAction action) {
+    return new Condition(action + " has occurred", () -> run.fleet().injectedFaults().containsKey(action.fault()));
   }
 
   /** Removes the membership changes from the store, as the end of their retention does. */

@@ -19,7 +19,7 @@ public final class Shrinker {
   /** @param fails whether a schedule still fails in the same way */
   public static Schedule shrink(Schedule failing, Predicate<Schedule> fails) {
     Schedule plain = failing.with(
-        failing.entries().stream().filter(entry -> !FleetApplications.ACTIONS.contains(entry.action())).toList());
+        failing.entries().stream().filter(entry -> !ScheduledAction.OF_APPLICATIONS.contains(entry.action())).toList());
     Schedule smallest = !plain.equals(failing) && fails.test(plain) ? plain : failing;
     Schedule before;
     do {

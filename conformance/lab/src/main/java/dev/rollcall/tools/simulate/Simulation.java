@@ -50,8 +50,8 @@ public final class Simulation {
   /** A node may delay its join once it has failed more often than this. */
   private static final int FAILURES_WITHOUT_DELAY = 3;
   /** The faults that can make an actor fail, or exceed its start timeout. */
-  private static final Set<ScheduledAction> START_FAULTS = Set.of(ScheduledAction.FAIL_CALLBACKS,
-      ScheduledAction.FAIL_WORKERS, ScheduledAction.HANG_STARTS, ScheduledAction.SLOW_CALLBACKS);
+  private static final Set<InjectedFault> START_FAULTS = Set.of(InjectedFault.FAIL_CALLBACKS,
+      InjectedFault.FAIL_WORKERS, InjectedFault.HANG_STARTS, InjectedFault.SLOW_CALLBACKS);
 
   private final Schedule schedule;
   private final MembershipConfig config;
@@ -95,7 +95,7 @@ public final class Simulation {
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
     this.fleet = new Fleet(time, store, store, config, settings, this::onEvent, schedule.seed());
     fleet.useBuilds((node, at) -> build);
-    if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
+    if (schedule.entries().stream().anyMatch(entry -> ScheduledAction.OF_APPLICATIONS.contains(entry.action()))) {
       fleet.runApplications(schedule.seed());
     }
     if (schedule.members().allHostActors()) {
@@ -229,7 +229,7 @@ public final class Simulation {
     if (!recovery.isWithin(recovery.bound())) {
       violations.add(new Violation(time.now(), Guarantee.RECOVERY, recovery.toString()));
     }
-    fleet.injectedFaults().forEach((fault, count) -> done.merge(fault, count, Long::sum));
+    fleet.injectedFaults().forEach((fault, count) -> done.merge(ScheduledAction.of(fault), count, Long::sum));
     return new SimulationResult(schedule, violations, recovery, done, idle, invariants.checked(), clients.refused(),
         time.now(), recordsTimeline ? timeline.lines : List.of(), states);
   }
@@ -339,7 +339,7 @@ public final class Simulation {
         .map(member -> member.settings().recoveryBound(member.config(), fleet.countDead(), schedule.slowestTrip()))
         .max(Duration::compareTo).orElseThrow();
     // If a store watch was lost before the faults ended, a member may miss a change until its next periodic read.
-    boolean lost = fleet.injectedFaults().containsKey(ScheduledAction.LOSE_WATCHES);
+    boolean lost = fleet.injectedFaults().containsKey(InjectedFault.LOSE_WATCHES);
     return longest.plus(schedule.probes() ? SimulatedProbes.TIMEOUT : Duration.ZERO)
         .plus(lost ? settings.refreshInterval() : Duration.ZERO);
   }

@@ -66,7 +66,7 @@ class FaultyStoreTest {
 
   @Test
   void slow_read_version_requests_delay_all_transactions_except_those_that_use_a_cached_read_version() {
-    at(500, () -> member.storeFaults().readVersion = Duration.ofSeconds(1));
+    at(500, () -> member.storeFaults().delayReadVersions(Duration.ofSeconds(1)));
     at(1000, () -> write(() -> store.beginSpeculative(TIMEOUT).orElseThrow()));
     at(2000, () -> write(store::begin));
     assertThat(run()).containsExactly("Committed at 300", "Committed at 1200", "Committed at 3300");
@@ -99,7 +99,7 @@ class FaultyStoreTest {
 
   @Test
   void a_delayed_commit_with_an_unknown_outcome_is_applied_before_the_next_transaction_begins() {
-    member.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
+    member.storeFaults().set(InjectedFault.UNKNOWN_COMMITTED_LATER, 1);
     at(201, () -> results.add("stored " + stored()));
     at(202, () -> store.beginSpeculative(TIMEOUT).orElseThrow().close());
     at(202, () -> results.add("stored " + stored()));

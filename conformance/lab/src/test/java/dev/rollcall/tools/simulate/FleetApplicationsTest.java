@@ -50,7 +50,7 @@ class FleetApplicationsTest {
     SimulationResult result = simulation(entries).run();
 
     assertThat(result.violations()).isEmpty();
-    assertThat(result.happened()).containsOnlyKeys(FleetApplications.ACTIONS);
+    assertThat(result.happened()).containsOnlyKeys(ScheduledAction.OF_APPLICATIONS);
     assertThat(simulation(entries).run()).isEqualTo(result);
   }
 
@@ -124,7 +124,7 @@ class FleetApplicationsTest {
     Schedule with = new ScheduleGenerator(5, LASTS, ScheduleGenerator.WITH_APPLICATIONS).generate(1);
 
     assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)
-        .filteredOn(entry -> !FleetApplications.ACTIONS.contains(entry.action()))
+        .filteredOn(entry -> !ScheduledAction.OF_APPLICATIONS.contains(entry.action()))
         .isEqualTo(new ScheduleGenerator(5, LASTS, ScheduleGenerator.RATES).generate(1).entries());
   }
 }

@@ -178,4 +178,9 @@ class SimulationTest {
     assertThat(simulation.journal()).extracting(entry -> entry.event().action())
         .contains("NodeJoin", "NodeJoinComplete", "SendHeartbeat");
   }
+
+  @Test
+  void each_fault_of_the_cluster_has_an_action_that_activates_it() {
+    assertThat(InjectedFault.values()).allMatch(fault -> ScheduledAction.of(fault).fault() == fault);
+  }
 }

@@ -32,7 +32,7 @@ class UnknownQueueEntryTest {
     last.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
     fleet.time().pass(polls(fleet, 2));
 
-    last.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
+    last.storeFaults().set(InjectedFault.UNKNOWN_COMMITTED_LATER, 1);
     CompletableFuture<ClusterLock.Held> request = last.api().lock("a").acquireAsync();
     fleet.time().pass(Duration.ofMillis(10));
     last.storeFaults().heal();
@@ -45,7 +45,7 @@ class UnknownQueueEntryTest {
         ((MemberLock) fleet.node(1).api().lock("a")).tryAcquireAsync();
     fleet.time().pass(polls(fleet, 1));
 
-    assertThat(fleet.injectedFaults()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
+    assertThat(fleet.injectedFaults()).containsKey(InjectedFault.UNKNOWN_COMMITTED_LATER);
     assertThat(tried).isCompletedWithValueMatching(Optional::isPresent);
   }
 }
