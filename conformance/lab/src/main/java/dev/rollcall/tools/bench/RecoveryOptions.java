@@ -2,9 +2,9 @@ package dev.rollcall.tools.bench;
 
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.tools.simulate.Schedule;
-import dev.rollcall.tools.simulate.ScheduleGenerator;
-import dev.rollcall.tools.simulate.ScheduledAction;
+import dev.rollcall.tools.simulate.schedule.Schedule;
+import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
+import dev.rollcall.tools.simulate.schedule.ScheduledAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

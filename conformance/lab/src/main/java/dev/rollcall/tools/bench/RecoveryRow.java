@@ -1,7 +1,7 @@
 package dev.rollcall.tools.bench;
 
-import dev.rollcall.tools.simulate.Schedule;
-import dev.rollcall.tools.simulate.SimulationResult;
+import dev.rollcall.tools.simulate.schedule.Schedule;
+import dev.rollcall.tools.simulate.schedule.SimulationResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.demo.TimelineView.Speed;
-import dev.rollcall.tools.simulate.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.verify.GuardOption;
 import dev.rollcall.tools.workspace.ListOption;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package dev.rollcall.tools.demo;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeState;
-import dev.rollcall.tools.simulate.Fleet;
-import dev.rollcall.tools.simulate.FleetMember;
+import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.cluster.FleetMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

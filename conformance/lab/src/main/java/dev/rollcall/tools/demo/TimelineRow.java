@@ -3,7 +3,7 @@ package dev.rollcall.tools.demo;
 import dev.rollcall.NodeState;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.demo.Theme.Style;
-import dev.rollcall.tools.simulate.VirtualTime;
+import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.util.List;
 
 /** Formats a snapshot of the cluster as one line of the timeline, with a column per member. Immutable. */

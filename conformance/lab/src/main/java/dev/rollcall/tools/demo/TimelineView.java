@@ -5,7 +5,7 @@ import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.cli.CommandClock;
 import dev.rollcall.tools.demo.Theme.Style;
-import dev.rollcall.tools.simulate.Fleet;
+import dev.rollcall.tools.simulate.cluster.Fleet;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

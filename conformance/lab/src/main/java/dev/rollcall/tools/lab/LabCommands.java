@@ -11,8 +11,8 @@ import dev.rollcall.tools.bench.ScaleCommand;
 import dev.rollcall.tools.cli.CommandSet;
 import dev.rollcall.tools.demo.DemoCommand;
 import dev.rollcall.tools.interleave.InterleaveCommand;
-import dev.rollcall.tools.simulate.ScheduleFile.BadScheduleException;
 import dev.rollcall.tools.simulate.SimulateCommand;
+import dev.rollcall.tools.simulate.schedule.ScheduleFile.BadScheduleException;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 /**
- * Deterministic simulation of whole clusters in virtual time, with injected crashes, pauses, store faults and
- * partitions. Start with {@link dev.rollcall.tools.simulate.Simulation}, which runs a schedule of faults on a {@link
- * dev.rollcall.tools.simulate.Fleet} of production members and checks the result.
+ * Deterministic simulation of whole clusters in virtual time. This package has the {@code simulate} command and the
+ * verification stage for whole members. They run scenarios ({@code scenario}) and schedules of faults
+ * ({@code schedule}) on a virtual cluster ({@code cluster}). Each of those packages knows only the ones named after it.
  */
 package dev.rollcall.tools.simulate;

@@ -3,11 +3,11 @@ package dev.rollcall.tools.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.rollcall.tools.simulate.EarlierBuild;
-import dev.rollcall.tools.simulate.MemberActions;
-import dev.rollcall.tools.simulate.MemberBuild;
-import dev.rollcall.tools.simulate.Releases;
-import dev.rollcall.tools.simulate.SimulatedPrograms;
+import dev.rollcall.tools.simulate.cluster.EarlierBuild;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.Releases;
+import dev.rollcall.tools.simulate.cluster.SimulatedPrograms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
-import dev.rollcall.tools.simulate.Fleet;
+import dev.rollcall.tools.simulate.cluster.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.rollcall.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.tools.simulate.MemberActions;
-import dev.rollcall.tools.simulate.Schedule;
-import dev.rollcall.tools.simulate.ScheduleFile;
-import dev.rollcall.tools.simulate.Simulation;
-import dev.rollcall.tools.simulate.SimulationResult;
-import dev.rollcall.tools.simulate.SimulationRuns;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.schedule.Schedule;
+import dev.rollcall.tools.simulate.schedule.ScheduleFile;
+import dev.rollcall.tools.simulate.schedule.Simulation;
+import dev.rollcall.tools.simulate.schedule.SimulationResult;
+import dev.rollcall.tools.simulate.schedule.SimulationRuns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

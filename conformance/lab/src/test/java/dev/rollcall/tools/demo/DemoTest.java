@@ -9,7 +9,7 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.tools.cli.CommandClock;
 import dev.rollcall.tools.demo.TimelineView.Speed;
-import dev.rollcall.tools.simulate.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,6 +3,7 @@ package dev.rollcall.tools.lab;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -44,6 +45,17 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule packages_form_no_cycle =
       slices().matching("dev.rollcall.tools.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule each_layer_of_the_simulator_knows_only_those_below_it = layeredArchitecture()
+      .consideringOnlyDependenciesInLayers()
+      .layer("commands").definedBy("..tools.simulate")
+      .layer("scenarios").definedBy("..tools.simulate.scenario..")
+      .layer("schedules").definedBy("..tools.simulate.schedule..")
+      .layer("cluster").definedBy("..tools.simulate.cluster..")
+      .whereLayer("commands").mayNotBeAccessedByAnyLayer()
+      .whereLayer("scenarios").mayOnlyBeAccessedByLayers("commands")
+      .whereLayer("schedules").mayOnlyBeAccessedByLayers("commands", "scenarios");
 
   static final class WithoutTestJars implements ImportOption {
     @Override

@@ -1,0 +1,33 @@
+package dev.rollcall.tools.simulate.cluster;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.RunningMember.Assembly;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A version of Rollcall that simulated processes can run: the current build or an earlier release. */
+@FunctionalInterface
+public interface MemberBuild {
+  Started start(Assembly assembly);
+
+  /** Returns the membership actions that its members take. */
+  default Protocol protocol() {
+    return Protocol.standard();
+  }
+
+  /** Returns false for an earlier release, whose listeners need not get the events that are promised today. */
+  default boolean isCurrent() {
+    return true;
+  }
+
+  /**
+   * A running member.
+   *
+   * @param api what an application gets
+   * @param state reads the protocol state behind it
+   * @param requests requests an action, whichever method of the API stands for it
+   */
+  record Started(ClusterMember api, Supplier<ProcessState> state, Consumer<ActionRequest> requests) {}
+}

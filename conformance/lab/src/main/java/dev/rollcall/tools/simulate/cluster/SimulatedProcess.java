@@ -1,0 +1,413 @@
+package dev.rollcall.tools.simulate.cluster;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MemberMetrics;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.runtime.Platform;
+import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.loop.Supervisor;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.CommittedLease;
+import dev.rollcall.tools.history.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * One process in virtual time. Its member comes from the production builder, with simulated threads, clocks, store and
+ * probes. If the process has no simulated application, its executors run tasks inline. Otherwise, tasks are scheduled
+ * separately and interleave like threads. Not thread-safe.
+ */
+public final class SimulatedProcess {
+  /** Half of the simulated applications use this timeout for starting actors. The others have none. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
+  private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
+
+  private final Fleet fleet;
+  private final FleetMember member;
+  private final FaultyStore store;
+  private final CommittedLease lease;
+  private final SimulatedThreads threads;
+  private final VirtualLoop loop;
+  private final VirtualLoop timer;
+  private final MemberBuild.Started started;
+  /** The simulated application on this process, or null if the simulation has no applications. */
+  private final Application application;
+  private final Optional<SimulatedObserver> observer;
+  /** The tasks that became due while the process was paused or suspended. */
+  private final List<Runnable> stalled = new ArrayList<>();
+  private boolean hostsActors;
+  private int queuedRequests;
+  private boolean isAskedToClose;
+  private boolean ended;
+
+  /** The options with which an application uses its member. */
+  private record Variant(boolean hostsActors, boolean prefersFactory, boolean limitsStarts, boolean hasObserver) {
+    static final Variant WITHOUT_APPLICATION = new Variant(true, false, false, false);
+
+    /** One draw decides all four choices. Another mapping would change what seeds and saved schedules mean. */
+    static Variant draw(SplittableRandom random) {
+      int digit = random.nextInt(10);
+      boolean hostsActors = digit != 0;
+      boolean prefersFactory = !Set.of(1, 5, 9).contains(digit);
+      boolean limitsStarts = digit < 5;
+      boolean hasObserver = Set.of(2, 6).contains(digit);
+      return new Variant(hostsActors, prefersFactory, limitsStarts, hasObserver);
+    }
+  }
+
+  /** @param options changes the builder last */
+  SimulatedProcess(Fleet fleet, FleetMember member, MembershipConfig config, MemberSettings settings,
+      SplittableRandom random, Consumer<MemberBuilder> options) {
+    this.fleet = fleet;
+    this.member = member;
+    this.store = new FaultyStore(fleet, member, random);
+    this.lease =
+        new CommittedLease(fleet.keys(), member.node(), config.leaseDuration(), member.clock()::nanos, member.clock());
+    this.threads = new SimulatedThreads(this, fleet.time(), member.clock());
+    this.loop = newLoop(() -> fleet.applications().ifPresent(all -> all.closed(this)));
+    this.timer = newLoop(() -> {});
+    Variant variant = fleet.applications().isEmpty() ? Variant.WITHOUT_APPLICATION : Variant.draw(random);
+    boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
+    this.hostsActors = variant.hostsActors() || fleet.hostsActorsEverywhere();
+    this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);
+    MemberBuilder builder = new MemberBuilder(fleet.keys(), member.node(), lease.observe(store))
+        .address(member.node() + ":7000")
+        .config(config).settings(settings).hostsActors(hostsActors).probes(fleet.network().probes(member))
+        .metrics(metrics()).clock(member.clock()::nanos).wallClock(lease.wallClock());
+    fleet.journalRetention().ifPresent(builder::journal);
+    MemberBuild build = fleet.build(member.node());
+    configureCallbacks(builder, build, variant, isSerial);
+    options.accept(builder);
+    Platform platform = platform(random);
+    Assembly assembly = builder.assemble(platform);
+    this.hostsActors = assembly.context().hosting() != Hosting.NONE;
+    this.started = build.start(assembly);
+    this.observer = variant.hasObserver()
+        ? Optional.of(new SimulatedObserver(fleet, this, platform)) : Optional.empty();
+    if (application != null) {
+      application.attach(new Host(api().actors(), api()::election, member.clock()::nanos,
+          lease, settings.drainTimeout()));
+      if (!hostsActors) {
+        application.hostsNoActors();
+      }
+    }
+  }
+
+  private void configureCallbacks(MemberBuilder builder, MemberBuild build, Variant variant, boolean isSerial) {
+    // Skip events if there is no listener. In large clusters, most of the run time would go into formatting views.
+    if (application == null && fleet.listener() == Fleet.Listener.SILENT) {
+      return;
+    }
+    EventRecorder recorder = new EventRecorder(member, (of, event, about) -> {
+      if (!ended) {
+        fleet.listener().onEvent(of, event, about);
+      }
+    }, fleet.applications().map(all -> all.leaseListener(this)).orElse(MembershipListener.SILENT),
+        application == null ? ActorListener.SILENT : application);
+    builder.listener(application != null ? application.listener(recorder)
+        : build.isCurrent() ? fleet.history().listener(member.node(), true, recorder) : recorder);
+    if (!isSerial && hostsActors && variant.prefersFactory()) {
+      builder.actorFactory((actor, fence) -> applications().openWorker(this, actor, fence));
+    } else if (!isSerial) {
+      builder.actorListener(recorder).actorExecutor(this::inBackground);
+    } else {
+      builder.actorListener(recorder);
+    }
+    if (application != null) {
+      builder.drain(() -> applications().drain(this));
+      if (variant.limitsStarts()) {
+        builder.startTimeout(START_TIMEOUT);
+        application.limitStarts(START_TIMEOUT);
+      }
+    }
+  }
+
+  private Platform platform(SplittableRandom random) {
+    Executor background = this::inBackground;
+    Executor inline = Runnable::run;
+    // With latency, a request that ran inline would block the member's event loop, which cannot happen in production.
+    Executor pool = task -> (application == null && member.latency().equals(Latency.NONE) ? inline : background)
+        .execute(task);
+    return new Platform(loop, timer, application == null ? inline : background, purpose -> pool, background,
+        this::await, random::nextDouble, () -> new UUID(random.nextLong(), random.nextLong()),
+        new Supervisor(failure -> {}, threads), () -> {});
+  }
+
+  public VirtualLoop newLoop(Runnable afterEnd) {
+    return new VirtualLoop(this, fleet.time(), member.clock(), afterEnd);
+  }
+
+  /** Polls for an event in virtual time. A killed process does not wait. */
+  boolean await(Platform.Wait wait, Duration atMost) {
+    long deadline = fleet.time().nowNanos() + atMost.toNanos();
+    try {
+      while (!ended && !wait.upTo(0) && fleet.time().nowNanos() < deadline) {
+        store.sleep(POLL_NANOS);
+      }
+      return wait.upTo(0);
+    } catch (InterruptedException e) {
+      boolean hasOccurred = await(wait, Duration.ofNanos(deadline - fleet.time().nowNanos()));
+      Thread.currentThread().interrupt();
+      return hasOccurred;
+    }
+  }
+
+  /** Returns the cluster's configured metrics. The default metrics notify the cluster of each performed step. */
+  private MemberMetrics metrics() {
+    return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
+      @Override
+      public void step(String action, String result, Duration took) {
+        sampleClocks();
+        if (result.equals("performed")) {
+          fleet.onStep(member, action);
+        }
+      }
+
+      /** Only one thread of a simulation runs at a time. */
+      @Override
+      public boolean isThreadSafe() {
+        return true;
+      }
+    };
+  }
+
+  public ClusterMember api() {
+    return started.api();
+  }
+
+  public ProcessState state() {
+    return ended ? ProcessState.NEW : started.state().get();
+  }
+
+  public CommittedLease lease() {
+    return lease;
+  }
+
+  /** Returns this process's state according to the store. */
+  NodeState storedState() {
+    return lease.stateIn(fleet.registry());
+  }
+
+  public Optional<SimulatedObserver> observer() {
+    return observer;
+  }
+
+  /** Returns the simulated application on this process, or null if the simulation has no applications. */
+  public Application application() {
+    return application;
+  }
+
+  private FleetApplications applications() {
+    return fleet.applications().orElseThrow();
+  }
+
+  FleetMember member() {
+    return member;
+  }
+
+  public boolean hostsActors() {
+    return hostsActors;
+  }
+
+  public boolean isEnded() {
+    return ended;
+  }
+
+  CompletableFuture<MembershipView> join() {
+    return application == null ? api().join() : application.join(api()::join);
+  }
+
+  CompletableFuture<Void> leave() {
+    return application == null ? api().leave() : application.leave(api()::leave);
+  }
+
+  public void request(ActionRequest request) {
+    started.requests().accept(request);
+  }
+
+  /** Calls {@link ClusterMember#close}, which blocks in virtual time. The process keeps running. */
+  public void close() {
+    isAskedToClose = true;
+    if (application != null) {
+      application.askedToClose();
+    }
+    api().close();
+  }
+
+  public boolean isAskedToClose() {
+    return isAskedToClose;
+  }
+
+  public SimulatedThreads threads() {
+    return threads;
+  }
+
+  void sampleClocks() {
+    if (application != null) {
+      application.sampleClocks();
+    }
+  }
+
+  void afterTask() {
+    sampleClocks();
+    fleet.onRun();
+  }
+
+  /** Runs a task on a simulated thread, at the current instant or as soon as the process resumes. */
+  public void inBackground(Runnable task) {
+    fleet.time().at(fleet.time().nowNanos(), () -> {
+      if (!stalls(() -> inBackground(task))) {
+        task.run();
+        afterTask();
+      }
+    });
+  }
+
+  /** Returns whether the process is paused or suspended. If so, {@code retry} runs when it resumes. */
+  boolean stalls(Runnable retry) {
+    return member.isStopped() && !ended && stalled.add(retry);
+  }
+
+  public FaultyStore store() {
+    return store;
+  }
+
+  /** Lets the member's loops recompute their waits, because the speed of the clock has changed. */
+  void wake() {
+    loop.wake();
+    timer.wake();
+  }
+
+  /** Resumes the process after a pause or a suspension. */
+  void resume() {
+    store.resume();
+    stalled.forEach(retry -> fleet.time().at(fleet.time().nowNanos(), retry));
+    stalled.clear();
+  }
+
+  /** Runs the request as soon as the process is neither busy nor paused, after all earlier ones. */
+  void enter(Runnable request) {
+    if (!loop.isBusy() && !member.isStopped() && queuedRequests == 0) {
+      request.run();
+    } else {
+      queuedRequests++;
+      loop.request(() -> {
+        queuedRequests--;
+        if (!ended) {
+          request.run();
+        }
+      });
+    }
+  }
+
+  /**
+   * Kills the process. A store call in progress fails, and no further events reach the fleet's listener. To the
+   * application, this looks like {@code close} during a store outage.
+   */
+  void end() {
+    store.end();
+    lease.kill();
+    ended = true;
+    resume();
+    loop.end();
+    observer.ifPresent(SimulatedObserver::close);
+  }
+
+  /** Formats a member's events for the fleet's listener, and forwards lease and actor events to the application. */
+  private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease,
+      ActorListener actors)
+      implements MembershipListener, ActorListener {
+    private void publish(String event, Object about) {
+      listener.onEvent(member, event, about.toString());
+    }
+
+    @Override
+    public void joined(NodeId node, MembershipView view) {
+      publish("joined", node);
+    }
+
+    @Override
+    public void left(NodeId node, MembershipView view) {
+      publish("left", node);
+    }
+
+    @Override
+    public void suspected(NodeId node) {
+      publish("suspected", node);
+    }
+
+    @Override
+    public void failed(NodeId node, MembershipView view) {
+      publish("failed", node);
+    }
+
+    @Override
+    public void viewChanged(MembershipView before, MembershipView after) {
+      publish("viewChanged", after.number() + " " + after.members());
+    }
+
+    @Override
+    public void primaryElected(PrimaryInfo primary) {
+      publish("primaryElected", primary.node() + " term " + primary.term());
+    }
+
+    @Override
+    public void primaryLost(PrimaryInfo former) {
+      publish("primaryLost", former.node() + " term " + former.term());
+    }
+
+    @Override
+    public void leaseLost() {
+      publish("leaseLost", "");
+      lease.leaseLost();
+    }
+
+    @Override
+    public void leaseRegained() {
+      publish("leaseRegained", "");
+      lease.leaseRegained();
+    }
+
+    @Override
+    public void damaged(String key, String problem) {
+      publish("damaged", key);
+    }
+
+    @Override
+    public void superseded() {
+      publish("superseded", "");
+    }
+
+    @Override
+    public void activated(ActorId actor, long epoch) {
+      publish("activated", actor + " epoch " + epoch);
+      actors.activated(actor, epoch);
+    }
+
+    @Override
+    public void deactivated(ActorId actor, long epoch) {
+      publish("deactivated", actor + " epoch " + epoch);
+      actors.deactivated(actor, epoch);
+    }
+  }
+}

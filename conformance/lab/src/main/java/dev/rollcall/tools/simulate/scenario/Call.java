@@ -1,0 +1,67 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/** A scenario's call of the API, whose result may still be pending. Not thread-safe. */
+final class Call<T> {
+  private static final Duration SERVING_INTERVAL = Duration.ofMillis(10);
+
+  private final ScriptedProcess caller;
+  private final String text;
+  private final CompletableFuture<T> future;
+  private Throwable failure;
+
+  Call(ScriptedProcess caller, String text, CompletableFuture<T> future) {
+    this.caller = caller;
+    this.text = caller + "'s " + text;
+    this.future = future;
+    future.whenComplete((value, thrown) -> {
+      failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+      caller.run().log("  " + this.text + (thrown == null ? " succeeds" : " fails with " + failure));
+    });
+  }
+
+  Condition isDone() {
+    return new Condition(text + " has completed", () -> future.isDone() || caller.hasCrashed());
+  }
+
+  Condition succeeds() {
+    return new Condition(text + " has succeeded", this::hasSucceeded);
+  }
+
+  Condition returns(T value) {
+    return new Condition(text + " has returned " + value, () -> hasSucceeded() && value.equals(future.join()));
+  }
+
+  Condition fails(Class<? extends Exception> type) {
+    return new Condition(text + " has failed with " + type.getSimpleName(), () -> type.isInstance(failure));
+  }
+
+  private boolean hasSucceeded() {
+    return future.isDone() && !future.isCompletedExceptionally();
+  }
+
+  /** Cancels the future, and returns whether it was still pending. */
+  boolean cancel() {
+    caller.run().log("* " + text + " is cancelled");
+    return future.cancel(false);
+  }
+
+  /**
+   * Polls the future in a callback, with a {@code get} that is interrupted at once. A plain {@code get} also waits in
+   * virtual time, but returns earlier, which would change the runs of these scenarios' seeds.
+   */
+  void get() throws InterruptedException, ExecutionException {
+    while (!future.isDone() && !caller.hasCrashed()) {
+      Thread.currentThread().interrupt();
+      try {
+        future.get();
+      } catch (InterruptedException e) {
+        caller.threads().sleep(SERVING_INTERVAL);
+      }
+    }
+  }
+}

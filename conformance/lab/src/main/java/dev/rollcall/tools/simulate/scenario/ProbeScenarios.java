@@ -1,0 +1,138 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import static dev.rollcall.tools.history.Guarantee.MINORITY_IS_REPORTED;
+import static dev.rollcall.tools.history.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
+
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.cluster.FleetMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Checks the health and the join of a node that its peers cannot reach, with fewer and more nodes than successors. */
+final class ProbeScenarios extends ClusterScript {
+  private static final Consumer<MemberBuilder> AWAITS_PROBES = builder -> builder.joinAwaitsProbes(true);
+
+  @Checks(MINORITY_IS_REPORTED)
+  void a_member_that_no_peer_reaches_reports_its_address_after_a_lease() {
+    List<ScriptedMember> sound = probingMembers(oneOf(1, 3, 8));
+    ScriptedMember wrong = outsider();
+    partitionOneWay(sound, List.of(wrong));
+    Duration beforeJoin = now();
+    joined(wrong);
+
+    awaitAt(reports(wrong, Code.PEERS_UNREACHABLE, "n1", wrong + ":7000"), beforeJoin.plus(LEASE), PROBING);
+    expect(new Condition(wrong + " is ready", () -> wrong.api().health().isReady()).and(noMinorityAmong(sound)));
+    heal(sound, List.of(wrong));
+    await(noMinorityAmong(List.of(wrong)), DETECTION);
+  }
+
+  @Checks(MINORITY_IS_REPORTED)
+  void neither_crashed_peers_nor_one_broken_link_make_a_minority() {
+    List<ScriptedMember> all = probingMembers(3);
+    List<ScriptedMember> n3 = all.subList(2, 3);
+    nextHeartbeat(all.get(0));
+
+    either(() -> partition(all.subList(0, 1), n3), () -> all.subList(0, 2).forEach(ScriptedMember::crash));
+
+    keep(noMinorityAmong(n3), LEASE.plus(PROBING));
+  }
+
+  @Checks(MINORITY_IS_REPORTED)
+  void a_missing_primary_is_explained_by_the_missing_quorum() {
+    List<ScriptedMember> all = probingMembers(5);
+    ScriptedMember n1 = all.get(0);
+    partitionOneWay(all.subList(0, 4), all.subList(4, 5));
+    partitionOneWay(all.subList(0, 3), all.subList(3, 4));
+
+    either(n1::crash, n1::leave);
+
+    await(reports(all.get(1), Code.NO_PRIMARY, "no quorum", "2 of 4", "no answer from n4 n5"), RECOVERY);
+    await(reports(all.get(4), Code.PEERS_UNREACHABLE, "n2 n3 n4"), LEASE.plus(PROBING));
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_join_that_awaits_probes_needs_connections_in_both_directions() {
+    List<ScriptedMember> sound = probingMembers(oneOf(1, 9));
+    ScriptedMember joining = awaitingOutsider(run().fleet().add());
+    boolean isAddressWrong = oneOf(true, false);
+    if (isAddressWrong) {
+      partitionOneWay(sound, List.of(joining));
+    } else {
+      partitionOneWay(List.of(joining), sound.subList(sound.size() / 2, sound.size()));
+    }
+
+    joining.join();
+
+    keep(not(joining.isInView()), LEASE);
+    expect(reports(joining, Code.JOIN_WAITING, isAddressWrong ? joining + ":7000" : "no answer from"));
+    heal(List.of(joining), sound);
+    await(joining.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void joins_that_await_probes_complete_in_a_cold_start_and_after_all_nodes_have_crashed() {
+    Fleet fleet = run().fleet();
+    fleet.network().enableProbes();
+    List<ScriptedMember> first = Stream.generate(() -> awaitingOutsider(fleet.add())).limit(7).toList();
+    first.forEach(ScriptedMember::join);
+    await(viewIs(first), LEASE.multipliedBy(2));
+
+    first.forEach(ScriptedMember::crash);
+    List<ScriptedMember> second = first.stream().limit(oneOf(1, 3, 7)).map(ScriptedMember::machine)
+        .map(machine -> awaitingOutsider(fleet.replace(machine))).toList();
+    second.forEach(ScriptedMember::join);
+
+    await(viewIs(second).and(primaryAmong(second)), RECOVERY.plus(PROBING));
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_that_was_kept_out_does_not_take_over_when_the_others_restart() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(n1), List.of(wrong));
+    wrong.join();
+    pass(LEASE.multipliedBy(2).plus(POLL));
+
+    either(n1::leave, n1::crash);
+
+    keep(not(wrong.isInView()), FAILURE_TIMEOUT.plus(PROBING));
+    ScriptedMember restarted = secondProcessOf(n1);
+    await(restarted.isPrimary(), RECOVERY);
+    heal(List.of(restarted), List.of(wrong));
+    await(wrong.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_sound_node_joins_although_all_that_monitor_it_are_kept_out() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    List<ScriptedMember> wrong = Stream.generate(() -> awaitingOutsider(run().fleet().add())).limit(4).toList();
+    ScriptedMember sound = awaitingOutsider(run().fleet().add());
+    partition(wrong, List.of(n1, sound));
+    wrong.forEach(ScriptedMember::join);
+    pass(POLL);
+
+    sound.join();
+
+    await(viewIs(List.of(n1, sound)), PROBING);
+    heal(wrong, List.of(n1, sound));
+  }
+
+  private ScriptedMember awaitingOutsider(FleetMember machine) {
+    return run().start(machine, WorkKind.LISTENER, AWAITS_PROBES);
+  }
+
+  private static Condition reports(ScriptedMember member, Code code, String... parts) {
+    return new Condition(member + " reports " + code + " with " + List.of(parts),
+        () -> member.api().health().complaints().stream()
+            .anyMatch(issue -> issue.code() == code && Stream.of(parts).allMatch(issue.text()::contains)));
+  }
+
+  private static Condition noMinorityAmong(List<ScriptedMember> members) {
+    return new Condition("none of " + members + " reports " + Code.PEERS_UNREACHABLE,
+        () -> members.stream().noneMatch(member -> member.api().health().complainsOf(Code.PEERS_UNREACHABLE)));
+  }
+}

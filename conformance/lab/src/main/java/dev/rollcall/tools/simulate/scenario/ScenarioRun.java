@@ -1,0 +1,322 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.simulate.cluster.DecisionChecks;
+import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.cluster.FleetInvariants;
+import dev.rollcall.tools.simulate.cluster.FleetMember;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.Violation;
+import dev.rollcall.tools.simulate.cluster.VirtualTime;
+import dev.rollcall.tools.simulate.schedule.ScheduleSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * One run of a {@link GuaranteeScenario}, up to its first violation. The script is a task in virtual time, which sleeps
+ * while it waits. Afterwards all faults end, and the members must come to rest and close. Single-use and not
+ * thread-safe.
+ */
+final class ScenarioRun {
+  static final MemberSettings SETTINGS =
+      MemberSettings.of(MembershipConfig.DEFAULT).withDrainTimeout(Duration.ofSeconds(20));
+  /** The checks also run at this interval, because a lease expires without an event at a member that misses it. */
+  private static final Duration TICK = Duration.ofMillis(100);
+  private static final int MAX_ROUND_TRIP_MILLIS = 16;
+  private static final int MAX_TASKS_AND_TRANSACTIONS = 100_000;
+
+  private final GuaranteeScenario scenario;
+  private final long seed;
+  private final Duration roundTrip;
+  private final Fleet fleet;
+  private final VirtualTime time;
+  private final ScheduleSteps steps;
+  private final History history;
+  private final Map<String, WorkKind> kinds = new LinkedHashMap<>();
+  private final List<ScriptedMember> members = new ArrayList<>();
+  private final List<Call<?>> calls = new ArrayList<>();
+  private final List<String> timeline = new ArrayList<>();
+  private Optional<Violation> violation = Optional.empty();
+  /** What the script is waiting for, or null while it runs. */
+  private Wait wait;
+  private long variants = 1;
+  private int work;
+  private boolean isOver;
+
+  private record Wait(BooleanSupplier until, Semaphore script, AtomicBoolean isMet) {}
+
+  /** Unwinds the script after a violation. */
+  private static final class StopException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  ScenarioRun(GuaranteeScenario scenario, MemberBuild build, long seed) {
+    SplittableRandom random = new SplittableRandom(seed + scenario.name().hashCode());
+    this.scenario = scenario;
+    this.seed = seed;
+    this.roundTrip = Duration.ofMillis(1L + random.nextInt(MAX_ROUND_TRIP_MILLIS));
+    this.fleet =
+        new Fleet(Fleet.newStore(), MembershipConfig.DEFAULT, SETTINGS, Fleet.Listener.SILENT, random.nextLong());
+    this.time = fleet.time();
+    this.steps = new ScheduleSteps(fleet);
+    this.history = fleet.history();
+    fleet.useBuilds((node, at) -> build);
+  }
+
+  GuaranteeScenario.Outcome run() {
+    fleet.network().disableProbes();
+    history.onViolation(this::violated);
+    new FleetInvariants(fleet);
+    DecisionChecks.watch(fleet);
+    fleet.afterEachRun(() -> members.forEach(ScriptedMember::sampleQueries));
+    fleet.afterEachRun(this::check);
+    fleet.afterEachWork(this::spendBudget);
+    time.allowSleep();
+    time.at(0, this::tick);
+    time.at(0, this::play);
+    try {
+      while (!isOver) {
+        time.pass(Duration.ofSeconds(2));
+      }
+      members.forEach(ScriptedMember::crash);
+      fleet.shutDown();
+    } catch (IllegalStateException e) {
+      violation = violation.or(
+          () -> Optional.of(new Violation(time.now(), subject(), "a thread died of " + e.getCause())));
+    }
+    return new GuaranteeScenario.Outcome(scenario, seed, variants, violation, timeline);
+  }
+
+  private void play() {
+    try {
+      scenario.play(this);
+      comeToRest();
+    } catch (ReflectiveOperationException e) {
+      violated(subject(), "the scenario threw " + e.getCause());
+    } catch (StopException e) {
+      // The violation is recorded.
+    }
+    isOver = true;
+  }
+
+  private void comeToRest() {
+    members.forEach(ScriptedMember::finish);
+    for (Call<?> call : List.copyOf(calls)) {
+      await(Guarantee.FUTURES_COMPLETE, call.isDone(), Script.RECOVERY);
+    }
+    // Other tasks run between the event that ends a wait and the script, and may start new work.
+    Duration deadline = time.now().plus(Script.RECOVERY);
+    while (!history.isAtRest() && time.now().compareTo(deadline) < 0) {
+      passUntil(history::isAtRest, deadline.minus(time.now()));
+    }
+    history.violationsAtRest().forEach(this::violated);
+    for (ScriptedMember member : members) {
+      if (member.isLive()) {
+        await(Guarantee.FUTURES_COMPLETE, member.close().succeeds(), Script.LEASE);
+        await(Guarantee.CALLBACKS_ALTERNATE, member.isIdle(), Script.SOON);
+      }
+    }
+  }
+
+  private void spendBudget() {
+    if (++work > MAX_TASKS_AND_TRANSACTIONS) {
+      String why = "the members have run " + work + " tasks and transactions, which exceeds the budget";
+      violated(Guarantee.COMES_TO_REST, why);
+      time.abort(new IllegalStateException(why));
+    }
+  }
+
+  private void tick() {
+    check();
+    after(TICK, this::tick);
+  }
+
+  private void check() {
+    if (!isOver) {
+      history.sampleChanges();
+      // Between events, ask only stopped members. A query would wake the timer of a running one, and hide its delay.
+      members.stream().filter(member -> member.machine().isStopped()).forEach(ScriptedMember::sampleQueries);
+      poll();
+    }
+  }
+
+  private void poll() {
+    if (wait != null && wait.until.getAsBoolean()) {
+      wait.isMet.set(true);
+      wake(wait);
+    }
+  }
+
+  private void wake(Wait ended) {
+    if (wait != null && wait == ended) {
+      time.wake(wait.script, time.nowNanos());
+      wait = null;
+    }
+  }
+
+  /** Suspends the script, and returns whether the condition became true in time. */
+  boolean passUntil(BooleanSupplier until, Duration atMost) {
+    Wait own = new Wait(until, new Semaphore(0), new AtomicBoolean(until.getAsBoolean()));
+    if (!own.isMet.get() && !atMost.isZero() && !isOver) {
+      wait = own;
+      after(atMost, () -> wake(own));
+      time.sleep(own.script);
+    }
+    check();
+    if (isOver) {
+      throw new StopException();
+    }
+    return own.isMet.get() || until.getAsBoolean();
+  }
+
+  void await(Condition condition, Duration within) {
+    await(subject(), condition, within);
+  }
+
+  private void await(Guarantee guarantee, Condition condition, Duration within) {
+    if (!passUntil(condition.test(), within)) {
+      violated(guarantee, "expected within " + within.toMillis() + " ms: " + condition.text());
+      throw new StopException();
+    }
+  }
+
+  void keep(Condition condition, Duration duration) {
+    if (passUntil(() -> !condition.holds(), duration)) {
+      violated(subject(), "expected at this point: " + condition.text());
+      throw new StopException();
+    }
+  }
+
+  /** Schedules a step, which is dropped if the run is over by then. */
+  void after(Duration delay, Runnable step) {
+    time.at(time.now().plus(delay).toNanos(), () -> {
+      if (!isOver) {
+        step.run();
+      }
+    });
+  }
+
+  private Guarantee subject() {
+    return scenario.guarantees().get(0);
+  }
+
+  private void violated(Guarantee guarantee, String why) {
+    if (!isOver) {
+      isOver = true;
+      violation = Optional.of(new Violation(time.now(), guarantee, why));
+      wake(wait);
+    }
+  }
+
+  /** Adds an event to the timeline, and wakes the script if it was waiting for it. */
+  void log(String event) {
+    if (!isOver) {
+      timeline.add("%8s s  %s".formatted(VirtualTime.seconds(time.now()), event));
+      poll();
+    }
+  }
+
+  /** Returns the next digit of the seed in the given base, so that consecutive seeds cover all combinations. */
+  int choose(int options) {
+    int digit = Math.floorMod(seed / variants, options);
+    variants *= options;
+    return digit;
+  }
+
+  ScriptedMember start(FleetMember machine, WorkKind kind, Consumer<MemberBuilder> options) {
+    machine.latency(new Latency(roundTrip, Duration.ZERO));
+    ScriptedMember member = new ScriptedMember(this, machine, kind);
+    member.start(options);
+    members.add(member);
+    return member;
+  }
+
+  /** Records whether the name is an actor, an election or a lock, and returns it as the store knows it. */
+  Name declare(String name, WorkKind kind) {
+    kinds.putIfAbsent(name, kind);
+    history.placement(stored(name));
+    return stored(name);
+  }
+
+  Set<String> names() {
+    return kinds.keySet();
+  }
+
+  WorkKind kindOf(String name) {
+    return kinds.getOrDefault(name, WorkKind.LISTENER);
+  }
+
+  Name stored(String name) {
+    return kindOf(name).stored(name);
+  }
+
+  /** Makes views, terms, incarnations and epochs continue after this number. No member may have started yet. */
+  void countFrom(long number) {
+    log("* all counters start at " + number);
+    Keys keys = fleet.keys();
+    fleet.store().run(transaction -> {
+      WritableRegistry registry = Registry.writable(transaction, keys);
+      registry.requireFormat();
+      registry.putPrimary(new PrimaryRecord(number, Optional.empty()));
+      Kinds.INCARNATION.put(registry, number);
+      // The other two counters have the same encoding, and can otherwise only be incremented.
+      Bytes encoded = Objects.requireNonNull(transaction.get(keys.key(Kinds.INCARNATION)));
+      transaction.set(keys.viewNumber(), encoded);
+      transaction.set(keys.actors().epochFloor(), encoded);
+    });
+    history.sampleViews();
+  }
+
+  void dropChangeLog() {
+    log("* the change log is dropped");
+    history.sampleViews();
+    fleet.store().run(transaction -> transaction.clearRange(fleet.keys().changes()));
+  }
+
+  Registry registry() {
+    return fleet.registry();
+  }
+
+  Fleet fleet() {
+    return fleet;
+  }
+
+  ScheduleSteps steps() {
+    return steps;
+  }
+
+  List<Call<?>> calls() {
+    return calls;
+  }
+
+  long seed() {
+    return seed;
+  }
+
+  Duration roundTrip() {
+    return roundTrip;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.simulate.cluster.DecisionChecks;
+import dev.rollcall.tools.simulate.cluster.FleetInvariants;
+import dev.rollcall.tools.simulate.schedule.ScheduledAction;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The vocabulary of scenarios. A scenario is a method of a subclass with {@link Checks}. It runs in virtual time, once
+ * for each combination of its choices. Besides its own expectations, the rules of the {@link History},
+ * {@link FleetInvariants} and {@link DecisionChecks} apply after every event.
+ */
+abstract class Script {
+  /** Enough for a timer or a callback. */
+  static final Duration AT_ONCE = Duration.ofMillis(2);
+  /** Enough for a few transactions. */
+  static final Duration MOMENT = Duration.ofMillis(400);
+  /** Enough for a handover, but less than a poll interval. */
+  static final Duration SOON = Duration.ofSeconds(2);
+  static final Duration POLL = ScenarioRun.SETTINGS.pollInterval();
+  static final Duration LEASE = MembershipConfig.DEFAULT.leaseDuration();
+  static final Duration DRAIN_TIMEOUT = ScenarioRun.SETTINGS.drainTimeout();
+  /** Enough to replace a silent leader. */
+  static final Duration FAILOVER = ScenarioRun.SETTINGS.failoverBound(MembershipConfig.DEFAULT).plus(MOMENT);
+  /** Enough to mark a silent node as failed, and to move its actors. */
+  static final Duration RECOVERY = ScenarioRun.SETTINGS.recoveryBound(MembershipConfig.DEFAULT, 1);
+
+  private ScenarioRun run;
+
+  /** Marks a scenario. A failed expectation violates the first of its guarantees. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.METHOD)
+  @interface Checks {
+    Guarantee[] value();
+  }
+
+  final void attach(ScenarioRun current) {
+    run = current;
+  }
+
+  final ScenarioRun run() {
+    return run;
+  }
+
+  /** Returns this run's option. Other runs of the scenario get the others. */
+  @SafeVarargs
+  final <T> T oneOf(T... options) {
+    return options[run.choose(options.length)];
+  }
+
+  /** Takes one of the steps. Other runs of the scenario take the others. */
+  final void either(Runnable... steps) {
+    oneOf(steps).run();
+  }
+
+  final ScriptedMember member() {
+    return member(WorkKind.LISTENER);
+  }
+
+  final ScriptedMember member(WorkKind kind) {
+    return member(kind, builder -> {});
+  }
+
+  /** Starts the next of n1, n2 and so on, and waits until it has joined. The first one becomes primary. */
+  final ScriptedMember member(WorkKind kind, Consumer<MemberBuilder> options) {
+    return joined(run.start(run.fleet().add(), kind, options));
+  }
+
+  final ScriptedMember joined(ScriptedMember member) {
+    await(member.join().succeeds());
+    pass(MOMENT);
+    return member;
+  }
+
+  /** Starts the next process, which does not join. */
+  final ScriptedMember outsider() {
+    return run.start(run.fleet().add(), WorkKind.LISTENER, builder -> {});
+  }
+
+  /** Starts a process with the same node id and settings on another machine, and asks it to join. */
+  final ScriptedMember secondProcessOf(ScriptedMember first) {
+    ScriptedMember second = run.start(run.fleet().replace(first.machine()), first.kind(), builder -> {});
+    second.join();
+    return second;
+  }
+
+  final void expect(Condition condition) {
+    run.keep(condition, Duration.ZERO);
+  }
+
+  /** Expects the condition to become true {@link #SOON}. */
+  final void await(Condition condition) {
+    await(condition, SOON);
+  }
+
+  /** Expects the condition to become true in time, and continues right after the event that made it so. */
+  final void await(Condition condition, Duration within) {
+    run.await(condition, within);
+  }
+
+  /** Expects the condition to hold after every event for the given time. */
+  final void keep(Condition condition, Duration time) {
+    run.keep(condition, time);
+  }
+
+  final void pass(Duration time) {
+    run.passUntil(() -> false, time);
+  }
+
+  final Duration roundTrips(int count) {
+    return run.roundTrip().multipliedBy(count);
+  }
+
+  final void passRoundTrips(int count) {
+    pass(roundTrips(count));
+  }
+
+  /** Schedules a step, which must not wait. */
+  final void after(Duration delay, Runnable step) {
+    run.after(delay, step);
+  }
+
+  static Condition not(Condition condition) {
+    return new Condition("not (" + condition.text() + ")", () -> !condition.holds());
+  }
+
+  final Condition allCallsAreDone() {
+    return new Condition("all calls have completed",
+        () -> run.calls().stream().allMatch(call -> call.isDone().holds()));
+  }
+
+  final Condition hasOccurred(ScheduledAction action) {
+    return new Condition(action + " has occurred", () -> run.fleet().injectedFaults().containsKey(action.fault()));
+  }
+
+  /** Removes the membership changes from the store, as the end of their retention does. */
+  final void dropChangeLog() {
+    run.dropChangeLog();
+  }
+
+  /** Makes a value in the store unreadable, and returns the step that restores it. */
+  final Runnable damage(Function<Keys, Bytes> which) {
+    Store store = run.fleet().store();
+    Bytes key = which.apply(run.fleet().keys());
+    Bytes intact = Objects.requireNonNull(run.fleet().store().snapshot().get(key));
+    run.log("* " + Keys.describe(key) + " is damaged");
+    store.run(transaction -> transaction.set(key, Bytes.utf8("garbage")));
+    return () -> store.run(transaction -> transaction.set(key, intact));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.rollcall.tools.simulate.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ClusterLock;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.PeerProbes;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.MemberEnvironment;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Variants of a build, for tests of the simulator's checks. */
+public final class Builds {
+  private Builds() {}
+
+  public static MemberBuild withEnvironment(UnaryOperator<MemberEnvironment> change) {
+    return assembly -> MemberActions.STANDARD
+        .start(with(assembly, "environment", change.apply(assembly.environment())));
+  }
+
+  /** Returns a build that runs with other settings than it was given. */
+  public static MemberBuild withConfig(UnaryOperator<MembershipConfig> change) {
+    return assembly -> {
+      NodeContext given = assembly.context();
+      NodeContext context = with(given, "config", change.apply(given.config()));
+      return MemberActions.STANDARD.start(with(assembly, "context", context));
+    };
+  }
+
+  public static MemberBuild withProbes(UnaryOperator<PeerProbes> change) {
+    return withEnvironment(all -> with(all, "probes", change.apply(all.probes())));
+  }
+
+  public static MemberBuild withListener(UnaryOperator<MembershipListener> change) {
+    return withEnvironment(all -> with(all, "listener", change.apply(all.listener())));
+  }
+
+  /** Returns a copy of a record in which one component is replaced. */
+  @SuppressWarnings("unchecked") // The copy has the class of the original.
+  public static <R extends Record> R with(R original, String component, Object value) {
+    List<RecordComponent> all = List.of(original.getClass().getRecordComponents());
+    assertThat(all).map(RecordComponent::getName).contains(component);
+    Class<?>[] types = all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+    return (R) BuildBridge.unchecked(() -> {
+      List<Object> values = new ArrayList<>();
+      for (RecordComponent each : all) {
+        values.add(each.getName().equals(component) ? value : each.getAccessor().invoke(original));
+      }
+      return original.getClass().getConstructor(types).newInstance(values.toArray());
+    });
+  }
+
+  /** Returns a build in which one method of the public API is replaced. */
+  public static MemberBuild answering(String method,
+      Function<MemberBuild.Started, Function<Object[], Object>> replacement) {
+    return assembly -> {
+      MemberBuild.Started real = MemberActions.STANDARD.start(assembly);
+      return new MemberBuild.Started(
+          replacing(ClusterMember.class, real.api(), method, replacement.apply(real)), real.state(), real.requests());
+    };
+  }
+
+  /** Returns a build in which {@link ClusterLock#acquireAsync} is replaced. */
+  public static MemberBuild acquiring(Function<ClusterLock, CompletableFuture<ClusterLock.Held>> acquire) {
+    return answering("lock", real -> arguments -> {
+      ClusterLock lock = real.api().lock((String) arguments[0]);
+      return replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
+    });
+  }
+
+  public static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
+      try {
+        return method.getName().equals(name) ? replacement.apply(args) : method.invoke(target, args);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.PeerProbes;
+import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.simulate.cluster.Builds;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.Violation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the frame of the scenarios, and compares them with the manual. The stage "members" runs them all. */
+class GuaranteeScenariosTest {
+  private static final Path DOCS = Path.of("../../docs");
+  /** A property stands in parentheses, or in the last cell of a row. */
+  private static final Pattern PROPERTIES = Pattern.compile("(?m)\\(`([A-Z]\\w+)`\\)|\\| `([A-Z][\\w`, ]+)` \\|$");
+
+  private static String promises() throws IOException {
+    return section("concepts/guarantees.md", "# Guarantees", "## The state machine")
+        + section("guides/members.md", "## Events", "## Failure handling")
+        + section("guides/observers.md", "## Usage", "## Caching");
+  }
+
+  private static String section(String page, String from, String to) throws IOException {
+    String text = Files.readString(DOCS.resolve(page));
+    return text.substring(text.indexOf(from), text.indexOf(to));
+  }
+
+  private static List<String> propertiesIn(String text) {
+    return PROPERTIES.matcher(text).results()
+        .flatMap(match -> Stream.of(match.group(match.group(1) != null ? 1 : 2).split("`, `"))).toList();
+  }
+
+  @Test
+  void the_manual_and_the_scenarios_have_the_same_properties() throws IOException {
+    List<Guarantee> checked = GuaranteeScenario.all().stream().flatMap(each -> each.guarantees().stream()).toList();
+
+    assertThat(checked).containsAll(EnumSet.range(Guarantee.NO_SPLIT_BRAIN, Guarantee.OBSERVER_GETS_EACH_CHANGE))
+        .map(Guarantee::toString).hasSameElementsAs(propertiesIn(promises()));
+    assertThat(GuaranteeScenario.all()).map(GuaranteeScenario::name).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_scenario_runs_once_for_each_combination_of_its_choices() {
+    List<String> seen = new ArrayList<>();
+    class Choices extends Script {
+      @Checks(EPOCHS_RISE)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void choose() {
+        seen.add(oneOf("a", "b") + oneOf(1, 2, 3));
+      }
+    }
+
+    GuaranteeScenario.of(Choices::new).get(0).runVariants(MemberActions.STANDARD, 1);
+
+    assertThat(seen).containsExactlyInAnyOrder("a1", "a2", "a3", "b1", "b2", "b3");
+  }
+
+  @Test
+  void a_failure_names_the_property_the_calls_and_a_command_that_repeats_it() {
+    MemberBuild ignoresCancel = Builds.acquiring(lock -> lock.acquireAsync().copy());
+    GuaranteeScenario scenario = GuaranteeScenario.named("NoLockIsLeftBehind").get(0);
+
+    List<GuaranteeScenario.Outcome> runs = scenario.runVariants(ignoresCancel, 1);
+
+    GuaranteeScenario.Outcome failed = runs.get(runs.size() - 1);
+    assertThat(failed.report("rollcall")).startsWith("NoLockIsLeftBehind is violated")
+        .contains("n2 calls lock(x).acquireAsync()")
+        .endsWith("Repeat with: rollcall simulate --scenario " + scenario.name() + " --seed " + failed.seed());
+    assertThat(scenario.run(ignoresCancel, failed.seed())).isEqualTo(failed);
+    assertThat(scenario.run(MemberActions.STANDARD, failed.seed()).violation()).isEmpty();
+  }
+
+  private static Violation violationOf(String scenario, MemberBuild build) {
+    List<GuaranteeScenario.Outcome> runs = GuaranteeScenario.named(scenario).get(0).runVariants(build, 1);
+    return runs.get(runs.size() - 1).violation().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, not before", "20, expected within"})
+  void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String expectation) {
+    MemberBuild mistimed = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(failureTimeout)));
+
+    assertThat(violationOf("an_actor_migrates_with_a_single_activation", mistimed).toString()).contains(expectation);
+  }
+
+  @Test
+  void the_simulator_counts_the_votes_itself() {
+    MemberBuild capped = Builds.withConfig(config -> config.withVotes(2));
+
+    assertThat(violationOf("VotesFailNodes", capped).toString()).contains("with 2 of 3 votes");
+  }
+
+  @Test
+  void a_pending_probe_does_not_excuse_an_election_across_an_old_cut() {
+    class OldCut extends ClusterScript {
+      @Checks(Guarantee.MINORITY_DECIDES_NOTHING)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void split() {
+        List<ScriptedMember> all = probingMembers(9);
+        partition(all.subList(0, 3), all.subList(3, 9));
+        partition(all.subList(3, 6), all.subList(6, 9));
+        pass(RECOVERY);
+      }
+    }
+    MemberBuild countsPendingProbes = Builds.withProbes(real -> Builds.replacing(PeerProbes.class, real, "answered",
+        arguments -> real.answered((NodeId) arguments[0]).or(() -> Optional.of(true))));
+
+    assertThat(GuaranteeScenario.of(OldCut::new).get(0).run(countsPendingProbes, 0).violation().orElseThrow()
+        .toString()).contains("performed ElectPrimary although it reaches only");
+  }
+
+  @Test
+  void a_member_cannot_excuse_an_overlap_by_denying_its_lease() {
+    MemberBuild deniesLease = Builds.answering("leaseLeft", real -> none -> Duration.ZERO);
+    MemberBuild impatient = assembly -> deniesLease.start(new RunningMember.Assembly(assembly.context(),
+        assembly.settings().withDrainTimeout(Duration.ofSeconds(1)), assembly.environment(), assembly.platform(),
+        assembly.leaveOnClose()));
+
+    assertThat(GuaranteeScenario.named("DrainTimeoutReleases")).isNotEmpty().allSatisfy(scenario -> assertThat(
+        scenario.run(impatient, 0).violation()).map(Violation::promise).contains("WorksOnlyWhilePlaced"));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.rollcall.tools.simulate.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.tools.simulate.cluster.Builds;
+import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the lease that the simulator derives, for a member that always denies having one. */
+class CommittedLeaseTest {
+  private static Entry at(int seconds, ScheduledAction action, Object argument) {
+    return new Entry(Duration.ofSeconds(seconds), action, List.of(), argument);
+  }
+
+  /** Returns whether the lease is valid after 5, 20 and 35 seconds. */
+  private static List<Boolean> validity(Entry... entries) {
+    Schedule schedule = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(40), List.of(entries));
+    Simulation simulation =
+        new Simulation(schedule, Builds.answering("leaseLeft", real -> none -> Duration.ZERO), false);
+    Fleet fleet = simulation.fleet();
+    List<Boolean> samples = new ArrayList<>();
+    for (int seconds : List.of(5, 20, 35)) {
+      fleet.time().at(Duration.ofSeconds(seconds).toNanos(),
+          () -> samples.add(fleet.members().get(0).simulated().lease().isValid()));
+    }
+    assertThat(simulation.run().violations()).isEmpty();
+    return samples;
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN_COMMITTED", "UNKNOWN_COMMITTED_LATER"})
+  void a_heartbeat_with_an_unknown_outcome_counts_once_it_is_resolved(ScheduledAction fault) {
+    assertThat(validity(at(1, fault, 1.0))).containsExactly(true, true, true);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN_NOT_COMMITTED", "CONFLICT_COMMITS"})
+  void a_heartbeat_that_is_not_applied_does_not_count(ScheduledAction fault) {
+    assertThat(validity(at(1, fault, 1.0), at(25, ScheduledAction.HEAL_STORE, null)))
+        .containsExactly(true, false, true);
+  }
+
+  @Test
+  void the_lease_expires_while_the_monotonic_clock_is_suspended() {
+    assertThat(validity(at(1, ScheduledAction.NODE_SUSPEND, null))).containsExactly(true, false, false);
+  }
+
+  @Test
+  void the_lease_expires_although_the_wall_clock_is_set_back() {
+    assertThat(
+        validity(at(1, ScheduledAction.CUT_STORE, null), at(2, ScheduledAction.STEP_CLOCK, Duration.ofHours(-1))))
+        .containsExactly(true, false, false);
+  }
+
+  @Test
+  void a_leave_ends_the_lease() {
+    assertThat(validity(at(19, ScheduledAction.NODE_LEAVE, null))).containsExactly(true, false, false);
+  }
+}

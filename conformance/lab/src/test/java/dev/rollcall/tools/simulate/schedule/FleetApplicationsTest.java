@@ -1,0 +1,133 @@
+package dev.rollcall.tools.simulate.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Fence;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeId;
+import dev.rollcall.migration.ActorFence;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.Environments;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.dispatch.Purpose;
+import dev.rollcall.tools.simulate.cluster.Builds;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FleetApplicationsTest {
+  private static final Duration LASTS = Duration.ofMinutes(1);
+
+  private static Entry at(int seconds, ScheduledAction action, Object argument) {
+    return new Entry(Duration.ofSeconds(seconds), action, List.of(), argument);
+  }
+
+  private static Simulation simulation(Entry... entries) {
+    return new Simulation(
+        new Schedule(1, 3, MembershipConfig.DEFAULT, true, LASTS, List.of(entries)), MemberActions.STANDARD, true);
+  }
+
+  @Test
+  void a_run_with_faulty_callbacks_satisfies_all_properties_and_is_repeatable() {
+    Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
+        at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
+        at(5, ScheduledAction.HANG_STARTS, Duration.ofSeconds(1)), at(5, ScheduledAction.FAIL_WORKERS, 1.0),
+        at(5, ScheduledAction.CALL_API, 40), at(30, ScheduledAction.HEAL_CALLBACKS, null)};
+
+    SimulationResult result = simulation(entries).run();
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.happened()).containsOnlyKeys(ScheduledAction.OF_APPLICATIONS);
+    assertThat(simulation(entries).run()).isEqualTo(result);
+  }
+
+  @Test
+  void the_simulation_detects_a_lease_expiry_that_is_not_reported_to_the_application() {
+    Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
+    MemberBuild silent = Builds.withListener(listener -> MembershipListener.SILENT);
+    simulation.fleet().useBuilds((node, time) -> silent);
+
+    assertThat(simulation.run().broken()).containsExactly("ChangesAreDeliveredOnce", "EveryExpiryIsReported");
+  }
+
+  @Test
+  void the_simulation_detects_a_lock_that_is_granted_to_a_member_other_than_the_requester() {
+    Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
+    List<ClusterMember> members = new ArrayList<>();
+    MemberBuild borrowing = Builds.answering("lock", real -> {
+      members.add(real.api());
+      return arguments -> members.get(0).lock((String) arguments[0]);
+    });
+    simulation.fleet().useBuilds((node, time) -> borrowing);
+
+    assertThat(simulation.run().broken()).contains("WorksOnlyWhilePlaced");
+  }
+
+  /** Returns the properties violated during an outage in which all leases expire but no actor moves. */
+  private static Stream<String> brokenByAnOutage(MemberBuild build) {
+    List<Entry> entries =
+        List.of(at(1, ScheduledAction.CALL_API, 1), at(5, ScheduledAction.PLACE_ACTOR, ActorId.of("a")),
+            at(6, ScheduledAction.PLACE_ACTOR, ActorId.of("b")), at(7, ScheduledAction.PLACE_ACTOR, ActorId.of("c")),
+            at(10, ScheduledAction.CUT_STORE, null), at(22, ScheduledAction.HEAL_STORE, null));
+    return LongStream.rangeClosed(1, 3).boxed().flatMap(seed -> {
+      Simulation simulation = new Simulation(
+          new Schedule(seed, 3, MembershipConfig.DEFAULT, true, LASTS, entries), MemberActions.STANDARD, true);
+      simulation.fleet().useBuilds((node, time) -> build);
+      return simulation.run().broken().stream();
+    });
+  }
+
+  @Test
+  void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
+    MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory().map(factory -> {
+      MemberEnvironment withoutFactory = Builds.with(all, "actorFactory", Optional.empty());
+      MemberEnvironment withListener = Builds.with(withoutFactory, "actorListener", asListener(factory));
+      return Environments.withActorExecutor(withListener, all.executors().apply(Purpose.OPEN));
+    }).orElse(all));
+
+    assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
+    assertThat(brokenByAnOutage(likeListener)).as("its workers also get a made-up fence")
+        .containsOnly("StopsWithLease", "ClosedWorkersAreFenced");
+  }
+
+  private static ActorListener asListener(ActorFactory factory) {
+    Map<ActorId, AutoCloseable> workers = new HashMap<>();
+    return new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        Fence fence = new ActorFence(new Keys("unused"), actor, new ActorHost(NodeId.of("unused"), 1), epoch);
+        assertThatCode(() -> workers.put(actor, factory.open(actor, fence))).doesNotThrowAnyException();
+      }
+
+      @Override
+      public void deactivated(ActorId actor, long epoch) {
+        assertThatCode(workers.remove(actor)::close).doesNotThrowAnyException();
+      }
+    };
+  }
+
+  @Test
+  void adding_api_calls_and_callback_faults_to_a_random_schedule_does_not_change_its_other_faults() {
+    Schedule with = new ScheduleGenerator(5, LASTS, ScheduleGenerator.WITH_APPLICATIONS).generate(1);
+
+    assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)
+        .filteredOn(entry -> !ScheduledAction.OF_APPLICATIONS.contains(entry.action()))
+        .isEqualTo(new ScheduleGenerator(5, LASTS, ScheduleGenerator.RATES).generate(1).entries());
+  }
+}
