@@ -24,6 +24,10 @@ final class Call<T> {
     });
   }
 
+  CompletableFuture<T> future() {
+    return future;
+  }
+
   Condition isDone() {
     return new Condition(text + " has completed", () -> future.isDone() || caller.hasCrashed());
   }

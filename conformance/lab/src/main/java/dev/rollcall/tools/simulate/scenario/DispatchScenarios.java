@@ -46,7 +46,7 @@ final class DispatchScenarios extends ClusterScript {
     ScriptedMember n1 = member(WORKER);
     n1.take("x");
     n1.block("stop x");
-    CompletableFuture<?> blocked = n1.api().actors().deactivate(ActorId.of("x"));
+    CompletableFuture<?> blocked = n1.deactivate("x").future();
     Supervisor.Code wait = () -> {
       n1.callback("waits");
       try {
@@ -81,7 +81,7 @@ final class DispatchScenarios extends ClusterScript {
       n1.on("stop " + actor, () -> n1.api().election("e").leader().join());
       n1.activate(actor);
       worker(n1, actor).join();
-      n1.api().actors().deactivate(ActorId.of(actor)).join();
+      n1.deactivate(actor).future().join();
     });
   }
 

@@ -295,6 +295,7 @@ final class PlacementScenarios extends ClusterScript {
     Condition isReported = new Condition("n1 reports PLACEMENT_FAILED",
         () -> n1.api().health().complainsOf(Complaint.Code.PLACEMENT_FAILED));
 
+    n1.application().strategyMayThrow(IllegalStateException.class::isInstance);
     await(n1.place("x").fails(IllegalStateException.class));
     crashAndAwaitFailure(n2);
     await(isReported);
