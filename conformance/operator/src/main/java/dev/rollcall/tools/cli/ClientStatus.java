@@ -75,7 +75,7 @@ final class ClientStatus {
     }
     if (status.path("ClusterID").asText().equals(NO_CLUSTER_ID)) {
       return List.of("The cluster answers, but its database is not configured, or not yet available.",
-          "If the cluster is new, create the database with fdbcli's command 'configure new'.");
+          "After a restart, wait. Only a new cluster needs a command in fdbcli, such as 'configure new single ssd'.");
     }
     return List.of("The client has found a configured database.",
         "If transactions time out, it may be saturated, full or recovering.");
