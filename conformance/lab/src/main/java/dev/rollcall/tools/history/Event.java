@@ -217,7 +217,7 @@ public sealed interface Event {
     /** A join has completed, and no leave was requested in the meantime. */
     JOINED,
     ASKED_TO_CLOSE,
-    /** Time has passed since {@code close} was called, so an exact source has no start on its way to a thread. */
+    /** Time has passed since a call of {@code close} that a scenario expects to take effect at once. */
     CLOSE_IN_EFFECT,
     /** The member's {@code close} method has returned. */
     CLOSED

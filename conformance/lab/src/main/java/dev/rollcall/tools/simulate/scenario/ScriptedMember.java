@@ -242,6 +242,7 @@ final class ScriptedMember extends ScriptedProcess {
   /** Calls {@code close()} in the current callback or job. */
   void closeHere() {
     application.askedToClose();
+    application.expectPromptClose();
     process().close();
     application.closed();
   }
