@@ -18,6 +18,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.CommittedLease;
+import dev.rollcall.tools.history.Event;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
@@ -80,9 +81,16 @@ final class Interleaving {
     this.chooser = chooser;
     this.factory = factory;
     this.isLogging = isLogging;
-    this.history = new History(store, KEYS, event -> log(() -> "  " + event));
+    this.history = new History(store, KEYS, this::logEvent);
     this.locks = new LockHistory(history, store::snapshot, KEYS, line -> log(() -> "  " + line));
     this.scheduler = new Scheduler(chooser, this::log, history::sample);
+  }
+
+  /** Omits the events that would double a counterexample. A violation that they cause names them itself. */
+  private void logEvent(Event event) {
+    if (!(event instanceof Event.Notified || event instanceof Event.FencesTried)) {
+      log(() -> "  " + event);
+    }
   }
 
   private void log(Supplier<String> line) {

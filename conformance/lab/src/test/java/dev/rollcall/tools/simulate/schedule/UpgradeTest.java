@@ -19,6 +19,7 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.EarlierBuild;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -119,13 +120,18 @@ class UpgradeTest {
   @Test
   void an_old_release_that_falsely_advertises_the_current_protocol_level_causes_two_primaries() {
     EarlierBuild first = new EarlierBuild(FIRST);
-    MemberBuild posing = assembly -> {
-      NodeContext context = assembly.context();
-      return first.start(new Assembly(
-          new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
-              context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
-              context.config(), context.tokens(), context.journal()),
-          assembly.settings(), assembly.environment(), assembly.platform(), assembly.leaveOnClose()));
+    MemberBuild posing = new MemberBuild() {
+      @Override
+      public Started start(Assembly assembly) {
+        NodeContext context = assembly.context();
+        return first.start(Builds.with(assembly, "context",
+            Builds.with(context, "tags", SharedSettings.of(context.config()).in(context.tags()))));
+      }
+
+      @Override
+      public boolean isCurrent() {
+        return false;
+      }
     };
     assertThat(LongStream.rangeClosed(1, SEEDS)
         .mapToObj(seed -> new RandomUpgrade(seed, posing, ScheduleGenerator.RATES).run().broken())
