@@ -66,7 +66,7 @@ final class TroubledStore implements Store {
       throw StoreUnavailableException.withoutStackTrace("the store is unavailable after a late reply");
     }
     // A commit stays queued until it has ended, so that a concurrent call waits for it too.
-    for (FutureTask<?> commit : late) {
+    for (FutureTask<?> commit : List.copyOf(late)) {
       finish(commit);
       late.remove(commit);
     }
