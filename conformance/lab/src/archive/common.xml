@@ -41,6 +41,8 @@
         <include>conformance/examples/*.tla</include>
         <include>conformance/examples/*.cfg</include>
         <include>conformance/examples/*.rs</include>
+        <include>conformance/examples/*.yml</include>
+        <include>conformance/*/README.md</include>
       </includes>
     </fileSet>
     <fileSet>

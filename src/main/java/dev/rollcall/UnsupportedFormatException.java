@@ -2,7 +2,7 @@ package dev.rollcall;
 
 /**
  * Thrown when the cluster's data has a format that this release does not support. The operation had no effect. Use a
- * release that supports the format; see {@code docs/operating/upgrades.md}.
+ * release that supports the format; see {@code docs/formats.md}.
  */
 public final class UnsupportedFormatException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

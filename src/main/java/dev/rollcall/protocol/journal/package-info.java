@@ -1,7 +1,7 @@
 /**
  * The cluster's journal: every protocol transaction and its changes, in commit order. A transaction writes its own
  * event, so an event exists if and only if its transaction committed. Start reading at
- * {@link dev.rollcall.protocol.journal.Journal}; {@code docs/reference/formats.md} describes the format.
+ * {@link dev.rollcall.protocol.journal.Journal}; {@code docs/formats.md} describes the format.
  */
 @NullMarked
 package dev.rollcall.protocol.journal;

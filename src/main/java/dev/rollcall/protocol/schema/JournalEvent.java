@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * {@code suspicions} holds the votes that {@link Registry#voters} would count. Steps that write nothing have no event:
  * environment steps, adopting a view, and giving up a role locally.
  *
- * <p>{@code docs/reference/formats.md} shows the encoding byte for byte.
+ * <p>{@code docs/formats.md} shows the encoding byte for byte.
  *
  * @param millis the acting node's wall-clock time in milliseconds since 1970, for display and retention. Events are
  *     ordered by key, not by this time

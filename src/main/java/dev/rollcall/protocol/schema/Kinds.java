@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares every kind of store key; docs/reference/formats.md shows them byte for byte.
+ * Declares every kind of store key; docs/formats.md shows them byte for byte.
  *
  * <p>Declare new membership data with {@code entry}: its accessors, its journal changes and the checks of
  * {@code doctor} follow from that. The other kinds are cached, indexed or updated atomically, so only their own

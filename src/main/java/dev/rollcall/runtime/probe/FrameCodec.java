@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.crypto.Mac;
 
 /**
- * Converts frames to and from bytes; docs/reference/formats.md shows the format. Any invalid input causes a {@link
+ * Converts frames to and from bytes; docs/formats.md shows the format. Any invalid input causes a {@link
  * FrameRefusedException}. Not thread-safe.
  */
 final class FrameCodec {

@@ -1,6 +1,6 @@
 /**
  * Peer probes over TCP, with one connection per probe and one thread for all of them. Start with
- * {@link dev.rollcall.runtime.probe.TcpProbes}. {@code docs/reference/formats.md} specifies the frames and what their
+ * {@link dev.rollcall.runtime.probe.TcpProbes}. {@code docs/formats.md} specifies the frames and what their
  * MAC protects against.
  */
 @NullMarked

@@ -46,19 +46,19 @@ class JournalEventTest {
   /** The encoding must not change, because stored events must stay readable. */
   @Test
   void the_event_encoding_matches_the_documentation() throws IOException {
-    JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 1, 1, Optional.of(B), List.of(
+    JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 3, 3, Optional.of(B), List.of(
         new Change.OfRecord(B, Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1",
             Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))))),
         new Change.OfHeartbeat(B, Optional.empty()), new Change.OfView(4)));
     String expected = "01 00000000000003e8"
         + " 000000000000000e 4d61726b4e6f64654661696c6564" + " 0000000000000001 61"
-        + " 0000000000000001 0000000000000001" + " 01 0000000000000001 62" + " 03"
+        + " 0000000000000003 0000000000000003" + " 01 0000000000000001 62" + " 03"
         + " 01 0000000000000001 62 01 000000000000003b 02 04 0000000000000002 0000000000000003 623a31"
         + " 00000002540be400 0000000000000001 0000000000000004 7261636b 0000000000000002 7237"
         + " 02 0000000000000001 62 00"
         + " 04 0000000000000004";
     assertThat(HexFormat.of().formatHex(event.encode().toByteArray())).isEqualTo(expected.replace(" ", ""));
-    assertThat(Files.readString(Path.of("../docs/reference/formats.md")).replaceAll("\\s+", " ")).contains(expected);
+    assertThat(Files.readString(Path.of("../docs/formats.md")).replaceAll("\\s+", " ")).contains(expected);
   }
 
   /** Journal events stay in the store across upgrades, so newer releases must be able to read them. */

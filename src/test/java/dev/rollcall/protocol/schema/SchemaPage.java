@@ -12,7 +12,7 @@ public record SchemaPage(String text) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   public static SchemaPage read() throws IOException {
-    return read("reference/formats");
+    return read("formats");
   }
 
   public static SchemaPage read(String name) throws IOException {

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the example bytes in docs/reference/formats.md. A failure means that the storage format changed. */
+/** Checks the example bytes in docs/formats.md. A failure means that the storage format changed. */
 class SchemaPageTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     usageHelpWidth = 110, exitCodeOnExecutionException = CompareCommand.INCOMPLETE,
     description = {"Measures elections and locks with Rollcall, Curator, etcd and a hand-written lease side by side.",
         "Starts its own servers on 127.0.0.1. Prints progress to standard error and a Markdown table to standard "
-            + "output. The method is described in docs/reference/comparison.md.",
+            + "output. The method is described in conformance/comparison/README.md.",
         ""},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:Every trial was measured.",

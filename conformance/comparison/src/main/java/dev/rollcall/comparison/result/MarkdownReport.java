@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the results for docs/reference/comparison.md: a table, the measurements in which another product beats
+ * Formats the results for this module's README: a table, the measurements in which another product beats
  * Rollcall, and the settings of the run.
  */
 public final class MarkdownReport {

@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  * <p>Each state is reached by replaying its steps on a new object ({@link ReplayedSystem}), which is closed afterwards
  * if it is {@link AutoCloseable}. With {@link SpecState}, states are copied instead: that is faster, and also checks
  * hidden state.
+ *
+ * <p>Each abstract method of an interface calls the class's method with the same signature, whatever its visibility.
+ * Default methods can translate. The class need not implement the interface.
  */
 public final class AnnotatedSystem {
   private AnnotatedSystem() {}

@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  *   <li>A variable is a function over the domain.
  *   <li>An invariant must hold for all values.
  * </ul>
+ *
+ * <p>An action is also tried with any other value that {@code Next} offers, if the parameter's type can hold it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

@@ -19,6 +19,10 @@ import java.lang.annotation.Target;
  * </table>
  *
  * An exception counts as a crash, unless {@link #refusedBy} lists it. A refused step must change nothing.
+ *
+ * <p>A step is named after the innermost definition that contains it, so a step that is written inline in {@code Next}
+ * is an error, unless it changes nothing. An action of a named instance is {@code A!Inc}. In PlusCal, the labels are
+ * the actions, and {@code pc} is an ordinary variable.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -42,7 +46,8 @@ public @interface SpecAction {
   /**
    * Names an action parameter or a spec variable. The method's return value must equal it. A parameter is usually one
    * that the class {@link #chooses}; a variable is read after the step. With this attribute, the method can refuse a
-   * step only by throwing an exception listed in {@link #refusedBy}.
+   * step only by throwing an exception listed in {@link #refusedBy}. The value is not compared in a step with an
+   * injected store failure.
    */
   String returns() default "";
 

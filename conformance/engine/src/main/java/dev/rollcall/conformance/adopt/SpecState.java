@@ -28,6 +28,8 @@ import java.lang.annotation.Target;
  *
  * <p>Objects that cannot be inspected (threads, executors, streams) cause an error that lists them and suggests a fix.
  * Use {@link MayDiffer} to declare such an object irrelevant; then only its class is compared.
+ *
+ * <p>The engine does not close the copies.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})

@@ -10,6 +10,8 @@ import java.lang.annotation.Target;
  * successor state, and passes the named variable's value in that state. A nondeterministic class can follow the hint
  * instead of choosing randomly, so that every outcome is tested. The value is null, or zero, if the specification does
  * not allow the step.
+ *
+ * <p>A random choice that is neither steered nor seeded needs {@link SpecState}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

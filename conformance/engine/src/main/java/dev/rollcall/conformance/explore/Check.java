@@ -10,9 +10,15 @@ public enum Check {
   HIDDEN_STATE("hidden state"),
   /** A step with an unknown commit outcome takes effect exactly once, whether or not the commit was applied. */
   UNKNOWN_OUTCOME("unknown outcomes"),
-  /** A step with an unknown commit outcome takes effect exactly once, even if others run before it is resolved. */
+  /**
+   * A step with an unknown commit outcome takes effect exactly once, even if others run before it is resolved. Needs a
+   * hand-written {@link ExplorableSystem}.
+   */
   LATE_SETTLEMENT("late settlements"),
-  /** An object that is never copied or restored still matches the spec on long walks through the state graph. */
+  /**
+   * An object that is never copied or restored still matches the spec on long walks through the state graph. Skipped
+   * with SYMMETRY or a VIEW, and above 100,000 states.
+   */
   LIVE_WALK("live walks"),
   /** A step changes nothing if a store failure is injected at any of its store calls. */
   TORN_STEP("torn steps");

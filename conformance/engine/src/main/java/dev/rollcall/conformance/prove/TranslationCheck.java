@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 /**
  * Checks that the Z3 encoding allows the states and steps that TLC found with the configured constants. An encoding
  * that excludes a behavior is unsound, even if TLC finds no violation in this model. Not thread-safe.
+ *
+ * <p>Samples that Z3 cannot decide do not count. Operator constants and the laws of finite sets are not checked.
  */
 final class TranslationCheck {
   /** Z3's resource limit (rlimit) for one check: about one CPU second, independent of machine load. */

@@ -8,6 +8,9 @@ import java.util.Set;
  * Tells the trace reader which state fields identify a step, and which to ignore. Immutable. By default, the reader
  * recognizes the steps that Quint records with {@code --mbt}.
  *
+ * <p>An adapter for a Quint trace uses the trace's names, such as {@code deposit} and {@code bank::balances}. For
+ * Apalache, record the last action in a variable, and name it in {@link #actionFrom(String)}.
+ *
  * @param action the field that names the action; empty to use the default of the tool that wrote the trace
  * @param params the field that holds the action's parameters; empty if the action's field holds them
  * @param ignored the fields to skip

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the reports for faulty locks, and that docs/guides/own-specification.md quotes them correctly. */
+/** Checks the reports for faulty locks, and that docs/own-system.md quotes its specification correctly. */
 class BrokenLocksTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting");
-  private static final Path PAGE = Path.of("../../docs/guides/own-specification.md");
+  private static final Path PAGE = Path.of("../../docs/own-system.md");
 
   private static ExplorableSystem.Factory factory(Supplier<FencedLock> lock) {
     return AnnotatedSystem.of(FencedLockSpec.class, lock);
@@ -63,12 +63,32 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_can_be_stolen_is_reported_for_performing_a_disabled_step() throws IOException {
+  void a_lock_that_can_be_stolen_is_reported_for_performing_a_disabled_step() {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
-    assertThat(found.text("")).contains("trying Acquire(c = a): the implementation did what the spec forbids");
-    assertThat(Files.readString(PAGE)).contains(found.text(""));
+    assertThat(found.text("")).isEqualTo("""
+        DIVERGED  in state 1, trying Acquire(c = a): the implementation did what the spec forbids
+
+          trace   found by exploration
+          spec    FencedLock, model FencedLock
+          prefix  1 step
+
+           step  action          what changes in the spec
+              0  Init            held = [a |-> 0, b |-> 0]
+                                 holder = None
+                                 token = 0
+                                 written = 0
+              1  Acquire(c = a)  held.a: 0 -> 1
+                                 holder: None -> a
+                                 token: 0 -> 1
+        >>  try  Acquire(c = a)  (disabled in the spec)
+
+        After this try     spec   implementation
+          held.a           1      2
+          token            1      2
+
+        """);
   }
 
   private static final class Stealable extends FencedLock {
@@ -218,7 +238,7 @@ class BrokenLocksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"FencedLock.tla", "FencedLock.cfg", "FileLocks.tla", "FileLocks.cfg"})
+  @ValueSource(strings = {"FileLocks.tla", "FileLocks.cfg"})
   void the_guide_quotes_the_current_specification(String name) throws IOException {
     assertThat(Files.readString(PAGE)).contains("\n" + Files.readString(SPEC.resolve(name)) + "```\n");
   }

@@ -27,7 +27,7 @@ class FencedLockProofTest {
   void the_guide_quotes_the_proof_failure_for_a_missing_invariant() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
-    String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
+    String page = Files.readString(Path.of("../../docs/own-system.md"));
     String gap = assertThrows(AssertionError.class, () -> Proofs.prove(SPEC, cfg)).getMessage();
     assertThat(inAnyState(page)).as(gap).containsOnlyOnce(inAnyState("\n" + gap + "\n"));
   }
@@ -36,7 +36,7 @@ class FencedLockProofTest {
   void the_guide_quotes_the_output_of_invariant_inference() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
-    String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
+    String page = Files.readString(Path.of("../../docs/own-system.md"));
     String output = "FencedLock: " + Proofs.infer(SPEC, cfg).text();
     assertThat(page).contains(output.replaceFirst("[0-9.]+ s\n", "0.1 s\n"));
   }

@@ -30,7 +30,10 @@ import picocli.CommandLine.Option;
             + "they do so without pauses, to find how many members the store can serve.",
         "",
         "Heartbeats of different nodes must not conflict. For comparison, all nodes then do the same with one "
-            + "shared key."},
+            + "shared key.",
+        "",
+        "The command removes its keys at the end. If it is killed, run:",
+        "  fdbcli --exec 'writemode on; clearrange rollcall-load/ rollcall-load0'"},
     footer = {
         "", "Machine-readable results: load.json in the output directory.",
         Rollcall.EXIT_CODES + " Here 1 means that a heartbeat conflicted.",

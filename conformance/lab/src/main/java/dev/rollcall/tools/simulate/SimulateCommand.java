@@ -127,7 +127,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
       description = "Relative rates of these faults or requests in random schedules. With 0, one is never chosen on "
-          + "its own. docs/reference/formats.md lists the defaults.")
+          + "its own. docs/formats.md lists the defaults.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin

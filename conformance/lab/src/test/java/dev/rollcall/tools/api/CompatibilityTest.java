@@ -111,7 +111,7 @@ class CompatibilityTest {
     Listing offered = new Listing(declared.lines());
     FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Cluster status", offered);
     FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "JSON output", offered);
-    FieldListing.add("journal", DOCS.resolve("reference/formats.md"), "Journal lines", offered);
+    FieldListing.add("journal", DOCS.resolve("formats.md"), "Journal lines", offered);
     FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
     assertCompatible("commands.txt", offered, declared);
   }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         "Prints the journal of a cluster as JSON lines.",
         "",
         "Prints one event per line, oldest first. Nodes record events only while their journal is enabled. "
-            + "docs/reference/formats.md lists the fields."},
+            + "docs/formats.md lists the fields."},
     footer = {
         "", Rollcall.EXIT_CODES + " Here 0 means only that all events were printed.",
         "", "Example:",

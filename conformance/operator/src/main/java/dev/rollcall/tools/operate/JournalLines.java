@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
 /**
- * Converts journal events to and from JSON lines, which are ASCII in every locale. {@code docs/reference/formats.md}
+ * Converts journal events to and from JSON lines, which are ASCII in every locale. {@code docs/formats.md}
  * lists the fields. Thread-safe.
  */
 public final class JournalLines {

@@ -49,12 +49,12 @@ class JournalLinesTest {
 
   @Test
   void a_journal_line_matches_the_documented_example() throws IOException {
-    JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 1, 1, Optional.of(B), List.of(
+    JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 3, 3, Optional.of(B), List.of(
         new Change.OfRecord(B, Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1",
             Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))))),
         new Change.OfHeartbeat(B, Optional.empty()), new Change.OfView(4)));
     String line = JournalLines.line(new JournalEntry(new Versionstamp(0x1a2b, 3), event));
-    assertThat(Files.readString(Path.of("../../docs/reference/formats.md")).replaceAll("\\s+", ""))
+    assertThat(Files.readString(Path.of("../../docs/formats.md")).replaceAll("\\s+", ""))
         .contains(line.replace(" ", ""));
   }
 

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         "",
         "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
-            + "See docs/guides/own-logs.md."},
+            + "See docs/own-system.md."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         "",
         "Shows the actions and variables that the engine finds in a TLA+ specification, and anything that prevents "
             + "checking a class against it. With --adapter, it writes the interface that maps them to the methods "
-            + "of your class. See docs/guides/own-specification.md."},
+            + "of your class. See docs/own-system.md."},
     footer = {
         "", "Exit codes: 0 the specification is usable, 1 it is not, 2 bad usage or input.",
         "", "Example:",

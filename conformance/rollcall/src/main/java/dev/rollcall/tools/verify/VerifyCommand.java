@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             + "traces on it, and checks that every mutant of both is killed. Then runs whole members under faults, in "
             + "virtual time.",
         "",
-        "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
+        "The default is the standard set of models; docs/performance.md has the run times. With --store "
             + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB.",
         "",
         "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
         "With membership and --exec, it checks a port instead of the Java code. See docs/guides/other-languages.md.",
         "",
         "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
-            + "the program given with --exec. See docs/start/own-system.md."},
+            + "the program given with --exec. See docs/own-system.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,

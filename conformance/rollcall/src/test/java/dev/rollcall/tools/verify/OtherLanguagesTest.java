@@ -104,7 +104,7 @@ class OtherLanguagesTest {
     String source = Files.readString(spec.resolveSibling("lock.py"));
     String passed = "ok   Lock: 3 of 3 states, 4 steps performed, 8 refused";
     String failed = "Broken guard: holder = c (Lock.tla, line 6)";
-    assertThat(ROOT.resolve("docs/start/own-system.md")).content()
+    assertThat(ROOT.resolve("docs/own-system.md")).content()
         .contains(Files.readString(spec), source.substring(source.indexOf("for line")), passed, failed);
     Path program = Files.writeString(temp.resolve("lock.py"), source);
     String[] command = {"explore", "--spec", spec.toString(), "--out", temp.toString(), "--exec",

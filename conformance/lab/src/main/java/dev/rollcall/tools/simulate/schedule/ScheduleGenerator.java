@@ -92,7 +92,10 @@ public final class ScheduleGenerator {
         new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries).withoutHiddenSuspensions());
   }
 
-  /** Adds random link latencies that still allow lease renewal; see {@code docs/reference/formats.md}. */
+  /**
+   * Adds random link latencies that still allow lease renewal. Of eight schedules, two have none, one has slow read
+   * versions, three have equal links and two have unequal ones.
+   */
   public static Schedule withLatency(Schedule schedule) {
     SplittableRandom random = new SplittableRandom(~schedule.seed());
     long lease = schedule.entries().stream().filter(entry -> entry.action() == NODE_START && entry.time() != null)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The action of a {@link Schedule} entry: a fault, the end of a fault, or an application's request. Actions that exist
- * in the specification have the same name there. {@code docs/reference/formats.md} describes each one.
+ * in the specification have the same name there. {@code docs/formats.md} describes each one.
  */
 public enum ScheduledAction {
   NODE_START(1, Argument.LEASE),

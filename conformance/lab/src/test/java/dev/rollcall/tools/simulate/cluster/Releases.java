@@ -23,7 +23,7 @@ import org.opentest4j.TestAbortedException;
 
 /** Compiles the library as it was at a commit of the Git history, and caches it. Safe for concurrent test forks. */
 public final class Releases {
-  /** The commits of previews 1 to 6, as listed in docs/operating/upgrades.md. */
+  /** The commits of previews 1 to 6, as listed in docs/CHANGELOG.md. */
   public static final List<String> COMMITS =
       List.of("e7b0a50f", "5cb8cbb0", "9e963e32", "0df07b70", "8e6f48c4", "36870d83");
   static final Releases OF_PROJECT =

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each operation's number of sequential store round trips against its budget and against the manual. */
 class RoundTripsTest {
-  private static final Path PAGE = Path.of("../../docs/reference/performance.md");
+  private static final Path PAGE = Path.of("../../docs/performance.md");
   /** The round trip is short, so that a measured operation rarely overlaps a heartbeat. */
   private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 

@@ -1,0 +1,53 @@
+# Save this as .github/workflows/verify.yml, fill in the two variables, and adapt the verify command. Rollcall is built
+# once for each of its commits. --no-export keeps the uploaded results small; the trace of a failure is still saved.
+name: Verify
+
+on:
+  push:
+    branches: [main] # Other branches run once, as their pull request.
+  pull_request:
+
+permissions:
+  contents: read
+
+env:
+  ROLLCALL_REPOSITORY: "" # The URL of a copy of Rollcall that you trust. The workflow runs its code.
+  ROLLCALL_COMMIT: "" # The full hash of the commit to build.
+
+jobs:
+  verify:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - id: cache
+        uses: actions/cache/restore@v5
+        with:
+          path: ~/rollcall
+          key: rollcall-${{ env.ROLLCALL_COMMIT }}
+      - name: Build Rollcall
+        if: steps.cache.outputs.cache-hit != 'true'
+        run: |
+          git clone "${ROLLCALL_REPOSITORY:?}" "$RUNNER_TEMP/rollcall"
+          cd "$RUNNER_TEMP/rollcall"
+          git checkout --detach "${ROLLCALL_COMMIT:?}"
+          mvn -B -ntp package -DskipTests -pl conformance/lab -am
+          mkdir ~/rollcall
+          tar xzf conformance/rollcall/target/rollcall-*.tar.gz -C ~/rollcall --strip-components 1
+      # Saved now, so that a failed verification does not discard the build.
+      - if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: ~/rollcall
+          key: rollcall-${{ env.ROLLCALL_COMMIT }}
+      - id: verify
+        run: ~/rollcall/bin/rollcall verify --spec spec/Lock.tla --exec "python3 lock.py" --no-export
+      - if: always() && steps.verify.outcome != 'skipped'
+        uses: actions/upload-artifact@v6
+        with:
+          name: verdict
+          path: target/rollcall
