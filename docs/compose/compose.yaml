@@ -1,4 +1,4 @@
-# Three FoundationDB processes, each a coordinator, with every key on two of them. See docs/start/getting-started.md.
+# Three FoundationDB processes, each a coordinator, with every key on two of them. See docs/getting-started.md.
 # All on one machine: for trying out. In production each process has a machine of its own.
 x-fdb: &fdb
   image: foundationdb/foundationdb:${FDB_VERSION:-7.3.79}

@@ -11,7 +11,13 @@ package dev.rollcall;
  * immediately. A worker that implements {@link ActorWorker} learns why it is closed, and can report a failure.
  *
  * <p>An open may wait for the {@linkplain Actors#worker worker} of another actor, provided that the waits form no
- * cycle. That worker can get an extra thread; {@code docs/guides/threads.md} has the conditions.
+ * cycle. If all threads for opening are in use, that worker gets an extra one at once, provided that the open calls
+ * {@code get} or {@code join} on its future, on the same member. After any other kind of wait, such as a remote call,
+ * that takes at least a lease, and the member must know that the open needs another actor. So if a gateway or another
+ * thread does the routing, call {@link Actors#locate} in the open first.
+ *
+ * <p>An {@linkplain ClusterMember.Builder#actorExecutor actor executor} gets no extra threads, so give it one for each
+ * open that can wait. {@link Complaint.Code#LISTENER_BLOCKED} names the opens that cannot proceed.
  *
  * @see ClusterMember.Builder#actorFactory
  */

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A named leader election among the members that campaign in it. At most one member leads at a time, and only while its
  * lease is valid. When the leader resigns, leaves or fails, another candidate takes over. A member can campaign in
- * thousands of elections. Thread-safe.
+ * thousands of elections, whose names are separate from those of actors. Thread-safe.
  *
  * <pre>{@code
  * Election reports = member.election("reports");
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
  * may perform with {@link #fence}.
  *
  * <p>Futures complete exceptionally with {@link CancellationException} if the member is closed first. See
- * {@code docs/guides/elections.md} for examples.
+ * {@code docs/elections-and-locks.md} for examples.
  */
 public interface Election {
 
@@ -36,7 +36,7 @@ public interface Election {
   /**
    * Makes this member a candidate until {@link #resign} is called. Cancelling the returned future withdraws the
    * candidacy, unless this member has already been elected or has another pending campaign, a job or a service in this
-   * election.
+   * election. A timeout of {@code get} does not withdraw it.
    *
    * @return a future that completes with the term when this member becomes leader, or immediately if it is the leader.
    *     It is cancelled if this member resigns first, and fails with {@link IllegalStateException} if the member is in

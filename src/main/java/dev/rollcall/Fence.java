@@ -8,7 +8,7 @@ import dev.rollcall.store.ReadView;
  *
  * <p>{@link #check} reads the current term or epoch in the transaction that writes. If a successor has already taken
  * over, the check throws. If a successor takes over before the commit, the commit fails with a conflict. See
- * {@code docs/guides/fencing.md}.
+ * {@code docs/fencing.md}.
  */
 public interface Fence {
 

@@ -25,9 +25,14 @@ import java.util.TreeMap;
  *       that exception.
  * </ul>
  *
- * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for
- * up to seven single actors, the last of which may be from an earlier call. Once one gets an answer, it is repeated for
- * each half of the others. If none does, or after a poll interval, the remaining actors fail together.
+ * <p>An omission, an invalid choice or an exception affects only its own actor. If a call throws, it is repeated for up
+ * to seven single actors, the last of which may be from an earlier call. Once one gets an answer, it is repeated for
+ * each half of the others. If none does, or after a poll interval, the remaining actors fail together. So to decline an
+ * actor, omit it: exceptions can delay other actors, and can make a leave wait until {@code drainTimeout}. A declined
+ * actor keeps running if it was to be rebalanced, and otherwise runs nowhere until it gets a node.
+ *
+ * <p>Nodes that are suspected of having failed are not offered, unless all are and the actor has no Active host. If the
+ * strategy chooses a node in {@link MigrationCandidate#failedAt}, it is called again without those nodes.
  */
 @FunctionalInterface
 public interface PlacementStrategy {
@@ -59,7 +64,8 @@ public interface PlacementStrategy {
    *
    * <p>Several members choose concurrently, from loads that may be stale, so a strategy cannot enforce a limit through
    * its choices alone. The transaction that writes a placement checks this limit, and the strategy is invoked again if
-   * the node has become full. Actors assigned to a node beyond its limit are treated as omitted.
+   * the node has become full. Actors assigned to a node beyond its limit are treated as omitted. If the node fills up
+   * while an actor is stopping to move there, the primary places that actor.
    *
    * <p>This method is invoked after {@link #chooseAmong}, on the same thread, for each chosen node.
    * {@link Actors#activate} and {@link Actors#move} bypass the strategy, so they can exceed the limit.

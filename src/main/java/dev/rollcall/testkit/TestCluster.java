@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * something throw {@link IllegalStateException}.
  *
  * <p>An {@code AssertionError} in a listener, factory, worker, job, drain hook or placement strategy fails the test:
- * the next wait, or else {@link #close}, throws it. Other exceptions are available from {@link #failures}.
+ * the next wait, or else {@link #close}, throws it. Other exceptions are available from {@link #failures}. An assertion
+ * in a dependent stage only fails that stage's future.
  */
 public final class TestCluster implements AutoCloseable {
   /**
@@ -111,7 +112,10 @@ public final class TestCluster implements AutoCloseable {
     this.timeout = StoreLink.requirePositive("the timeout", timeout);
   }
 
-  /** Sets the latency of all nodes, including those that start later; see {@link StoreLink#setLatency}. */
+  /**
+   * Sets the latency of all nodes, including those that start later; see {@link StoreLink#setLatency}. Keep round trips
+   * below a twelfth of the lease.
+   */
   public void setLatency(Latency latency) {
     this.latency = Objects.requireNonNull(latency, "latency");
     nodes.forEach(node -> node.setLatency(latency));

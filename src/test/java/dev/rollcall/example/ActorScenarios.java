@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** The samples of docs/guides/actors.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
+/** The samples of docs/actors.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
 final class ActorScenarios {
   private static final int SHARDS = 4;
   private static final Bytes OFFSET = Bytes.utf8("offset");

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The examples of docs/start/coming-from.md. */
+/** The examples of docs/elections-and-locks.md. */
 final class ComingFromExamples {
   private ComingFromExamples() {}
 

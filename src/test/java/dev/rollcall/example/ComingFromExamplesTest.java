@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the examples of docs/start/coming-from.md. */
+/** Runs the examples of docs/elections-and-locks.md. */
 @Tag("realtime")
 class ComingFromExamplesTest {
   private final Store store = new MemoryStore();

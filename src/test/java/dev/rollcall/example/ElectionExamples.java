@@ -8,7 +8,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import java.util.function.Consumer;
 
-/** The examples of docs/guides/elections.md. */
+/** The examples of docs/elections-and-locks.md. */
 final class ElectionExamples {
   private ElectionExamples() {}
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the examples of docs/guides/elections.md. */
+/** Runs the examples of docs/elections-and-locks.md. */
 @Tag("realtime")
 class ElectionExamplesTest {
   private final Store store = new MemoryStore();

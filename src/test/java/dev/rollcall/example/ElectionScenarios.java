@@ -9,7 +9,7 @@ import dev.rollcall.testkit.TestNode;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The samples of docs/guides/elections.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
+/** The manual's samples of elections under faults. {@link SamplesUnderFaultsTest} runs these methods. */
 final class ElectionScenarios {
   private ElectionScenarios() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the manual, the samples and the workflow set up the same FoundationDB. */
 class FoundationDbSetupTest {
-  private static final String GETTING_STARTED = "docs/start/getting-started.md";
+  private static final String GETTING_STARTED = "docs/getting-started.md";
   private static final String COMPOSE = "docs/compose/compose.yaml";
   private static final String WORKFLOW = ".github/workflows/ci.yml";
 

@@ -11,8 +11,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The blocking samples of docs/guides/locks.md under faults. {@link SamplesUnderFaultsTest} runs these methods, and
- * {@link AsyncLockExampleTest} the asynchronous sample.
+ * The blocking lock samples of docs/elections-and-locks.md under faults. {@link SamplesUnderFaultsTest} runs these
+ * methods, and {@link AsyncLockExampleTest} the asynchronous sample.
  */
 final class LockScenarios {
   private LockScenarios() {}

@@ -4,7 +4,7 @@ import dev.rollcall.ActorWorker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The worker of docs/guides/actors.md, which repeats a step on its own thread. */
+/** The worker of docs/actors.md, which repeats a step on its own thread. */
 final class LoopWorker implements ActorWorker {
   private final Runnable checkpoint;
   private final CompletableFuture<Void> loop;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 
-/** The sample of docs/guides/members.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
+/** The sample of docs/members.md under faults. {@link SamplesUnderFaultsTest} runs these methods. */
 final class MemberScenarios {
   private static final NodeId N1 = NodeId.of("n1");
 

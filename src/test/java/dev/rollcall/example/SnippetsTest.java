@@ -31,7 +31,10 @@ class SnippetsTest {
       "conformance/engine/src/test/java/dev/rollcall/conformance/adopting");
   private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern IMPORT = Pattern.compile("^import .*\\b(\\w+);\n", Pattern.MULTILINE);
-  private static final List<String> GUIDES_UNDER_FAULTS = List.of("members", "elections", "locks", "actors");
+  private static final List<String> GUIDES_UNDER_FAULTS = List.of("members", "elections-and-locks", "actors");
+  /** {@link StoppingTest} and {@link RuntimeExamplesTest} cover these sections instead. */
+  private static final Pattern SECTIONS_WITHOUT_FAULTS =
+      Pattern.compile("^## (Graceful shutdown|Observers)$.*?(?=^## |\\z)", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern METHOD =
       Pattern.compile("^  static [^=;(]* (\\w+)\\([^{]*\\{\n(.*?)^  }\n", Pattern.DOTALL | Pattern.MULTILINE);
 
@@ -63,8 +66,9 @@ class SnippetsTest {
       return new ClassFileImporter().importPath("target/test-classes/dev/rollcall/example");
     });
     for (String guide : GUIDES_UNDER_FAULTS) {
-      String page = Files.readString(ROOT.resolve("docs/guides/" + guide + ".md"));
-      assertThat(BLOCK.matcher(page).results()).isNotEmpty().allSatisfy(block -> {
+      String page = Files.readString(ROOT.resolve("docs/" + guide + ".md"));
+      String sections = SECTIONS_WITHOUT_FAULTS.matcher(page).replaceAll("");
+      assertThat(BLOCK.matcher(sections).results()).isNotEmpty().allSatisfy(block -> {
         String code = withoutImports(block);
         assertThat(entryPoints(examples, code))
             .as("%s.md must show whole static methods, the whole body of one, or a whole class:\n%s", guide, code)

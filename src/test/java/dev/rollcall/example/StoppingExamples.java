@@ -7,7 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 
-/** The examples of docs/guides/shutdown.md, other than {@link ClusterBeans}. */
+/** The shutdown examples of docs/members.md, other than {@link ClusterBeans}. */
 final class StoppingExamples {
   private StoppingExamples() {}
 

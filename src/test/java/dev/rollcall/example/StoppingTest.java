@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the examples of docs/guides/shutdown.md shut down gracefully and in time. */
+/** Checks that the examples of docs/members.md shut down gracefully and in time. */
 class StoppingTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Path PAGE = ROOT.resolve("docs/guides/shutdown.md");
+  private static final Path PAGE = ROOT.resolve("docs/members.md");
 
   /** An application that runs until it receives a signal. */
   static final class Main {

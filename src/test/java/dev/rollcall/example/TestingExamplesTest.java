@@ -41,6 +41,7 @@ class TestingExamplesTest {
     assertNoStaleReport(reporter(true));
   }
 
+  /** An application whose leader appends reports that carry its term. */
   static TestCluster.Application reporter(boolean fenced) {
     return (builder, store) -> {
       ClusterMember member = builder.start();
@@ -60,6 +61,7 @@ class TestingExamplesTest {
     };
   }
 
+  /** Pauses the leader until a new one has written, and checks the reports' terms in commit order. */
   static void assertNoStaleReport(TestCluster.Application application) {
     try (TestCluster cluster = new TestCluster()) {
       cluster.start(2, application);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests cases of docs/concepts/guarantees.md that no scenario of the simulator has. The callbacks of n1 stay queued
+ * Tests cases of docs/guarantees.md that no scenario of the simulator has. The callbacks of n1 stay queued
  * until {@link #runCallbacks} is called.
  */
 class GuaranteesTest {

@@ -37,7 +37,7 @@ class RuntimePageTest {
 
   @Test
   void the_manual_lists_every_listener_callback() throws IOException {
-    TreeSet<String> listed = rows("guides/members.md", "## Events").stream().map(row -> row.split("\\|")[1])
+    TreeSet<String> listed = rows("members.md", "## Events").stream().map(row -> row.split("\\|")[1])
         .flatMap(cell -> CODE.matcher(cell).results().map(found -> found.group(1)))
         .collect(Collectors.toCollection(TreeSet::new));
     assertThat(listed).isEqualTo(Stream.of(MembershipListener.class, ActorListener.class)

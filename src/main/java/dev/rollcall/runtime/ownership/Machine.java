@@ -10,7 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The ownership state machine of one actor or election, as pure functions. TLA+: {@code Ownership}. */
+/**
+ * The ownership state machine of one actor or election, as pure functions. TLA+: {@code Ownership}.
+ *
+ * <p>{@link Entry.Claim} tracks ownership in the store, with at most one transaction in flight. {@link Entry.Work}
+ * tracks the application's code, with at most one callback in flight. Three rules connect them:
+ *
+ * <ol>
+ *   <li>Start only when the claim is held and the lease is valid.
+ *   <li>Stop as soon as the claim must be given up. An election's claim ends with the lease. An actor's worker also
+ *       stops then, but keeps its claim, so the first rule restarts it.
+ *   <li>Release only when the work is idle, or after the drain timeout.
+ * </ol>
+ *
+ * <p>After an unknown outcome, the transaction is retried, and later requests queue behind it. A claim also ends in a
+ * leaving member's batched handover, and when the node has left or is marked as failed.
+ */
 public final class Machine {
   /**
    * The transitions that need no event, in priority order. SCHEDULE (queue the start callback) precedes MARK (mark for

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *       strategy, also if the members' strategies disagree.
  * </ul>
  *
- * <p>The class also bounds how often an actor is moved because a sample shows an overload.
+ * <p>The class also bounds how often an actor is moved because a sample shows an overload. That count restarts when the
+ * strategy seems to have changed, which a random one can imitate on a member with only a few actors.
  */
 final class MisplacedActors {
   private static final int TOLERANCE_DIVISOR = 10;

@@ -5,87 +5,168 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Every property that a run of whole members can violate. Those up to {@link #OBSERVER_GETS_EACH_CHANGE} are the
- * manual's promises to applications, and each has a scenario. The names match the TLA+ properties, where those exist.
+ * Every property that a run of whole members can violate. Those up to {@link #OBSERVER_GETS_EACH_CHANGE} are promises
+ * to applications, under the assumptions of {@code docs/guarantees.md}. Each is stated here, and has a scenario. The
+ * names match the TLA+ properties, where those exist.
  */
 public enum Guarantee {
   // Membership
+  /** At most one member is primary. A silent one is replaced after its lease, within {@code failoverBound}. */
   NO_SPLIT_BRAIN,
+  /**
+   * With peer probes, an election needs answers from a quorum. By default, a join and the removal of a failed node
+   * count each peer until its probe has failed.
+   */
   MINORITY_DECIDES_NOTHING,
+  /** With peer probes, a member on the smaller side of a partition reports that after a lease. */
   MINORITY_IS_REPORTED,
+  /** With {@code joinAwaitsProbes}, a node that no peer reaches stays out while the cluster has a live member. */
   UNREACHABLE_NODE_STAYS_OUT,
+  /** A primary steps down if it reaches less than half of its quorum set. */
   PRIMARY_NEEDS_HALF,
+  /** After {@code resign()}, the primary's fence fails, and the member does not campaign for one lease. */
   RESIGNATION_ENDS_TERM,
+  /**
+   * A silent node is marked as failed no sooner than {@code failureTimeout} after its last heartbeat, and normally
+   * within one more poll. A new process of the same node waits only for the lease.
+   */
   FAILURES_ARE_DETECTED_IN_TIME,
+  /** Peers mark a node as failed only with enough votes. */
   VOTES_FAIL_NODES,
+  /** A partition removes no member that still reaches the store. */
   PARTITION_EVICTS_NOBODY,
+  /** A node's state changes only as the protocol allows. */
   NODES_FOLLOW_LIFECYCLE,
+  /** The same clocks, random numbers and order of events give the same callbacks and stored data. */
   MEMBERS_ARE_DETERMINISTIC,
+  /** Settings other than the defaults take effect. */
   SETTINGS_TAKE_EFFECT,
+  /** The guarantees also hold for many nodes, many actors and long ids. */
   SIZE_CHANGES_NOTHING,
 
   // Migration
+  /** At most one member runs an actor under a valid lease. */
   SINGLE_ACTIVATION,
+  /** A silent host's actors move when it is marked as failed, and not before. */
   ACTORS_FAIL_OVER,
+  /** Actors go where the strategy allows, and away from hosts on which they fail. */
   PLACEMENT_FOLLOWS_STRATEGY,
 
   // Actors and elections
+  /** Work runs only while the store assigns its name to the member in that epoch, except in the overlaps below. */
   WORKS_ONLY_WHILE_PLACED,
+  /** Queries and fences report ownership only while the store agrees and the lease is valid. */
   RUNS_ONLY_WHILE_PLACED,
+  /** A start callback begins only under a valid lease. An actor's is deferred until the lease is regained. */
   STARTS_ONLY_UNDER_LEASE,
+  /** Start and stop callbacks alternate, one at a time for each name. No stop follows an actor's failed start. */
   CALLBACKS_ALTERNATE,
+  /** No start callback repeats an epoch or term, except when a factory reopens a worker after a lease expiry. */
   EPOCHS_RISE,
+  /** Workers close when the lease expires. One that is opening closes afterwards, unless the lease is back. */
   STOPS_WITH_LEASE,
+  /** Workers reopen when the lease is regained, if the actor is still placed on the member. */
   WORK_RESUMES,
+  /** While an actor stays, only a lease expiry closes its worker. */
   STOPS_ONLY_FOR_CAUSE,
+  /** Once a worker's successor has opened, no write under the fence that its factory received commits. */
   CLOSED_WORKERS_ARE_FENCED,
+  /** No worker begins to open after {@code leave()}. A listener still gets both callbacks of a confirmed activation. */
   NOTHING_OPENS_AFTER_LEAVE,
+  /** A successful request was applied, a refused one was not, and an unknown outcome is reported as such. */
   FUTURES_TELL_THE_TRUTH,
+  /** Every future completes if the store is available and callbacks return. A campaign waits for its turn. */
   FUTURES_COMPLETE,
+  /** The requests for one actor or election take effect in call order. */
   LAST_REQUEST_WINS,
+  /** A name that a member has acquired either runs there or is released, even after an unknown outcome. */
   NOTHING_LEFT_BEHIND,
+  /** After {@code close()} has returned, nothing starts. Work that had started still gets its stop callback. */
   NOTHING_STARTS_AFTER_CLOSE,
+  /** Every lease expiry is reported with {@code leaseLost}, however brief. */
   EVERY_EXPIRY_IS_REPORTED,
 
   // When two members can overlap
+  /** Other members do not wait for the work of a member whose lease has expired. */
   EXPIRY_UNBLOCKS_OTHERS,
+  /** A name is released when its work outlasts {@code drainTimeout}. */
   DRAIN_TIMEOUT_RELEASES,
+  /** An actor is released when its start outlasts the start timeout. */
   START_TIMEOUT_RELEASES,
+  /** An actor is released when its own callback waits for its {@code deactivate} or {@code move}. */
   SELF_WAIT_RELEASES,
+  /** The names of a member that is closed without leaving fail over, even if a callback is still running. */
   CLOSED_MEMBER_FAILS_OVER,
 
   // Ordering and isolation
+  /** Neither a slow store nor a blocked callback delays the detection of a lease expiry. */
   EXPIRY_IS_PROMPT,
+  /**
+   * When a term ends, the member interrupts its jobs, invokes {@code lost}, closes its services, and then waits for the
+   * jobs.
+   */
   TERM_ENDS_IN_ORDER,
+  /**
+   * Lease events are never dropped. {@code leaseLost} overtakes queued actor callbacks. {@code leaseRegained} does not,
+   * or the application could resume an actor whose {@code deactivated} is still queued.
+   */
   LEASE_EVENTS_KEEP_ORDER,
+  /** {@code running()} omits an actor whose start an expiry has deferred, so a listener does not start it twice. */
   ONLY_STARTED_ACTORS_RESUME,
+  /** Without an actor executor, every {@code deactivated} precedes the node's {@code left}, however late. */
   STOPS_PRECEDE_LEFT,
+  /**
+   * {@code close()} releases each election once its work has ended, even when called from that work. After it has
+   * returned, only a conflict is retried; after another failure, the election fails over with the lease.
+   */
   CLOSE_RELEASES_ELECTIONS,
+  /** Handlers that have waited for a worker run in call order: within a time budget, or always in strict order. */
   HANDLERS_KEEP_ORDER,
 
   // Locks
+  /** One thread of a member holds a lock, until it is closed. */
   ONE_THREAD_HOLDS,
+  /** A lock's fence fails once anyone else holds it, including another thread of the same member. */
   ONLY_THE_HOLDERS_FENCE_PASSES,
+  /** {@code lost()} completes when the lease expires, and when the member leaves or is closed. */
   LOSS_IS_TOLD,
+  /** A timeout or an interrupt never leaks a lock, and a member keeps no state for an unused lock. */
   NO_LOCK_IS_LEFT_BEHIND,
+  /** A member's threads acquire a lock in call order. */
   NO_THREAD_OVERTAKES,
+  /** Members acquire a lock in the order of their arrival. */
   FIRST_COME_FIRST_SERVED,
+  /** A waiting member keeps its place, unless it hangs or loses its lease. */
   WAITERS_KEEP_THEIR_PLACE,
+  /** A waiting member gets its turn, however often others acquire the lock. */
   NO_PROCESS_STARVES,
+  /** {@code tryAcquire} never waits for a holder. */
   NO_TRY_WAITS_FOR_THE_HOLDER,
+  /** The answer of {@code tryAcquire} was true at some time during the call. */
   NO_TRY_GETS_A_STALE_ANSWER,
+  /** Every wait ends, provided that the member is active and holders close the lock. */
   EVERY_WAITER_IS_SERVED,
 
   // Events of members and observers
+  /** A slow listener does not delay heartbeats. */
   SLOW_LISTENER_KEEPS_LEASE,
+  /** Each join, leave and failure is delivered once, even across an outage or the fastest restart. */
   CHANGES_ARE_DELIVERED_ONCE,
+  /** A member reports its failure vote with {@code suspected}. */
   SUSPICION_IS_REPORTED,
+  /** {@code viewChanged} precedes the other events of the same change. */
   VIEW_PRECEDES_ITS_EVENTS,
+  /** {@code changed} has the stored incarnation, and the address and tags of a node that joined. */
   CHANGE_MATCHES_THE_STORE,
+  /** {@code primaryElected} and {@code primaryLost} alternate. */
   PRIMARY_EVENTS_ALTERNATE,
+  /** {@code leaseLost} and {@code leaseRegained} alternate, even across a rejoin. */
   LEASE_EVENTS_ALTERNATE,
+  /** {@code damaged}, {@code superseded} and {@code evicted} report their health issues, the first once per key. */
   HEALTH_ISSUES_ARE_REPORTED,
+  /** {@code missed} reports how many events were dropped. */
   DROPPED_EVENTS_ARE_COUNTED,
+  /** An observer's listener receives the current state, and then each change once. */
   OBSERVER_GETS_EACH_CHANGE,
 
   // Invariants of the protocol's state
@@ -121,7 +202,7 @@ public enum Guarantee {
   CALLBACKS_ARE_SERIAL,
   CLOSE_ENDS_THREADS;
 
-  /** Returns the name of the property in the manual. */
+  /** Returns the name of the property in reports and for {@code simulate --scenario}. */
   @Override
   public String toString() {
     return Stream.of(name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))

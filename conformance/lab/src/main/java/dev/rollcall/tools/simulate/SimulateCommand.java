@@ -221,7 +221,7 @@ public final class SimulateCommand implements Callable<Integer> {
     List<GuaranteeScenario> selected = GuaranteeScenario.named(scenario);
     if (selected.isEmpty()) {
       throw new BadInputException("--scenario: nothing is named " + scenario
-          + "; give a property of docs/concepts/guarantees.md, or all, which runs and names every scenario");
+          + "; give a property such as NoSplitBrain, or all, which runs and names every scenario");
     }
     boolean passed = true;
     for (GuaranteeScenario each : selected) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests what {@code docs/guides/elections.md} says about replacing all pods, one at a time. */
+/** Tests what {@code docs/elections-and-locks.md} says about replacing all pods, one at a time. */
 class RollingReplacementTest {
   private static final int PODS = 5;
 

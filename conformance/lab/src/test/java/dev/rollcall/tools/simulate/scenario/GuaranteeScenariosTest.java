@@ -20,39 +20,28 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the frame of the scenarios, and compares them with the manual. The stage "members" runs them all. */
+/** Tests the frame of the scenarios, and compares them with the promises. The stage "members" runs them all. */
 class GuaranteeScenariosTest {
-  private static final Path DOCS = Path.of("../../docs");
-  /** A property stands in parentheses, or in the last cell of a row. */
-  private static final Pattern PROPERTIES = Pattern.compile("(?m)\\(`([A-Z]\\w+)`\\)|\\| `([A-Z][\\w`, ]+)` \\|$");
+  private static final Path GUARANTEES = Path.of("src/main/java/dev/rollcall/tools/history/Guarantee.java");
 
-  private static String promises() throws IOException {
-    return section("concepts/guarantees.md", "# Guarantees", "## The state machine")
-        + section("guides/members.md", "## Events", "## Failure handling")
-        + section("guides/observers.md", "## Usage", "## Caching");
-  }
+  /** A promise is a constant with a Javadoc comment, which states it. */
+  private static final Pattern PROMISE = Pattern.compile("\\*/\\s+([A-Z_]+),");
 
-  private static String section(String page, String from, String to) throws IOException {
-    String text = Files.readString(DOCS.resolve(page));
-    return text.substring(text.indexOf(from), text.indexOf(to));
-  }
-
-  private static List<String> propertiesIn(String text) {
-    return PROPERTIES.matcher(text).results()
-        .flatMap(match -> Stream.of(match.group(match.group(1) != null ? 1 : 2).split("`, `"))).toList();
+  private static List<Guarantee> promises() throws IOException {
+    return PROMISE.matcher(Files.readString(GUARANTEES)).results().map(match -> Guarantee.valueOf(match.group(1)))
+        .toList();
   }
 
   @Test
-  void the_manual_and_the_scenarios_have_the_same_properties() throws IOException {
+  void the_stated_promises_and_the_scenarios_have_the_same_properties() throws IOException {
     List<Guarantee> checked = GuaranteeScenario.all().stream().flatMap(each -> each.guarantees().stream()).toList();
 
     assertThat(checked).containsAll(EnumSet.range(Guarantee.NO_SPLIT_BRAIN, Guarantee.OBSERVER_GETS_EACH_CHANGE))
-        .map(Guarantee::toString).hasSameElementsAs(propertiesIn(promises()));
+        .hasSameElementsAs(promises());
     assertThat(GuaranteeScenario.all()).map(GuaranteeScenario::name).doesNotHaveDuplicates();
   }
 
