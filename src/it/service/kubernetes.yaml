@@ -28,7 +28,7 @@ metadata:
 spec:
   serviceName: orders
   replicas: 3
-  podManagementPolicy: Parallel # Members need not start in order. Updates still replace one pod after the other.
+  podManagementPolicy: Parallel # With votes above 1, a pod may need others to get ready. Updates stay sequential.
   selector:
     matchLabels:
       app: orders
