@@ -139,30 +139,21 @@ jobs:
           if-no-files-found: ignore
 
   full:
-    name: All faults at once
+    name: ${{ matrix.step }}, for the full set
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 360
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - id: verify
-        run: .ci/run full
-      - if: always() && steps.verify.outcome != 'skipped'
-        uses: actions/upload-artifact@v6
-        with:
-          name: verdict-full
-          path: |
-            target/rollcall/verdict.json
-            target/rollcall/report.html
-            target/rollcall/junit.xml
-            target/rollcall/counterexamples
-            target/rollcall/failures
-          if-no-files-found: error
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Keep each time limit at twice what the step takes on two cores. GitHub allows at most 360 minutes.
+        include:
+          - {step: full-membership, jdk: 17, minutes: 240}
+          - {step: full-migration, jdk: 17, minutes: 120}
+          - {step: full-others, jdk: 17, minutes: 90}
+          # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
+          - {step: quick, jdk: 17, minutes: 30}
+    steps: *run-step
 
   nightly:
     name: ${{ matrix.step }}, nightly

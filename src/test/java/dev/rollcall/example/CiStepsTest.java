@@ -15,10 +15,12 @@ class CiStepsTest {
   private static final Path WORKFLOW = Path.of("../.github/workflows/ci.yml");
   private static final String DEFINITION = "^step_([a-z-]+)\\(\\)";
 
+  /** {@code FullSetJobsTest} checks the jobs into which the workflow divides the step "full". */
   @Test
   void the_workflow_runs_every_step() throws IOException {
-    assertThat(names(WORKFLOW, "^[^#\n]*(?:\\{step:|run: \\.ci/run) ([a-z-]+)"))
-        .hasSameElementsAs(names(SCRIPT, DEFINITION));
+    List<String> undivided = names(SCRIPT, DEFINITION).stream().filter(step -> !step.equals("full")).toList();
+
+    assertThat(names(WORKFLOW, "^[^#\n]*(?:\\{step:|run: \\.ci/run) ([a-z-]+)")).hasSameElementsAs(undivided);
   }
 
   @Test
