@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -47,6 +48,7 @@ public final class ClosedExplorer implements AutoCloseable {
   public static final Set<Check> STEPS = Set.of(Check.TRANSITION, Check.REFUSAL);
 
   private static final int BATCH = 16;
+  private static final long GRACE_SECONDS = 3;
   private static final long REPORT_NANOS = 1_000_000_000L;
 
   private final ClosedModel model;
@@ -143,7 +145,21 @@ public final class ClosedExplorer implements AutoCloseable {
   @Override
   public void close() {
     pool.shutdownNow();
+    awaitWorkers();
     workers.forEach(ClosedWorker::close);
+  }
+
+  /** After an interrupt, workers may still be using their systems. The wait is bounded, because a step may hang. */
+  private void awaitWorkers() {
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      pool.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      isInterrupted = true;
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** One breadth-first level, whose states the workers expand in parallel. */
@@ -164,6 +180,8 @@ public final class ClosedExplorer implements AutoCloseable {
         pool.invokeAll(workers.stream().map(worker -> Executors.callable(() -> expandWith(worker))).toList())
             .forEach(TaskFailures::await);
       } catch (InterruptedException e) {
+        // The workers are interrupted too, but the system under test may swallow that.
+        outcome.set(new Outcome.Cancelled());
         Thread.currentThread().interrupt();
         throw new IllegalStateException("interrupted while exploring", e);
       }
@@ -178,6 +196,7 @@ public final class ClosedExplorer implements AutoCloseable {
             return;
           }
           for (int i = from; i < Math.min(states.length, from + BATCH); i++) {
+            TaskFailures.throwIfInterrupted();
             worker.expand(states[i]).ifPresent(found -> finding.compareAndSet(null, found));
           }
         }

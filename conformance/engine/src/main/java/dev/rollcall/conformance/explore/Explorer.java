@@ -24,6 +24,7 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -151,7 +152,7 @@ public final class Explorer implements TransitionListener {
         // TLC reports the exception that stopped it as an error in the spec.
         Optional<Outcome> cut = isStoppedAtKill ? Optional.of(new Outcome.Cancelled())
             : result.passed() ? exploreDetours(run, result.stats().seconds()) : Optional.empty();
-        Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+        Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty(), run.progress());
         return found.divergence().map(first -> found.with(shortest(run, first, searches))).orElse(found);
       }).without(factory::skips);
     } finally {
@@ -179,6 +180,7 @@ public final class Explorer implements TransitionListener {
     // The search may merge paths that end in equal internal states. The exception is a bug that appeared only in a walk
     // without snapshots: it depends on state that snapshots do not capture.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
+    run.progress().onPhase("searching for a shorter counterexample");
     return new CounterexampleSearch(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
   }
 
@@ -194,7 +196,7 @@ public final class Explorer implements TransitionListener {
     }
     Supplier<Optional<Outcome>> cut = limits(run, result.stats().seconds());
     AtomicReference<Optional<Outcome>> end = new AtomicReference<>(Optional.empty());
-    UnobservedExplorer steps = new UnobservedExplorer(tracker(), options, counts, replays());
+    UnobservedExplorer steps = new UnobservedExplorer(tracker(), options, counts, replays(), run.progress());
     Optional<Divergence> divergence;
     try {
       divergence = result.passed() && !initials.isEmpty()
@@ -237,7 +239,9 @@ public final class Explorer implements TransitionListener {
         new Explorer(model.header().module(), model.header().model(), factory, options, variants, false);
     try (ClosedExplorer closed = new ClosedExplorer(
         model, factory, options.withChecks(Set.of()), how, Optional.of(explorer))) {
-      return explorer.run(closed, model);
+      return explorer.run(closed, model, how.progress());
+    } finally {
+      explorer.closeSystems();
     }
   }
 
@@ -245,13 +249,13 @@ public final class Explorer implements TransitionListener {
    * Runs the exploration and builds its result. The given explorer must stay open throughout, because building a
    * counterexample runs more steps on the explorer's system.
    */
-  private Exploration run(ClosedExplorer closed, ClosedModel model) {
+  private Exploration run(ClosedExplorer closed, ClosedModel model, ProgressListener progress) {
     try {
       Exploration found = closed.explore();
-      return found.divergence().isPresent() ? found : exploration(found.tlc(), found.digest());
+      return found.divergence().isPresent() ? found : exploration(found.tlc(), found.digest(), progress);
     } catch (Stop e) {
-      return exploration(
-          new CheckResult(model.spec(), new Outcome.Cancelled(), RunStats.none(0), List.of(), ""), Optional.empty());
+      return exploration(new CheckResult(model.spec(), new Outcome.Cancelled(), RunStats.none(0), List.of(), ""),
+          Optional.empty(), progress);
     }
   }
 
@@ -263,6 +267,8 @@ public final class Explorer implements TransitionListener {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
       for (StateHandle state = frontier.nextDetour(); state != null; state = frontier.nextDetour()) {
+        TaskFailures.throwIfInterrupted();
+        run.progress().onPhase("exploring deferred states, " + frontier.reached() + " reached");
         Optional<Outcome> cut = limits.get();
         if (cut.isPresent()) {
           return cut;
@@ -283,7 +289,7 @@ public final class Explorer implements TransitionListener {
         : System.nanoTime() - start > limit ? Optional.of(new Outcome.TimedOut()) : Optional.empty();
   }
 
-  private Exploration exploration(CheckResult result, Optional<GraphDigest> digest) {
+  private Exploration exploration(CheckResult result, Optional<GraphDigest> digest, ProgressListener progress) {
     List<ExplorableSystem> systems = List.copyOf(open);
     closeSystems();
     if (broken.get() != null) {
@@ -292,7 +298,7 @@ public final class Explorer implements TransitionListener {
     workers.forEach(worker -> counts.add(worker.counts()));
     Optional<Divergence> divergence = finding.get() != null
         ? Optional.of(new TraceReconstruction(header, frontier, frontier::label, initials).to(finding.get()))
-        : result.passed() ? walks.flatMap(LiveWalks::take) : Optional.empty();
+        : result.passed() ? walks.flatMap(live -> live.take(progress)) : Optional.empty();
     systems.forEach(ExplorableSystem::checkRepeatable);
     String noWalks = options.has(Check.LIVE_WALK) && lacksStates
         ? "the configuration uses SYMMETRY or a VIEW, under which TLC leaves states out" : "";

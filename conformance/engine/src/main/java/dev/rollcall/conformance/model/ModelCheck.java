@@ -173,11 +173,18 @@ public final class ModelCheck {
   public static TlcRun upTo(long maxStates, TlcRun run) {
     AtomicBoolean beyond = new AtomicBoolean();
     ProgressListener shown = run.progress();
-    return run
-        .withProgress(progress -> {
-          beyond.compareAndSet(false, progress.distinct() > maxStates);
-          shown.onProgress(progress);
-        })
-        .withCancellation(() -> beyond.get() || run.cancelled().getAsBoolean());
+    ProgressListener counting = new ProgressListener() {
+      @Override
+      public void onProgress(Progress progress) {
+        beyond.compareAndSet(false, progress.distinct() > maxStates);
+        shown.onProgress(progress);
+      }
+
+      @Override
+      public void onPhase(String description) {
+        shown.onPhase(description);
+      }
+    };
+    return run.withProgress(counting).withCancellation(() -> beyond.get() || run.cancelled().getAsBoolean());
   }
 }

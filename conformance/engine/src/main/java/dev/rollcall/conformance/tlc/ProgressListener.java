@@ -6,6 +6,12 @@ public interface ProgressListener {
   void onProgress(Progress progress);
 
   /**
+   * Receives a description of work during which the search's counters stand still, such as a liveness check. It may be
+   * called often, and from any thread.
+   */
+  default void onPhase(String description) {}
+
+  /**
    * A snapshot of the search's counters.
    *
    * @param generated states generated, initial ones included; see {@link RunStats#generated}

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.trace.Trace;
@@ -58,10 +59,12 @@ final class CoveringJob {
     if (!result.passed()) {
       return failed(model, ModelCheck.describe(result.outcome()));
     }
+    progress.onPhase("selecting traces");
     CoveringSuite suite = traces.suite();
     TraceHeader header = model.header(result.spec());
     List<Walk> walks = options.everyTransition() ? suite.walks() : sample(traces, suite, header, factory);
     Path directory = options.coveringDir(model.name());
+    progress.onPhase("writing traces");
     traces.write(suite, walks, header, directory, Enabled.ONCE_PER_STATE);
     return new JobFindings.Covering(model.name(), walks.size(), suite.walks().size(), Hash.of(directory), List.of());
   }
@@ -83,6 +86,7 @@ final class CoveringJob {
     int kinds = 0;
     List<Walk> chosen = new ArrayList<>();
     for (Walk walk : drawn) {
+      TaskFailures.throwIfInterrupted();
       boolean diverges = replayer.replay(trace.next().stream(header.model()), coverage) instanceof Diverged;
       int covered = coverage.counts().size() + coverage.refusals().counts().values().stream().mapToInt(Map::size).sum();
       if (diverges || covered > kinds || chosen.size() < sample) {

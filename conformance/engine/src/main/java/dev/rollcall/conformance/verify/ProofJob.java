@@ -13,6 +13,7 @@ import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcMessages;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Proves a model's properties for all values of its constants, and cross-checks the proof with TLC. Stateless. */
 final class ProofJob {
@@ -40,7 +43,7 @@ final class ProofJob {
   }
 
   /** Runs one proof. The worker count is capped, because more workers only add setup time. */
-  JobFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
+  JobFindings.Proof run(Manifest.Proof entry, int workers, ProgressListener progress) throws IOException {
     TlcMessages messages = new TlcMessages();
     TlcRun run = entry.runIn(options.specDir()).withMessages(messages);
     Thread job = Thread.currentThread();
@@ -50,7 +53,9 @@ final class ProofJob {
         if (job.isInterrupted()) {
           throw new CancellationException(entry.name());
         }
+        progress.onPhase("step " + done + " of " + all);
       });
+      progress.onPhase("cross-checking with TLC");
       Proof checked = CrossCheck.of(proof, run, VerificationJobs.SetPolicy.of(options.set()).effort());
       return finding(entry, checked, messages.all());
     } catch (UnprovableException e) {
@@ -63,12 +68,14 @@ final class ProofJob {
   }
 
   /** Checks that the proofs fail on spec mutants, which shows that they depend on the mutated guards. */
-  JobFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants) {
+  JobFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants, ProgressListener progress) {
+    AtomicInteger tried = new AtomicInteger();
+    Consumer<ProofMutants.Result> report = result -> progress.onPhase(tried.incrementAndGet() + " tried");
     ProofMutants runner = new ProofMutants(options.specDir(), proofs, options.workDir().resolve("proofs"));
     try {
       Z3Library.require();
       // Use one worker, because other jobs run concurrently.
-      return new JobFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
+      return new JobFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, report).stream()
           .filter(result -> !result.passed())
           .map(result -> Kind.WEAK_SPEC.of(result.mutant().name(), "proof of mutant " + result.mutant().name() + ": "
               + result.finding() + "\nto see it again: " + options.command() + " mutants --prove "

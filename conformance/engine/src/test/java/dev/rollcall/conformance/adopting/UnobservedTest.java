@@ -19,6 +19,7 @@ import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -26,6 +27,7 @@ import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -325,5 +327,25 @@ class UnobservedTest {
     });
 
     assertThatThrownBy(sticking::check).isInstanceOf(AssertionError.class).hasMessageContaining("Open(");
+  }
+
+  @Test
+  void tracking_the_possible_states_is_reported_and_ends_on_an_interrupt() throws IOException {
+    List<String> phases = new ArrayList<>();
+    Conformance game = game(Copied.class, Fault.NONE).withTlc(run -> run.withProgress(new ProgressListener() {
+      @Override
+      public void onProgress(ProgressListener.Progress progress) {}
+
+      @Override
+      public void onPhase(String description) {
+        phases.add(description);
+        Thread.currentThread().interrupt();
+      }
+    }));
+
+    assertThatThrownBy(game::check).hasMessageContaining("interrupted");
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(phases).containsExactly("tracking possible states, set 1, queue 0");
   }
 }

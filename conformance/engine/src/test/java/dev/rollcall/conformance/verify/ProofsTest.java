@@ -276,7 +276,8 @@ class ProofsTest {
     Manifest.Proof entry = Manifest.read(options.specDir()).proofs().get(0);
     Thread.currentThread().interrupt();
     try {
-      assertThatThrownBy(() -> new ProofJob(options).run(entry, 2)).isInstanceOf(IllegalStateException.class);
+      assertThatThrownBy(() -> new ProofJob(options).run(entry, 2, shown -> {}))
+          .isInstanceOf(IllegalStateException.class);
     } finally {
       Thread.interrupted();
     }
@@ -298,8 +299,8 @@ class ProofsTest {
     VerifyOptions options = options(temp, false);
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
     Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(
-        "Enter.free", "holder = None", null, null, "Room", "Room.cfg", ModelSet.QUICK, "HolderIsInside", unproved)))
-        .problems().stream().map(Problem::text).toList();
+        "Enter.free", "holder = None", null, null, "Room", "Room.cfg", ModelSet.QUICK, "HolderIsInside", unproved)),
+        shown -> {}).problems().stream().map(Problem::text).toList();
     assertThat(run.apply("")).isEmpty();
     assertThat(run.apply("counts")).singleElement().asString()
         .startsWith("proof of mutant Enter.free: HolderIsInside may not hold after Enter, though ")

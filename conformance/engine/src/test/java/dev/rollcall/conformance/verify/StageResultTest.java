@@ -22,6 +22,8 @@ class StageResultTest {
   @TempDir
   private Path temp;
 
+  private final List<String> displays = new ArrayList<>();
+
   private List<StageResult> passed(Door.Flaw ofMutant, Door.Flaw... ofProduction)
       throws IOException, InterruptedException {
     DoorSpec door = DoorSpec.in(temp);
@@ -34,18 +36,22 @@ class StageResultTest {
     VerifyOptions options = new VerifyOptions(
         door.directory(), temp.resolve("traces"), temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, true);
     List<StageResult> stages = new ArrayList<>();
-    new Verification(options, new Systems(Map.of("door", production)), (stage, jobs) -> Progress.NONE, problem -> {})
-        .reporting(stages::add).run();
+    new Verification(options, new Systems(Map.of("door", production)), (stage, jobs) -> {
+      displays.add(stage);
+      return Progress.NONE;
+    }, problem -> {}).reporting(stages::add).run();
     return stages;
   }
 
   @Test
-  void each_stage_is_reported_when_it_passes() throws IOException, InterruptedException {
+  void each_stage_shows_progress_and_is_reported_when_it_passes() throws IOException, InterruptedException {
     List<StageResult> stages = passed(Door.Flaw.NO_FREE);
     assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures",
         "witnesses and mutants");
     assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
     assertThat(stages.get(0).properties()).contains("MutualExclusion");
+    assertThat(displays).contains("specification", "replay door", "models", "conformance", "store failures, mutants",
+        "walks, witnesses, mutants", "walks door", "coverage", "claims");
   }
 
   @Test

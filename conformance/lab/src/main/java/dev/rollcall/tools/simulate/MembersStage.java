@@ -73,6 +73,9 @@ public final class MembersStage implements SimulationStage {
   /** Calls from callbacks can be thousands, so a report has only the last ones before the violation. */
   private static final int MAX_PRINTED_CALLS = 60;
   private static final int WIDTH = 120;
+  /** The last job, which validates the journals or minimizes a failed schedule. */
+  private static final String RESULTS = "results";
+
   private static final String REJECTED = "JournalIsBehaviour";
   /** The properties to report first if several are violated. */
   private static final List<String> HEADLINE =
@@ -168,11 +171,12 @@ public final class MembersStage implements SimulationStage {
     List<GuaranteeScenario> scenarios = scenarios(seeds);
     List<Outcome> played;
     Optional<String> failure;
-    try (Progress shown = progress.apply(scenarios.size() + jobs.size())) {
+    try (Progress shown = progress.apply(scenarios.size() + jobs.size() + 1)) {
       played = play(scenarios, seeds, options, shown);
       runs = SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
           run -> shown.done(run.origin()));
-      failure = findFailure(played, runs, options);
+      failure = findFailure(played, runs, options, shown);
+      shown.done(RESULTS);
     }
     Map<String, String> missed = new TreeMap<>();
     runs.forEach(run -> missed.putAll(run.missed()));
@@ -199,7 +203,8 @@ public final class MembersStage implements SimulationStage {
   }
 
   /** Prefers a scenario, which is easier to read, unless a schedule violates one of the headline properties. */
-  private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options) throws IOException {
+  private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options, Progress shown)
+      throws IOException {
     Optional<Outcome> scenario = played.stream().filter(outcome -> outcome.violation().isPresent())
         .min(Comparator.comparingInt(outcome -> outcome.timeline().size()));
     Optional<Run> schedule = runs.stream().filter(run -> !run.result().passed())
@@ -207,9 +212,11 @@ public final class MembersStage implements SimulationStage {
         .min(Comparator.<Run>comparingInt(run -> rank(first(run)))
             .thenComparing(run -> run.schedule().entries().size()));
     if (schedule.isPresent()) {
+      shown.at(RESULTS, "show a violation, minimizing its schedule");
       return Optional.of(explain(schedule.get(), options));
     }
-    return scenario.isPresent() ? Optional.of(scenario.get().report(options.command())) : validate(runs, options);
+    return scenario.isPresent() ? Optional.of(scenario.get().report(options.command()))
+        : validate(runs, options, shown);
   }
 
   private Run run(Trace witness) {
@@ -252,7 +259,7 @@ public final class MembersStage implements SimulationStage {
   }
 
   /** Validates all journals, and explains the first that the specification rejects. */
-  private Optional<String> validate(List<Run> runs, VerifyOptions options) throws IOException {
+  private Optional<String> validate(List<Run> runs, VerifyOptions options, Progress shown) throws IOException {
     // Loading the specification takes longer than validating a journal, so load it once for each number of votes.
     Map<Integer, List<Run>> byVotes = runs.stream().filter(run -> run.journal().isPresent())
         .collect(Collectors.groupingBy(run -> run.schedule().votes(), TreeMap::new, Collectors.toList()));
@@ -262,7 +269,10 @@ public final class MembersStage implements SimulationStage {
       Set<NodeId> nodes =
           IntStream.rangeClosed(1, highest).mapToObj(i -> NodeId.of("n" + i)).collect(Collectors.toSet());
       jobs.add(() -> JournalValidator.load(options.specDir(), nodes, votes, JournalSnapshot.EMPTY, validator -> {
-        Predicate<Run> isRejected = run -> !validator.validate(run.events().iterator()).isAccepted();
+        Predicate<Run> isRejected = run -> {
+          shown.at(RESULTS, "of " + run.origin() + ", validating the journal");
+          return !validator.validate(run.events().iterator()).isAccepted();
+        };
         return group.stream().filter(isRejected).findFirst().map(run -> shrink(run, isRejected))
             .map(run -> Map.entry(run, validator.validate(run.events().iterator()).rejection().orElseThrow()));
       }));

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -171,10 +172,14 @@ public final class ExportCommand implements Callable<Integer> {
       throw new BadInputException(name + " has no step, so there is nothing to cover; check its CONSTANTS and "
           + "CONSTRAINT");
     }
-    CoveringSuite suite = traces.suite();
     Path directory = workspace.coveringDir(name);
-    List<Path> files =
-        traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+    CoveringSuite suite;
+    List<Path> files;
+    try (Progress progress = Workspace.progress("write traces", 1)) {
+      suite = traces.suite();
+      files = traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+      progress.done(name);
+    }
     System.out.println(directory + ": " + suite + "; " + size(files));
     if (isOwn) {
       warnOfActionsNeverTaken(result);

@@ -9,6 +9,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +20,32 @@ class ConsoleProgressTest {
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
   private Duration now = Duration.ZERO;
+  private final VirtualTimer timer = new VirtualTimer();
+
+  /** Keeps firing after it is cancelled, as a real timer does if its task has just begun. */
+  private final class VirtualTimer extends Timer {
+    private TimerTask task;
+    private long period;
+
+    VirtualTimer() {
+      super(true);
+    }
+
+    @Override
+    public void schedule(TimerTask task, long delay, long period) {
+      this.task = task;
+      this.period = period;
+    }
+
+    void advance(int seconds) {
+      for (int i = 0; i < seconds; i++) {
+        now = now.plusSeconds(1);
+        if (now.toMillis() % period == 0) {
+          task.run();
+        }
+      }
+    }
+  }
 
   private Progress progress(int columns, int jobs) {
     return progress(columns, jobs, ConsoleProgress.Verbosity.FULL);
@@ -25,7 +53,7 @@ class ConsoleProgressTest {
 
   private Progress progress(int columns, int jobs, ConsoleProgress.Verbosity verbosity) {
     return new ConsoleProgress(new PrintStream(printed, true, StandardCharsets.UTF_8), columns, "stage", jobs,
-        verbosity, () -> now.toNanos());
+        verbosity, () -> now.toNanos(), timer);
   }
 
   @ParameterizedTest
@@ -33,12 +61,39 @@ class ConsoleProgressTest {
   void verbosity_sets_how_often_progress_is_printed_if_the_output_is_not_a_terminal(
       ConsoleProgress.Verbosity verbosity, int lines) {
     try (Progress progress = progress(0, 1, verbosity)) {
-      for (int second = 1; second <= 300; second++) {
-        now = Duration.ofSeconds(second);
-        progress.at("one", "runs");
-      }
+      progress.at("one", "runs");
+      timer.advance(300);
     }
     assertThat(printed.toString(StandardCharsets.UTF_8)).startsWith("  stage 0/1: one runs").hasLineCount(lines);
+  }
+
+  @Test
+  void a_stage_whose_jobs_report_nothing_prints_lines_until_it_ends() {
+    try (Progress progress = progress(0, 2, ConsoleProgress.Verbosity.BRIEF)) {
+      timer.advance(120);
+      progress.done("one");
+      timer.advance(120);
+    }
+    timer.advance(120);
+
+    assertThat(printed.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly("  stage 0/2: running (120 s)", "  stage 1/2: running (240 s)");
+  }
+
+  @Test
+  void a_phase_replaces_the_counters_until_they_move_again() {
+    try (Progress progress = progress(0, 1, ConsoleProgress.Verbosity.BRIEF)) {
+      ProgressListener search = progress.tlc("one");
+      search.onProgress(new ProgressListener.Progress(10, 5, 1, 2, 1));
+      search.onPhase("pauses");
+      search.onProgress(new ProgressListener.Progress(10, 5, 1, 2, 2));
+      timer.advance(120);
+      search.onProgress(new ProgressListener.Progress(400, 9, 1, 3, 200));
+      timer.advance(120);
+    }
+
+    assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly(
+        "  stage 0/1: one pauses (120 s)", "  stage 0/1: one 9 states, 2/s, queue 1, depth 3 (240 s)");
   }
 
   @Test

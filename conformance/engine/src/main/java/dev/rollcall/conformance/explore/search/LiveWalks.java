@@ -23,6 +23,8 @@ import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.TaskFailures;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -35,6 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,14 +97,26 @@ public final class LiveWalks {
   }
 
   /** Runs the walks, and returns the first divergence. */
-  public synchronized Optional<Divergence> take() {
+  public synchronized Optional<Divergence> take(ProgressListener progress) {
     if (isTooLarge || states.isEmpty()) {
       return Optional.empty();
     }
     TransitionGraph all = graph.build();
-    for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
+    return takeEach(all, progress, walk -> {
       walks++;
-      Optional<Divergence> found = RefusalPass.runAll(pass -> take(walk, all, pass));
+      return RefusalPass.runAll(pass -> take(walk, all, pass));
+    });
+  }
+
+  /** Takes walks that cover a graph, up to the first divergence or an interrupt. */
+  static Optional<Divergence> takeEach(
+      TransitionGraph graph, ProgressListener progress, Function<Walk, Optional<Divergence>> take) {
+    progress.onPhase("planning live walks");
+    List<Walk> planned = CoveringSuite.of(graph, CoveringSuite.Options.DEFAULT).walks();
+    for (int i = 0; i < planned.size(); i++) {
+      TaskFailures.throwIfInterrupted();
+      progress.onPhase(String.format(Locale.ROOT, "live walk %,d of %,d", i + 1, planned.size()));
+      Optional<Divergence> found = take.apply(planned.get(i));
       if (found.isPresent()) {
         return found;
       }

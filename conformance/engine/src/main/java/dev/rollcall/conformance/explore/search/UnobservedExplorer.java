@@ -13,16 +13,16 @@ import dev.rollcall.conformance.explore.compare.PossibleStates.Move;
 import dev.rollcall.conformance.explore.compare.PossibleStates.Possible;
 import dev.rollcall.conformance.explore.compare.StateTracker;
 import dev.rollcall.conformance.explore.compare.StateTracker.Observation;
-import dev.rollcall.conformance.explore.graph.CoveringSuite;
-import dev.rollcall.conformance.explore.graph.CoveringSuite.Walk;
 import dev.rollcall.conformance.explore.graph.TransitionGraph;
 import dev.rollcall.conformance.explore.graph.TransitionGraph.TransitionGraphBuilder;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.RefusalPass;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.trace.TraceState;
@@ -57,6 +57,7 @@ public final class UnobservedExplorer {
   private final StepCounts counts;
   private final boolean seesHiddenState;
   private final boolean replays;
+  private final ProgressListener progress;
   private final Map<Object, Long> numbers = new HashMap<>();
   private final Queue<Node> queue = new ArrayDeque<>();
   private final Set<Long> reached = new HashSet<>();
@@ -76,7 +77,9 @@ public final class UnobservedExplorer {
    * Set {@code replays} if states are restored by replay. Each replay may then give the unobserved variables of a
    * nondeterministic system different values.
    */
-  public UnobservedExplorer(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
+  public UnobservedExplorer(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays,
+      ProgressListener progress) {
+    this.progress = progress;
     this.replays = replays;
     this.tracker = tracker;
     this.options = options;
@@ -145,6 +148,8 @@ public final class UnobservedExplorer {
     }
     try (ExplorableSystem system = tracker.start(tracker.initials().iterator().next())) {
       for (Node node = queue.poll(); node != null && !shouldStop.getAsBoolean(); node = queue.poll()) {
+        TaskFailures.throwIfInterrupted();
+        progress.onPhase("tracking possible states, set " + (node.number + 1) + ", queue " + queue.size());
         for (Move move : moves(system, node)) {
           Optional<Divergence> divergence = take(system, node, move);
           if (divergence.isPresent()) {
@@ -307,18 +312,14 @@ public final class UnobservedExplorer {
    */
   private Optional<Divergence> walk() {
     TransitionGraph all = graph.build();
-    for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
+    return LiveWalks.takeEach(all, progress, walk -> {
       walks++;
       List<Move> path =
           IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i)))))
               .toList();
-      Optional<Divergence> divergence = RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), path, pass)
+      return RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), path, pass)
           .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged()))));
-      if (divergence.isPresent()) {
-        return divergence;
-      }
-    }
-    return Optional.empty();
+    });
   }
 
   /** Returns the counterexample's length. A refused step counts if it ruled out any possible spec states. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -166,6 +167,7 @@ public final class OutcomeReader {
 
   /** Identifies the violated temporal property. TLC does not name it, so each candidate is checked alone, in order. */
   private Outcome temporal() {
+    recorder.enterPhase("violated, identifying the property");
     Counterexample trace = traces.lasso(recorder.states(), recorder.loopStart(), recorder.stuttering());
     List<PropertyFormulas> temporal = formulasByProperty(run, spec).stream().filter(s -> s.temporals() > 0).toList();
     if (temporal.size() == 1) {
@@ -176,7 +178,9 @@ public final class OutcomeReader {
       TlcRun alone =
           TlcRun.of(run.specDir(), run.rootModule(),
               LoadedSpec.checkingOnly(formulas.property(), run.configFile(), spec.scratch()))
-              .withWorkers(run.workers()).withLibrary(run.libraries().toArray(Path[]::new));
+              .withWorkers(run.workers()).withLibrary(run.libraries().toArray(Path[]::new))
+              .withProgress(reached -> recorder.enterPhase(String.format(Locale.ROOT,
+                  "violated, checking %s alone, %,d states", formulas.property(), reached.distinct())));
       alone = run.overlayDir().isPresent() ? alone.withOverlay(run.overlayDir().get()) : alone;
       if (Tlc.check(alone.withCancellation(run.cancelled())).outcome() instanceof Violated found) {
         return new Violated(formulas.kind(Kind.TEMPORAL), formulas.property(), found.counterexample());

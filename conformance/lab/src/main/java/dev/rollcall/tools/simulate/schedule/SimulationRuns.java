@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,8 +51,10 @@ public final class SimulationRuns {
    * @param each receives each result as soon as it is available, on one thread at a time
    */
   public void run(int threads, Iterator<Schedule> schedules, Consumer<SimulationResult> each) {
+    // The workers cannot rely on being interrupted, because a simulation sets and clears interrupts itself.
+    AtomicBoolean hasEnded = new AtomicBoolean();
     Supplier<Boolean> worker = () -> {
-      for (Schedule next = next(schedules); next != null; next = next(schedules)) {
+      for (Schedule next = next(schedules); next != null && !hasEnded.get(); next = next(schedules)) {
         Simulation simulation = new Simulation(next, actions, false);
         if (collects) {
           simulation.collectStates();
@@ -60,7 +63,11 @@ public final class SimulationRuns {
       }
       return true;
     };
-    inParallel(threads, Collections.nCopies(threads, worker), any -> {});
+    try {
+      inParallel(threads, Collections.nCopies(threads, worker), any -> {});
+    } finally {
+      hasEnded.set(true);
+    }
   }
 
   /** Runs the jobs, and returns their results in the same order. {@code each} receives them in that order too. */

@@ -1,9 +1,13 @@
 package dev.rollcall.tools.simulate.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +28,28 @@ class SimulationRunsTest {
 
     assertThat(runs.missing()).as("asked for, but never happened").isEmpty();
     assertThat(runs.refused()).as("stale writes").isPositive();
+  }
+
+  @Test
+  void an_interrupt_stops_the_workers() throws InterruptedException {
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(1), List.of());
+    SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
+    Thread caller = Thread.currentThread();
+    CompletableFuture<Thread> worker = new CompletableFuture<>();
+    CompletableFuture<Void> returned = new CompletableFuture<>();
+
+    assertThatThrownBy(() -> runs.run(1, List.of(idle, idle).iterator(), result -> {
+      if (worker.complete(Thread.currentThread())) {
+        caller.interrupt();
+        returned.join();
+        Thread.interrupted(); // As a simulated application may do.
+      }
+    })).hasMessageContaining("interrupted");
+    returned.complete(null);
+
+    assertThat(Thread.interrupted()).isTrue();
+    worker.join().join();
+    assertThat(runs.done()).isOne();
   }
 
   /** Only one seed in {@code period} includes simulated applications, which slow a run. */
