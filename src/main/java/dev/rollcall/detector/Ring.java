@@ -11,6 +11,9 @@ import java.util.Set;
  * counting towards that number once it needs no further failure vote from the member. Monitoring therefore advances
  * through any run of dead nodes. Stateless.
  *
+ * <p>Unlike a random or stored assignment, the ring needs no agreement between nodes. {@code docs/architecture.md}
+ * shows that it detects every dead node.
+ *
  * <p>TLA+: not modelled; in the spec, a node may monitor every other node.
  */
 public final class Ring {

@@ -17,6 +17,8 @@ import java.util.TreeMap;
  * epoch of any deleted placement. New placements start above the floor, so a reactivated actor never reuses an epoch.
  * The action is idempotent and safe at any time; {@link VacantActors} decides when to run it.
  *
+ * <p>Commit versions as epochs would need no floor, but a process learns them too late.
+ *
  * <p>TLA+: {@code ForgetActors}.
  */
 public final class ForgetActors extends ActorAction {

@@ -34,7 +34,7 @@ public class LinksTest {
 
   @Test
   void every_link_points_to_an_existing_file_and_heading() throws IOException {
-    assertThat(pages(ROOT)).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/concepts/protocol.md"));
+    assertThat(pages(ROOT)).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/protocol.md"));
     assertThat(broken(ROOT)).isEmpty();
   }
 

@@ -2,6 +2,8 @@
  * The cluster's journal: every protocol transaction and its changes, in commit order. A transaction writes its own
  * event, so an event exists if and only if its transaction committed. Start reading at
  * {@link dev.rollcall.protocol.journal.Journal}; {@code docs/formats.md} describes the format.
+ *
+ * <p>An event records the actual writes, or validation would compare the specification with itself.
  */
 @NullMarked
 package dev.rollcall.protocol.journal;

@@ -7,6 +7,8 @@ import java.util.List;
  * A status that a process publishes to say whether it accepts actors. It only guides the choice of hosts: no protocol
  * step reads it. The stored status outlives the process, to show that the cluster once had an actor host. Immutable.
  *
+ * <p>It is not a tag, because a change of the node record would conflict with every quorum check.
+ *
  * <p>TLA+: none; any Active node is a legal target.
  *
  * @param incarnation the publishing incarnation; a later one counts as {@link State#OPEN} until it publishes its own

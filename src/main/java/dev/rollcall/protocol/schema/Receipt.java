@@ -7,6 +7,9 @@ import java.util.UUID;
  * A token that proves that a transaction committed. The process looks for it after an unknown commit outcome. The store
  * keeps one receipt per node, from the node's last non-idempotent action. Immutable.
  *
+ * <p>One is enough, because only a superseding process overwrites it meanwhile. Recognizing an action by its effect
+ * would need an argument for each action, and FoundationDB's automatic idempotency is experimental in 7.3.
+ *
  * @param token uniquely identifies one attempt
  */
 public record Receipt(UUID token) {

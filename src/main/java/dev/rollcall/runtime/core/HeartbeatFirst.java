@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A store wrapper that gives heartbeats priority. If a heartbeat is due, it is sent before the member's thread begins
  * another transaction. So a heartbeat waits for at most one transaction, even during a long task. Other threads are not
  * affected. Thread-safe.
+ *
+ * <p>Heartbeats have no thread of their own, because one may resign the primary role, and the steps of a process never
+ * overlap. A link that is fast enough for them must be fast enough for other work, or a member would keep its roles but
+ * complete nothing. So a transaction that waited for a heartbeat reads at the version of that heartbeat.
  */
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * thread. Each method named after an action of {@code Locks.tla} returns whether the action was enabled, and changes
  * nothing if it was not. Not thread-safe.
  *
+ * <p>Each holder gets its own term. Otherwise the previous holder's fence would still pass, and other members would
+ * starve.
+ *
  * @param <C> identifies a caller, which has at most one request
  */
 @UnderOwner

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * work in the store, and reports its progress there. The next one takes over if that member stalls, is no longer
  * Active, or withdraws its claim. Not thread-safe.
  *
+ * <p>The primary cannot do this work, because it may require other actors. With a share for each member, each would
+ * still have to read all other shares.
+ *
  * <p>TLA+: none. A claim is only advice, since any number of members may place an actor at once.
  */
 final class RequiredActorsClaim {

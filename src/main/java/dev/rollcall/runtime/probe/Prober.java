@@ -13,7 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Probes each peer periodically, on an independent schedule. Confined to the selector thread. */
+/**
+ * Probes each peer periodically, on an independent schedule. Confined to the selector thread.
+ *
+ * <p>Each probe opens a new connection, because an old one could hide a partition.
+ */
 final class Prober {
   private final Handshake handshake;
   private final SelectorLoop loop;

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers incoming probes. It accepts connections in batches, serves complete requests immediately, and closes the
  * oldest connection at the limit, so idle clients cannot lock out peers. Confined to the selector thread.
+ *
+ * <p>A reply depends on whether this node's own probe was answered, not on what that answer said. So two sides never
+ * block each other when a link recovers.
  */
 final class Responder implements SelectorLoop.Handler {
   private static final int ACCEPT_BATCH_SIZE = 64;

@@ -109,7 +109,10 @@ final class Connection {
     return transaction;
   }
 
-  /** Creates a transaction whose request for a read version is not throttled. It still fails on a locked database. */
+  /**
+   * Creates a transaction whose request for a read version is not throttled. It still fails on a locked database. A
+   * made-up version would save the request, but hide the lock and break automatic idempotency.
+   */
   Transaction beginUnthrottled(Duration timeout) {
     Transaction transaction = begin(timeout);
     transaction.options().setPrioritySystemImmediate();

@@ -20,6 +20,9 @@ import java.util.function.Function;
 /**
  * Takes deep snapshots of an object graph by reflection, as {@link SpecState} describes. Snapshots are immutable, and
  * two are equal if and only if the graph has not changed. Not thread-safe.
+ *
+ * <p>Reflection finds the fields that a user would forget to list. Objects are never copied, which could create
+ * unreachable states.
  */
 final class ObjectInspector {
   /** Path segments for a map key, and for an element of an unordered collection. */

@@ -6,5 +6,8 @@
  * <p>The soundness of a proof depends on {@code Prover}, {@code translate} and {@code smt}; applying it to a model
  * depends on {@code cover}. The cross-check, the search for counterexamples, {@code infer} and {@code report} test,
  * explain and complete proofs, but cannot make a false property count as proved.
+ *
+ * <p>The prover reads the same modules as TLC, so no second specification can diverge. TLAPS would need manual proofs
+ * that follow every change, and Apalache checks a fixed number of nodes.
  */
 package dev.rollcall.conformance.prove;

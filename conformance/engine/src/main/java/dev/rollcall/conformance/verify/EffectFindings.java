@@ -10,7 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** The test coverage of each action's store writes, merged over all explored models of a system. Immutable. */
+/**
+ * The test coverage of each action's store writes, merged over all explored models of a system. Immutable.
+ *
+ * <p>Equal state graphs show that an action preserves data only if that data exists. So each action must be taken while
+ * another node is alive, and each stored variable of its layer that it leaves unchanged must once have a non-initial
+ * value.
+ */
 final class EffectFindings {
   private static final String MODEL = "a model with \"mutants\": true in " + Manifest.FILE;
   private static final String SURVIVED = "survived every step of its action";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the example of a missing invariant in docs/concepts/verification.md. */
+/** Tests that the proof of a correct protocol fails if an auxiliary invariant is missing. */
 @Tag("slow")
 class MissingInvariantTest {
   private static final Path SPECS = Path.of("../../tla");

@@ -133,12 +133,11 @@ class VocabularyTest {
 
   @Test
   void the_manual_mentions_every_action_and_every_refusal_reason() throws IOException {
-    String manual = Files.readString(Path.of("..", "..", "docs", "concepts", "protocol.md"))
-        + Files.readString(Path.of("..", "..", "docs", "reference", "properties.md"));
+    String manual = Files.readString(Path.of("..", "..", "docs", "protocol.md"));
     assertThat(Stream
         .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream(),
             Arrays.stream(Refusal.values()).map(Enum::name))
         .flatMap(names -> names).distinct()).allSatisfy(
-            name -> assertThat(manual).as("docs/concepts/protocol.md").containsPattern("\\b" + name + "\\b"));
+            name -> assertThat(manual).as("docs/protocol.md").containsPattern("\\b" + name + "\\b"));
   }
 }
