@@ -14,7 +14,7 @@ updates:
       # jqwik 1.9 runs on JUnit 5.
       - dependency-name: "org.junit:*"
         versions: [">=6"]
-      # The client must have the major and minor version of the servers: docs/operating/deploying.md.
+      # The client must have the major and minor version of the servers: docs/deploying.md.
       - dependency-name: "org.foundationdb:fdb-java"
         versions: [">=7.4"]
       # From 2.43 on it needs a JDK 21 to run.

@@ -1,5 +1,6 @@
 # Three FoundationDB processes, each a coordinator, with every key on two of them. See docs/getting-started.md.
 # All on one machine: for trying out. In production each process has a machine of its own.
+# Do not change the coordinators with fdbcli, because a restart would undo the change.
 x-fdb: &fdb
   image: foundationdb/foundationdb:${FDB_VERSION:-7.3.79}
   restart: unless-stopped

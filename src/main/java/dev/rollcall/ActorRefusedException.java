@@ -1,6 +1,16 @@
 package dev.rollcall;
 
-/** Thrown when a request to activate, deactivate, place or move an actor is refused. The request had no effect. */
+/**
+ * Thrown when a request to activate, deactivate, place or move an actor is refused. The request had no effect. How to
+ * retry it depends on the {@link #reason}:
+ *
+ * <ul>
+ *   <li>{@code CONFLICT}, {@code NOT_VACANT}, {@code STORE_UNAVAILABLE}, {@code NO_LIVE_LEASE}: after a pause
+ *   <li>{@code PLACED_ELSEWHERE}, {@code NOT_PLACED_HERE}: on the actor's host, which {@link Actors#locate} returns
+ *   <li>{@code TARGET_NOT_ACTIVE}: with another target, or when a node accepts actors and has room
+ *   <li>{@code NOT_IN_THIS_STATE}, {@code FENCED}: on another member, or when this one has joined again
+ * </ul>
+ */
 public final class ActorRefusedException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

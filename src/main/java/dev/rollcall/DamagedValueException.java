@@ -4,7 +4,10 @@ import dev.rollcall.store.Bytes;
 
 /**
  * Thrown when a value in the store does not have the format that its key requires. The operation had no effect. An
- * operator has to inspect the key; see {@code docs/operating/damaged-data.md}.
+ * operator has to inspect the key; see {@code docs/recovery.md}.
+ *
+ * <p>Some steps tolerate damage: a poll skips the value, a heartbeat ignores the primary record, a damaged suspicion is
+ * no vote, and a damaged view change counts as missing.
  */
 public final class DamagedValueException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

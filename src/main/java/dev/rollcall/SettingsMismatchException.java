@@ -2,7 +2,7 @@ package dev.rollcall;
 
 /**
  * Thrown when a process cannot join because its {@code votes} or {@code maxDrift} differ from those of the cluster's
- * members. The join had no effect. The message contains both sets of values.
+ * members. The join had no effect. The message contains both sets of values. Restart with the cluster's.
  */
 public final class SettingsMismatchException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.Repair;
 import dev.rollcall.protocol.schema.StoredKey;
 
-/** One line of advice for each defect; docs/operating/damaged-data.md has the details. */
+/** One line of advice for each defect; docs/recovery.md has the procedure. */
 final class Advice {
   static final String REMOVE = Repair.REMOVE.advice();
   static final String NO_NODE =

@@ -24,11 +24,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The meters can be bound to any number of registries, before or after the member starts. Each registry counts from
  * the time it was bound. All meters have the tags {@code cluster} and {@code node};
- * {@code docs/guides/health-and-metrics.md} lists the meters. When the member is closed, its gauges are removed, its
+ * {@code docs/deploying.md} lists the meters. When the member is closed, its gauges are removed, its
  * counters remain, and another member may reuse this object.
  *
  * <p>If a process starts a new member for the same node before it closes the old one, the new member needs its own
  * instance. The gauges then show the most recently started member that is still open.
+ *
+ * <p>The tags {@code state} and {@code code} are in lower case. {@link MemberMetrics} describes the values of
+ * {@code action}, {@code result} and {@code event}. Actors and elections count only under a valid lease. Only the first
+ * 100 elections that a member has led get a gauge of their own.
  */
 @SuppressWarnings("exports") // A caller that has a MeterRegistry already reads Micrometer's module.
 public final class MembershipMeters implements MemberMetrics, MeterBinder {

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/reference/exceptions.md against the exceptions that the library declares, creates or documents. */
+/** Checks the root package's Javadoc against the exceptions that the library declares, creates or documents. */
 class ExceptionsPageTest {
-  private static final Path PAGE = Path.of("../docs/reference/exceptions.md");
+  private static final Path PAGE = Path.of("main/java/dev/rollcall/package-info.java");
   private static final String TYPE = "([A-Z]\\w+(?:Exception|Error))\\b";
   private static final Pattern NAME = Pattern.compile(TYPE);
-  private static final Pattern ROW = Pattern.compile("^\\| (`\\w+(?:Exception|Error)`[^|]*)\\|", Pattern.MULTILINE);
+  private static final Pattern TERMS = Pattern.compile("<dt>([^<]+)<dd>");
   private static final List<Pattern> USES = List.of(
       Pattern.compile("class (\\w+)\\s+extends\\s+\\w*(?:Exception|Error|Throwable)\\b"),
       Pattern.compile("(?:new|@throws|@link)\\s+(?:\\w+\\.)*" + TYPE),
@@ -40,7 +40,7 @@ class ExceptionsPageTest {
     }
     assertThat(thrown).containsAll(NOT_THROWN_TO_CALLERS);
     thrown.removeAll(NOT_THROWN_TO_CALLERS);
-    assertThat(names(ROW, Files.readString(PAGE)).flatMap(cell -> names(NAME, cell))).as("the rows of %s", PAGE)
+    assertThat(names(TERMS, Files.readString(PAGE)).flatMap(terms -> names(NAME, terms))).as("the list in %s", PAGE)
         .containsExactlyInAnyOrderElementsOf(thrown);
   }
 

@@ -36,7 +36,7 @@ class FoundationDbSetupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/operating/deploying.md", "src/it/service/orders.service",
+  @ValueSource(strings = {"docs/deploying.md", "src/it/service/orders.service",
       "src/it/service/kubernetes.yaml"})
   void a_service_copies_the_cluster_file_only_if_it_has_no_copy(String file) throws IOException {
     assertThat(matches(file, ".*(?<!-)\\bcp\\b.*")).singleElement().asString()

@@ -14,10 +14,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/reference/log-events.md against the logging calls in the library's sources. */
+/** Checks docs/troubleshooting.md against the logging calls in the library's sources. */
 class LogEventsPageTest {
-  private static final Path PAGE = Path.of("../docs/reference/log-events.md");
-  private static final Pattern ROW = Pattern.compile("^\\| `([^`]+)` \\| (\\w+) \\|", Pattern.MULTILINE);
+  private static final Path PAGE = Path.of("../docs/troubleshooting.md");
+  private static final Pattern LISTED = Pattern.compile("(\\*\\*)?`([^`]+)`");
 
   /** Matches the start of a string literal, and captures the event: the text before any context or punctuation. */
   private static final String EVENT = "\\s*\"([^\"]+?)(?: ?\"| (?:\\w+=)?\\{}|[,;:] )";
@@ -44,8 +44,7 @@ class LogEventsPageTest {
         matches(indirect, source).forEach(warning -> logged.add("warn: " + warning.group(1)));
       }
     }
-    assertThat(matches(ROW, PAGE)).extracting(row -> row.group(2) + ": " + row.group(1)).as("the rows of %s", PAGE)
-        .isNotEmpty().containsExactlyInAnyOrderElementsOf(logged);
+    assertThat(listedEvents()).as("the events in %s", PAGE).isNotEmpty().containsExactlyInAnyOrderElementsOf(logged);
   }
 
   @Test
@@ -58,6 +57,13 @@ class LogEventsPageTest {
     assertThat(unnamed).as("calls whose event cannot be checked; start the message with a string literal")
         .containsExactlyInAnyOrder(
             "FailureLog.java warn", "FailureLog.java error", "StartWatch.java warn", "FdbClient.java warn");
+  }
+
+  /** Returns the events in the second column of the table, where errors are bold. */
+  private static List<String> listedEvents() throws IOException {
+    return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.startsWith("| health issue | log event |"))
+        .takeWhile(line -> line.startsWith("|")).flatMap(row -> LISTED.matcher(row.split("\\|", -1)[2]).results())
+        .map(event -> (event.group(1) == null ? "warn: " : "error: ") + event.group(2)).toList();
   }
 
   private static List<MatchResult> matches(Pattern pattern, Path file) throws IOException {

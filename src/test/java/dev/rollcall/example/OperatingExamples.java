@@ -6,7 +6,7 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The TLS example of docs/reference/settings.md. */
+/** The TLS example of docs/deploying.md. */
 final class OperatingExamples {
   private OperatingExamples() {}
 

@@ -20,10 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that docs/guides/health-and-metrics.md lists every meter with its type and tags. */
+/** Tests that docs/deploying.md lists every meter with its type and tags. */
 class MetricsPageTest {
-  private static final Path PAGE =
-      Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
+  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/deploying.md");
 
   @Test
   void the_documented_meters_match_the_registered_meters() throws IOException {

@@ -47,8 +47,8 @@ class RuntimePageTest {
 
   @Test
   void the_manual_lists_every_health_issue_code_in_the_reported_order() throws IOException {
-    List<String> listed = rows("guides/health-and-metrics.md", "## Health").stream().map(row -> row.split("`")[1])
-        .filter(name -> name.matches("[A-Z_]+")).toList();
+    List<String> listed = rows("troubleshooting.md", "## Health issues and log events").stream()
+        .flatMap(row -> CODE.matcher(row.split("\\|")[1]).results()).map(found -> found.group(1)).toList();
     ManualMember n1 = new ManualMember("n1", new MemoryStore());
     MemberContext member = n1.core();
     HealthReport withAllIssues = new HealthReport(member, List.of(), () -> false,
@@ -61,7 +61,8 @@ class RuntimePageTest {
   void the_manual_lists_every_member_setting_with_its_default() throws Exception {
     MembershipConfig config = MembershipConfig.DEFAULT;
     MemberSettings defaults = MemberSettings.of(config);
-    List<String> rows = rows("reference/settings.md", "## Member settings");
+    List<String> rows = rows("deploying.md", "## Settings").stream()
+        .filter(row -> row.contains("| `MemberSettings` |")).toList();
     assertThat(rows).hasSameSizeAs(MemberSettings.class.getRecordComponents());
     for (RecordComponent setting : MemberSettings.class.getRecordComponents()) {
       String row = rows.stream().filter(r -> r.startsWith("| `" + setting.getName() + "` |")).findFirst().orElseThrow();

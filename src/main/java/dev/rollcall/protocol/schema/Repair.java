@@ -1,7 +1,7 @@
 package dev.rollcall.protocol.schema;
 
 /**
- * What an operator should do about a damaged value; docs/operating/damaged-data.md has the details. Immutable.
+ * What an operator should do about a damaged value; docs/recovery.md has the procedure. Immutable.
  *
  * @param advice one line
  * @param electionAdvice replaces the advice if the key belongs to an election

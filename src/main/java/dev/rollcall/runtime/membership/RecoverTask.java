@@ -31,7 +31,7 @@ public final class RecoverTask extends MemberTask {
   private static final int TIMEOUTS_OF_REPORT = 10;
   private static final String LOSS =
       "the store has lost commits that it had confirmed, so this member stopped its work."
-          + " Fencing tokens may repeat; see docs/operating/outages.md";
+          + " Fencing tokens may repeat; see docs/recovery.md";
 
   private final RejoinDelay rejoinDelay;
   private final ViewSync viewSync;

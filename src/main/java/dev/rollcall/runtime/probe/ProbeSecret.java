@@ -6,7 +6,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** The shared secret with which the members of a cluster authenticate probes. Immutable; never printed. */
+/**
+ * The shared secret with which the members of a cluster authenticate probes. Immutable; never printed.
+ *
+ * <p>Without the secret, an outsider cannot forge, modify or replay an answer, and its own probes get no response. But
+ * it can read names and incarnations, delay and relay frames, replay a probe to learn that a process is running, or
+ * crowd out real probes with a flood. Any member can answer for another, so change the secret if a machine is
+ * compromised.
+ */
 public final class ProbeSecret {
   /** The key of members without a secret. It is public, so it only separates frames from random data. */
   static final ProbeSecret NONE =

@@ -7,6 +7,10 @@ import java.util.Optional;
 /**
  * The settings with which a process probes its peers and answers their probes. Immutable.
  *
+ * <p>A broken link is detected within {@code interval + timeout}, so keep that sum well below the lease. Choose a
+ * timeout above the longest garbage collection pause, and above the second after which TCP retransmits a lost SYN. It
+ * must not exceed the interval. The primary probes all members, so allow an interval of 2 ms per member.
+ *
  * @param bindHost the local address or host name to listen on
  * @param port the port to listen on, or 0 for any free port
  * @param advertised the {@code host:port} that peers connect to, in which port 0 means the listening port; empty to

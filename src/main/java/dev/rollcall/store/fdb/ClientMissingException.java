@@ -4,6 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when FoundationDB's Java binding or native client library cannot be loaded. The message says what to install.
+ *
+ * <p>Restart the process after the repair. If both are installed, check that {@code java.io.tmpdir} is not mounted with
+ * {@code noexec}, because fdb-java unpacks a library there. On the module path, pass {@code --add-modules fdb.java},
+ * and from Java 24 also {@code --enable-native-access=fdb.java}.
+ *
+ * <p>A process can load the client only once. To redeploy a web application without restarting its server, put Rollcall
+ * and fdb-java among the libraries that all deployments share.
  */
 public final class ClientMissingException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

@@ -4,7 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Thrown when the store's directory does not exist and the options do not allow creating it. Nothing was changed. */
+/**
+ * Thrown when the store's directory does not exist and the options do not allow creating it. Nothing was changed.
+ *
+ * <p>Check the path and the cluster file, or start a node first.
+ */
 public final class DirectoryMissingException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -17,14 +17,14 @@ import java.util.TreeMap;
  * <p>The client reads its TLS settings only when the network starts. If the application has opened a database before
  * the first store, the store logs a warning that {@code tls} is ignored, and rejects {@code externalClients}.
  *
- * @param apiVersion the version of the client's API; at most the version of the installed client
+ * @param apiVersion the version of the client's API; at least 610, and at most the version of the installed client
  * @param tls certificates, for a cluster whose coordinators are listed with {@code :tls}
  * @param traceDirectory where the client writes its own trace files; empty for no trace files
  * @param externalClients a directory of additional client libraries for the multi-version client, which lets a process
  *     connect to clusters of other versions and keep running during an upgrade
  * @param knobs client knobs by name, for expert use. If Rollcall starts the client, it lowers
  *     {@code future_version_retry_delay} to 0.002 so that watches fire sooner, unless that is set here or in
- *     {@code FDB_NETWORK_OPTION_KNOB}
+ *     {@code FDB_NETWORK_OPTION_KNOB}. The application's own retries after errors 1007 and 1009 use the same delay
  */
 public record FdbNetwork(
     int apiVersion, Optional<Tls> tls, Optional<Path> traceDirectory, Optional<Path> externalClients,
@@ -40,6 +40,9 @@ public record FdbNetwork(
   /**
    * The mutual TLS configuration of the FoundationDB client. The client reads the files at startup and checks them for
    * changes every 12 hours.
+   *
+   * <p>To rotate certificates, replace the files at least a day before they expire, or restart the process. A rejected
+   * certificate looks like a timeout (error 1031); only the trace files show the cause.
    *
    * @param certificate the certificate chain of this process, in PEM format
    * @param key the private key of this process, in PEM format

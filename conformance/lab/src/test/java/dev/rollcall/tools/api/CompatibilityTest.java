@@ -9,6 +9,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.Conformance;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.runtime.probe.ProbeSettings;
+import dev.rollcall.tools.cli.JsonFields;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -107,12 +108,13 @@ class CompatibilityTest {
     CommandListing.add("rollcall", Rollcall.commandLine(), declared);
     FieldListing.add("verdict.json",
         new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), declared);
-    // Other tests compare these tables with the output. They show that a promised field exists, but promise nothing.
+    // Other tests compare these lists with the output. They show that a promised field exists, but promise nothing.
     Listing offered = new Listing(declared.lines());
-    FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Cluster status", offered);
-    FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "JSON output", offered);
+    for (String command : List.of("status", "doctor")) {
+      JsonFields.documentedBy(command).forEach(field -> offered.offers(command + " --json", field));
+    }
     FieldListing.add("journal", DOCS.resolve("formats.md"), "Journal lines", offered);
-    FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
+    FieldListing.add("metrics", DOCS.resolve("deploying.md"), "Metrics", offered);
     assertCompatible("commands.txt", offered, declared);
   }
 

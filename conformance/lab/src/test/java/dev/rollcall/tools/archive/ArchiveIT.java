@@ -259,7 +259,7 @@ class ArchiveIT {
     assertThat(home).isDirectoryContaining("glob:**/LICENSE").isDirectoryContaining("glob:**/README.md");
     try (Stream<Path> files = Files.walk(home)) {
       assertThat(files.map(file -> home.relativize(file).toString()))
-          .contains("tla/models.json", "docs/operating/deploying.md", "lib/z3/com/microsoft/z3/linux/amd64/libz3.so")
+          .contains("tla/models.json", "docs/deploying.md", "lib/z3/com/microsoft/z3/linux/amd64/libz3.so")
           .noneMatch(file -> file.endsWith(".java") || file.endsWith(".dll") || file.contains("junit"));
     }
   }

@@ -34,7 +34,7 @@ class CommandLinesTest {
     for (Path page : pages) {
       SHOWN.matcher(Files.readString(page)).results().forEach(shown -> parse(page, shown));
     }
-    assertThat(pages).contains(ROOT.resolve("docs/operating/deploying.md"));
+    assertThat(pages).contains(ROOT.resolve("docs/deploying.md"));
   }
 
   private void parse(Path page, MatchResult shown) {

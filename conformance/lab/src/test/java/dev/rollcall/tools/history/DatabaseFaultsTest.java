@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs three {@linkplain CountingMember member processes} on a replicated FoundationDB while both fail, and prints the
- * table of {@code docs/operating/outages.md}. It asserts safety and eventual recovery, but no durations.
+ * Runs three {@linkplain CountingMember member processes} on a replicated FoundationDB while both fail, and prints how
+ * long each fault stalls them. It asserts safety and eventual recovery, but no durations.
  *
  * <p>{@code -Drollcall.seed=N} repeats the order and the victims of the faults, though not their timing.
  * {@code -Drollcall.lease=PT5S} sets the lease, and {@code -Drollcall.faults=kill-one,stop-one} the faults.

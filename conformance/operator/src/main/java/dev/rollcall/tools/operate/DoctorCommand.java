@@ -24,22 +24,40 @@ import picocli.CommandLine.Option;
         "Reads all data of the cluster, and lists each damaged, orphaned or inconsistent entry with advice. The "
             + "cluster can keep running: the command reads in many short transactions that cause no conflicts, and "
             + "checks each entry in the same transaction as the entries it depends on. It writes nothing without "
-            + "--remove.",
+            + "--remove. It does not check the count of a process with 200,000 or more actors or elections.",
         "",
         "--remove removes only unused entries: heartbeats of nodes that send none; suspicions that are damaged or "
-            + "refer to a heartbeat that was never sent; damaged receipts, failures and evictions; 'placed' and "
-            + "'arrivals' entries of actors that are not placed there; counters of hosts that are gone and have no "
-            + "actors; and keys under heartbeats, suspicions, placed, arrivals and hosts that no release writes. "
-            + "The transaction that removes an entry checks it again. It never removes the record of a node, the "
-            + "primary, a placement, the view number, the incarnation counter or the format."},
+            + "refer to a heartbeat that was never sent; damaged receipts, failures, evictions, 'availability' "
+            + "and 'required' entries; view changes that are damaged, expired or impossible; 'placed' and 'arrivals' "
+            + "entries of actors that are not placed there; counters of hosts that are gone and have no actors; and "
+            + "keys that no release writes, in ranges that members read in full. The transaction that removes an "
+            + "entry checks it again, and is not journaled. It never removes the record of a node, the primary, a "
+            + "placement, the view number, the incarnation counter or the format."},
     footer = {
-        "", "For the fields of --json and the remedy for each defect, see docs/operating/damaged-data.md.",
+        "", DoctorCommand.JSON_FIELDS,
+        "", "Before a repair by hand, read docs/recovery.md.",
         "Exit codes: 0 no defects, or all were removed; 1 defects remain; 2 bad usage, no such cluster, no terminal "
             + "for the confirmation, or a store error.",
         "", "Examples:",
         "  scripts/rollcall doctor --cluster orders",
         "  scripts/rollcall doctor --cluster orders --remove"})
 final class DoctorCommand implements Callable<Integer> {
+  static final String JSON_FIELDS = """
+      Fields of --json (later releases may add more):
+        cluster, time, entries
+            The name, the time at the end, and the number of entries read.
+        defects[].kind
+            'damaged': the value is invalid. 'unknown': this release does not write
+            it. 'orphaned': its node, process or placement does not exist.
+            'inconsistent': it contradicts another entry, or is missing.
+        defects[].key, defects[].problem, defects[].advice
+            The key, what is wrong and what to do, one line each.
+        defects[].removable
+            Whether --remove removes the entry.
+        defects[].removal
+            Only with --remove: 'removed'; 'changed' if the entry had changed and
+            was skipped; 'conflict' if you should run the command again.""";
+
   @Mixin
   private RealCluster cluster;
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Formats defects as text and as JSON. {@code docs/operating/damaged-data.md} lists the JSON fields. */
+/** Formats defects as text and as JSON. {@code doctor --help} lists the JSON fields. */
 public final class DoctorReport {
   private DoctorReport() {}
 

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
         "",
         "The node reads the request within its refresh interval (10 s by default) and leaves gracefully: it stops "
             + "its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
-            + "command waits until the node has left.",
+            + "command waits until the node has left. If a Joining or Leaving node disappears after a lease without "
+            + "heartbeats, that counts as a failure.",
         "",
         "A process that is dead or cannot reach the store does not read the request. Use 'forget' to remove a dead "
             + "node."},

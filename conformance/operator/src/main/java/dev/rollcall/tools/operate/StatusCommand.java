@@ -26,15 +26,63 @@ import picocli.CommandLine.Option;
         "The store holds heartbeat counters, not timestamps, so the command measures the age of a heartbeat itself. "
             + "It polls until every node has sent a heartbeat, or until --sample has elapsed. 'seen within 0.4 s' "
             + "means that the counter rose at most 0.4 s ago. 'none for 4.0 s' means that it did not rise in the "
-            + "4.0 s of sampling. By default, nodes send a heartbeat every 2.5 s, a quarter of the lease."},
+            + "4.0 s of sampling. By default, nodes send a heartbeat every 2.5 s, a quarter of the lease.",
+        "",
+        "A node is 'doomed' if it has enough failure votes, and 'living' if it is Active and not doomed. A vote 'no "
+            + "longer counts' once its target sends a heartbeat, or its voter is neither Active nor Joining. An actor "
+            + "is 'due' to move if its process is gone or leaving, or has 'released' it after a failure. An election "
+            + "is 'lost' if its leader is gone, leaving or doomed."},
     footer = {
-        "", "For the fields of --json, see docs/operating/inspecting.md.",
-        "Exit codes: 0 shown; 2 bad usage, no such cluster, or it cannot be read.",
+        "", StatusCommand.JSON_FIELDS,
+        "", "Exit codes: 0 shown; 2 bad usage, no such cluster, or it cannot be read.",
         "", "Examples:",
         "  scripts/rollcall status --cluster orders",
         "  scripts/rollcall status --cluster orders --watch --interval 1s",
         "  scripts/rollcall status --cluster orders --json | jq .primary"})
 final class StatusCommand implements Callable<Integer> {
+  static final String JSON_FIELDS = """
+      Fields of --json (later releases may add more):
+        cluster, format, time, sampleSeconds
+            The name, the format version, the time of the latest poll, and --sample.
+        view.number, view.members
+            The current view.
+        primary.term
+            The term of the latest election; 0 before the first.
+        primary.node, primary.incarnation, primary.electedAt
+            Absent while there is no primary. The time is from that node's clock.
+        electorate.active, electorate.joining, electorate.doomed, electorate.failed
+            The nodes in each condition.
+        electorate.living, electorate.quorum
+            The number of living nodes, and how many form a quorum.
+        nodes[].node, nodes[].state, nodes[].incarnation, nodes[].address,
+        nodes[].leaseSeconds, nodes[].tags
+            Each node that is not Left. A version 1 record states no lease.
+        nodes[].heartbeat.incarnation, nodes[].heartbeat.counter
+            The latest heartbeat; a Failed node has none.
+        nodes[].heartbeat.stillSeconds, nodes[].heartbeat.beatWithinSeconds
+            A lower bound on its age, and an upper one if it changed in the sample.
+        suspicions[].target, suspicions[].voter, suspicions[].voterIncarnation,
+        suspicions[].counts, suspicions[].seenIncarnation, suspicions[].seenCounter
+            Each failure vote, whether it counts, and the heartbeat that it saw.
+        actors.placed, actors.due, actors.released
+            Numbers of actors; each includes the next.
+        actors.canBeMoved
+            Whether there is a primary to move them.
+        actors.hosts[].node, actors.hosts[].incarnation
+            Each process with actors. Incarnation 1 has a node's released actors.
+        actors.hosts[].placed, actors.hosts[].due, actors.hosts[].released
+            Its number of actors, and whether they are due or released.
+        actors.takers, actors.failingHosts
+            The nodes that accept actors other than as a trial, and those that are
+            ejected because their starts fail.
+        elections.led, elections.lost
+            How many elections have a recorded leader, and how many are lost.
+        elections.leaders[].node, elections.leaders[].incarnation
+            Each process that leads elections.
+        elections.leaders[].led, elections.leaders[].names, elections.leaders[].lost
+            How many, their names if the cluster has at most 20, and whether they
+            are lost.""";
+
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
   @Mixin

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
+/** Formats a status as text and as JSON. {@code status --help} lists the JSON fields. Stateless. */
 public final class StatusReport {
   private static final int MAX_MEMBERS_IN_SUMMARY = 12;
 

@@ -16,20 +16,15 @@ import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.JsonFields;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class DoctorCommandTest {
-  private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
-
   private final CommandFixture world = new CommandFixture();
 
   private CommandRun doctor(String... more) {
@@ -179,14 +174,8 @@ class DoctorCommandTest {
     json.fieldNames().forEachRemaining(fields::add);
     fields.remove("defects");
     json.at("/defects/0").fieldNames().forEachRemaining(name -> fields.add("defects[]." + name));
-    assertThat(new TreeSet<>(fields)).isEqualTo(new TreeSet<>(section().lines()
-        .filter(line -> line.startsWith("| `")).flatMap(line -> FIELD.matcher(line.split("\\|")[1]).results())
-        .map(found -> found.group(1)).toList()));
+    assertThat(fields).containsExactlyInAnyOrderElementsOf(JsonFields.documentedBy("doctor"));
     assertThat(new ObjectMapper().readTree(doctor("--json").out()).get("defects")).hasSize(1);
-  }
-
-  private static String section() throws IOException {
-    return Files.readString(Path.of("..", "..", "docs", "operating", "damaged-data.md"));
   }
 
   @Test

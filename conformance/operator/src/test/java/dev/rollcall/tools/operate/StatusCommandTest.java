@@ -14,23 +14,18 @@ import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.JsonFields;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusCommandTest {
-  private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
-
   private final CommandFixture world = new CommandFixture();
 
   private CommandRun status(String... more) {
@@ -247,16 +242,11 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_manual_lists_exactly_the_fields_in_the_json_output_of_status() throws IOException {
+  void the_help_lists_exactly_the_fields_in_the_json_output_of_status() throws IOException {
     degradedCluster();
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);
-    String page = Files.readString(Path.of("..", "..", "docs", "operating", "inspecting.md"));
-    String section = page.substring(page.indexOf("## Cluster status"), page.indexOf("## The journal"));
-    Set<String> listed = section.lines().filter(line -> line.startsWith("| `"))
-        .flatMap(line -> FIELD.matcher(line.split("\\|")[1]).results()).map(found -> found.group(1))
-        .collect(Collectors.toCollection(TreeSet::new));
-    assertThat(fields).isEqualTo(listed);
+    assertThat(fields).containsExactlyInAnyOrderElementsOf(JsonFields.documentedBy("status"));
   }
 
   /** Collects the paths of all leaf fields. Tags count as one leaf, because the application names them. */

@@ -100,7 +100,7 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).hasSize(6).first().asString().startsWith("NoSplitBrain: n1 and n");
   }
 
-  /** Restoring a backup reuses terms and view numbers, as docs/operating/outages.md warns. */
+  /** Restoring a backup reuses terms and view numbers, as docs/recovery.md warns. */
   @Test
   void restoring_an_old_backup_violates_the_invariants_on_terms_and_view_numbers() {
     Fleet fleet = fleet(Protocol.standard());

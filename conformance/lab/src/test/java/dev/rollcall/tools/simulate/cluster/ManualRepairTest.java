@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster recovers after each repair that docs/operating/damaged-data.md describes. */
+/** A cluster recovers after each repair that {@code doctor} advises. */
 class ManualRepairTest {
   private static final long UNUSED = 1L << 40;
   private static final Bytes JUNK = Bytes.of((byte) 9);
