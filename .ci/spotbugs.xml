@@ -128,7 +128,7 @@
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.exec.Connection"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.verify\.DiffCommand.*"/></Match>
-  <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->
+  <!-- The help of the worker command explains the risks of these connections. -->
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>
     <Class name="~dev\.rollcall\.conformance\.tlc\.distributed\.RmiEndpoint(\$Dialer)?"/>

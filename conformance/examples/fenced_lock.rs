@@ -1,7 +1,7 @@
 //! FencedLock.tla in Rust, as a child process of the conformance engine. Standard library only.
 //!
 //! It has no snapshots, so the engine reaches each state by a reset and a replay. The protocol is in
-//! docs/guides/other-languages.md.
+//! docs/traces-and-ports.md.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, Write};

@@ -15,6 +15,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Declare new membership data with {@code entry}: its accessors, its journal changes and the checks of
  * {@code doctor} follow from that. The other kinds are cached, indexed or updated atomically, so only their own
  * classes, such as {@link Registry} and {@link Placements}, may access them.
+ *
+ * <p>For example, this stores a set of marked nodes:
+ *
+ * <pre>{@code
+ * public static final EntryKind<Flag> MARK = entry("mark", "marks", List.of(Part.NODE),
+ *     Codec.FLAG, Journaling.JOURNALED, Repair.WRITE_EMPTY);
+ *
+ * Kinds.MARK.get(attempt.registry(), node);                  // in a guard
+ * Kinds.MARK.put(attempt.registry(), Flag.SET, node);        // in an effect
+ * reads.key(attempt.context().keys().key(Kinds.MARK, node)); // in declareReads
+ * new Stored("marked", s -> s.nodesWhere(n -> s.get(Kinds.MARK, n).isPresent())); // in Projection
+ * }</pre>
  */
 public final class Kinds {
   private static final List<KeyKind> ALL = new ArrayList<>();

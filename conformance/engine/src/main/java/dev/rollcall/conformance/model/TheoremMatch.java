@@ -8,7 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Matches theorems with the properties that were checked in one TLC configuration, by their names. Immutable. */
+/**
+ * Matches theorems with the properties that were checked in one TLC configuration, by their names. Immutable.
+ *
+ * <p>A configuration is evidence for a conclusion of {@code Hypotheses /\ Spec => Properties} if its constants satisfy
+ * the hypotheses, and it checks the conclusion without overriding its name. Its SPECIFICATION must be {@code Spec} or a
+ * conjunct of it, or its INIT and NEXT those of {@code Spec}. Other overrides count as bounds.
+ */
 public final class TheoremMatch {
   private final Map<String, Map<String, String>> sections;
   private final Set<String> established = new HashSet<>();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * {@link ClosedSystem} must know every action; for other systems, exploration finds the missing ones. Immutable.
  */
 final class MissingActions {
-  static final String GUIDE = "docs/guides/changing-the-specification.md";
+  static final String GUIDE = "docs/changing-the-specification.md";
 
   private final VerifyOptions options;
   private final Systems systems;

@@ -29,7 +29,10 @@ import picocli.CommandLine.Spec;
             + "member runs.",
         "",
         "The same seed gives the same output. The demo takes about 40 s on a terminal, and runs without delays "
-            + "elsewhere."},
+            + "elsewhere.",
+        "",
+        "A legend above the timeline explains its symbols. A '!' after the time marks two acting primaries, "
+            + "as with --without NodeJoin.first."},
     footer = {
         "", "Exit codes: 0 all properties held, 1 a property or expectation failed, 2 bad usage.",
         "", "Examples:",

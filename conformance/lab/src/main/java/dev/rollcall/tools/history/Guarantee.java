@@ -184,18 +184,31 @@ public enum Guarantee {
   LEADS_AS_STORED,
   SERVICES_DO_NOT_OVERLAP,
 
-  // Further checks of random runs, which docs/guides/simulation.md describes
+  // Further checks of random runs
+
+  // A lock has at most one valid holder, and at most one unclosed holder at each member.
   SINGLE_HOLDER,
+  // A draining member refuses a lock at once, and no member refuses one without cause.
   LOCKS_FOLLOW_LIFECYCLE,
+  // A callback does not inherit the interrupt flag that an earlier one left set.
   CALLBACKS_BEGIN_UNINTERRUPTED,
+  // An actor's worker that reports a failure is closed.
   FAILED_WORKERS_CLOSE,
+  // The reason that a closing worker is given matches the cause.
   CLOSE_REASON_IS_TRUE,
+  // Fenced writes are linearizable, and their terms and epochs never fall.
   FENCED_WRITES,
+  // An observer is up to date after the faults.
   OBSERVER_CATCHES_UP,
+  // An observer locates a current epoch at the stored host.
   OBSERVER_LOCATES_AS_STORED,
+  // No member loses its lease before its first fault, or more than two leases after all faults have ended.
   HEALTHY_KEEPS_LEASE,
+  // A run needs a bounded number of tasks and transactions.
   COMES_TO_REST,
+  // After the faults, the cluster recovers within the bound for its slowest link.
   RECOVERY,
+  // The doctor command would find no defect in the stored data.
   DOCTOR,
 
   // Checks that need real threads

@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
             + "outcomes of commits, and delays.",
         "",
         "It first tries all runs within the bounds, and then longer random runs. A failing run is minimized and "
-            + "printed."},
+            + "printed.",
+        "",
+        "Of two overlapping tasks, the later always finishes first. Election jobs and the waiting in "
+            + "ClusterMember.close() are not explored; 'simulate --scenario all' runs them in virtual time."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",

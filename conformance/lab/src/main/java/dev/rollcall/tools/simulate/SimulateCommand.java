@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
         "Checks the safety properties each time a member runs. Also checks that no stale write takes effect, that "
             + "applications observe what is guaranteed, and that the cluster recovers in time after the faults end.",
         "",
-        "A failing schedule is minimized, shown as a timeline, and saved. See docs/guides/simulation.md."},
+        "A failing schedule is minimized, shown as a timeline, and saved. See docs/running-checks.md."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",

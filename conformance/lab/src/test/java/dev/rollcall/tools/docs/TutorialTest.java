@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/start/specification-tutorial.md in a fresh copy of the repository. */
+/** Follows every diff and console block of docs/changing-the-specification.md in a fresh copy of the repository. */
 @Tag("slow")
 class TutorialTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -50,7 +50,7 @@ class TutorialTest {
       throws IOException, InterruptedException {
     run(CLONE, "");
     List<MatchResult> blocks =
-        BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();
+        BLOCK.matcher(Files.readString(ROOT.resolve("docs/changing-the-specification.md"))).results().toList();
     assertThat(blocks).extracting(block -> block.group(1)).contains("diff", "console");
     for (MatchResult block : blocks) {
       if (block.group(1).equals("diff")) {

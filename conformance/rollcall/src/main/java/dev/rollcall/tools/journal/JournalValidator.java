@@ -24,7 +24,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Decides whether journals are behaviours of {@code ActorMigration} and {@code Elections}. Not thread-safe. */
+/**
+ * Decides whether journals are behaviours of {@code ActorMigration} and {@code Elections}. Not thread-safe.
+ *
+ * <p>It inserts the steps that leave no event, and ignores times, addresses and tags.
+ */
 public final class JournalValidator {
   private final TraceValidator validator;
   private final Set<NodeId> nodes;

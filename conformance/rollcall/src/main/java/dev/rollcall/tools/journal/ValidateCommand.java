@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",
-        "All nodes must have the journal enabled. docs/guides/journal-validation.md explains what a result means.",
+        "All nodes must have the journal enabled. docs/running-checks.md explains what a result means.",
         "",
         "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
@@ -95,7 +95,9 @@ public final class ValidateCommand implements Callable<Integer> {
       description = "Actions of your own specification that may happen without a log line.")
   private List<String> unlogged = List.of();
 
-  @Option(names = "--limit", paramLabel = "NAME=N", description = "Set an input limit, such as textLength=500000.")
+  @Option(names = "--limit", paramLabel = "NAME=N",
+      description = "Set an input limit, as for 'replay'. charsPerState limits the length of a line, and is the only "
+          + "one that applies to a journal.")
   private Map<String, Integer> limit = Map.of();
 
   @Override

@@ -27,7 +27,15 @@ import picocli.CommandLine.Parameters;
         "Runs a worker for 'check --distributed'.",
         "",
         "Fetches the specification from the server and explores states until the check ends. The server prints the "
-            + "result."},
+            + "result.",
+        "",
+        "Use only a network in which you trust every machine. Connections are plain Java RMI, without "
+            + "encryption or authentication: anyone who can reach a port may be able to run code in the process. "
+            + "The server also connects to each worker, so set --port behind a firewall. NAT is not supported.",
+        "",
+        "All machines need a build of the same commit, and may start in any order. Workers can join a running "
+            + "check, and the states of a dead worker are reassigned. If the server dies, the check must start "
+            + "over."},
     footer = {
         "", Rollcall.EXIT_CODES + " Here 0 means only that the server ended the run.",
         "", "Example:",

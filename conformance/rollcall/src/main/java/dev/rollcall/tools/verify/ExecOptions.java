@@ -16,12 +16,13 @@ final class ExecOptions {
 
   @Option(names = "--exec", paramLabel = "COMMAND",
       description = "Check this program, in any language, as the implementation. See "
-          + "docs/guides/other-languages.md. COMMAND is split at white space; single or double quotes keep a word "
+          + "docs/traces-and-ports.md. COMMAND is split at white space; single or double quotes keep a word "
           + "together. No shell is involved.")
   private String command;
 
   @Option(names = TIMEOUT, paramLabel = "TIME", defaultValue = "30s",
-      description = "How long the program may take for one answer (default: ${DEFAULT-VALUE}).")
+      description = "How long the program may take for one answer (default: ${DEFAULT-VALUE}). The first answer "
+          + "includes its startup.")
   @Range("100ms..24h")
   private Duration timeout;
 

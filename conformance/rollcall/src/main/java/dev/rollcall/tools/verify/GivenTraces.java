@@ -23,7 +23,8 @@ final class GivenTraces {
   private static final String DEFAULT_MODULE = "MCClusterMembership.tla";
 
   static final String HELP = "A file from TLC's -dumpTrace json is a trace too. Give the model that TLC checked with "
-      + "--spec FILE.tla and --cfg (default: " + DEFAULT_MODULE + ").";
+      + "--spec FILE.tla and --cfg (default: " + DEFAULT_MODULE + "). Run TLC without ALIAS, and name the file "
+      + "itself, not its directory. A loop is followed once.";
 
   private final Workspace workspace;
   private final OwnSpec own;

@@ -46,7 +46,7 @@ public final class VerificationCommands implements CommandSet {
   public Optional<String> inputError(Throwable failure) {
     if (failure instanceof ClusterException) {
       return Optional.of(failure.getMessage() + System.lineSeparator()
-          + "Runs on several machines are described in docs/guides/distributed-checking.md.");
+          + "Runs on several machines are described in docs/running-checks.md.");
     }
     boolean isBadInput = failure instanceof BadManifestException || failure instanceof BadSpecException
         || failure instanceof UnknownSystemException || failure instanceof BadJarException
