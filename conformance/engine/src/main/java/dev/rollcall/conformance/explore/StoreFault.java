@@ -42,12 +42,24 @@ public record StoreFault(Kind kind, int call) {
   @SuppressWarnings("EnumOrdinal") // Arrays are faster, and a count is incremented at every step.
   public static final class FaultCounts {
     private final Map<String, long[]> counts = new HashMap<>();
+    private long skipped;
 
     public void count(String action, StoreFault.Kind kind) {
       counts.computeIfAbsent(action, key -> new long[StoreFault.Kind.values().length])[kind.ordinal()]++;
     }
 
+    /** Counts failures that need not run, because a failure with the same input has passed. */
+    public void skip(long failures) {
+      skipped += failures;
+    }
+
+    /** Returns the number of failures that were triggered or {@linkplain #skip skipped}. */
+    public long covered() {
+      return total() + skipped;
+    }
+
     public void add(FaultCounts other) {
+      skipped += other.skipped;
       other.counts.forEach((action, theirs) -> {
         long[] ours = counts.computeIfAbsent(action, key -> new long[theirs.length]);
         for (int i = 0; i < theirs.length; i++) {

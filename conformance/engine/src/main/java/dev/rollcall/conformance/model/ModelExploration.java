@@ -64,10 +64,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long maxStates =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
-    // Check that the Java copies of the spec's action properties are up to date. A run with mutants leaves this check
-    // to the run without mutants, provided that a state graph digest is recorded. A sampling run is the only run.
-    boolean compares = model.set() == ModelSet.QUICK
-        && (variants.isEmpty() || options.samples() || model.digestOf(specDir).isEmpty());
+    // Check that the Java copies of the spec's action properties are up to date.
+    boolean compares = model.set() == ModelSet.QUICK;
     ConfigFile config = model.config(specDir);
     Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
         .collect(Collectors.toSet());

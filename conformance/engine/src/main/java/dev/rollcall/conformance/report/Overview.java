@@ -89,10 +89,12 @@ final class Overview {
   private void conformance() {
     List<Verdict.ExplorationRow> rows = verdict.explorations();
     long failures = sum(rows, row -> row.unknown() + row.torn());
+    long covered = sum(rows, Verdict.ExplorationRow::covered);
     row("conformance",
         ifAny(rows.size(),
             count(sum(rows, Verdict.ExplorationRow::performed), "transition") + " of " + count(rows.size(), "model")),
-        ifAny(failures, count(failures, "injected store failure")));
+        ifAny(failures, count(failures, "injected store failure")),
+        ifAny(covered - failures, count(covered, "failure") + " covered"));
   }
 
   private void proofs() {

@@ -219,10 +219,10 @@ public final class Summary {
 
   private TextTable explorations() {
     TextTable table = new TextTable().texts("Conformance of the implementation")
-        .numbers("performed", "refused", "unknown outcomes", "store failures", "hidden states");
+        .numbers("performed", "refused", "unknown outcomes", "store failures", "hidden states", "failures covered");
     for (Verdict.ExplorationRow row : verdict.explorations()) {
       table.row(marked(row.passed(), row.name()), row.performed(), row.refused(), row.unknown(), row.torn(),
-          row.hiddenStates());
+          row.hiddenStates(), row.covered());
       if (row.reachedAgain() > 0) {
         table.row(NOTE + count(row.reachedAgain(), "state") + " rebuilt by replay because the heap was too small");
       }

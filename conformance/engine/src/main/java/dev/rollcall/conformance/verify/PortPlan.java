@@ -4,7 +4,6 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
-import dev.rollcall.conformance.verify.JobScheduler.JobStage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +25,9 @@ final class PortPlan extends Plan {
 
   /** The job has no cache key, because the files on which a port depends are unknown. */
   @Override
-  List<ExplorationJob> explorationsOf(Manifest.Model model) {
-    return List.of(new ExplorationJob(model.name() + " on the port", JobStage.EXPLORE, List.of(),
-        (jobs, digest, progress) -> jobs.exploreInLockstep(model, progress)));
+  ExplorationJob explorationOf(Manifest.Model model) {
+    return new ExplorationJob(model.name() + " on the port", List.of(),
+        (jobs, digest, progress) -> jobs.exploreInLockstep(model, progress));
   }
 
   @Override

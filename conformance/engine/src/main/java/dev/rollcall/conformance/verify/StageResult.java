@@ -5,6 +5,7 @@ import static dev.rollcall.conformance.report.TextLayout.sum;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -40,13 +41,20 @@ public record StageResult(String stage, String evidence, Set<String> properties)
           names(found.models(), model -> model.row().properties()));
       case COMPARE_TLC -> new StageResult("comparison with unpatched TLC",
           "tlc2.TLC has the same verdicts and counts in " + count(found.compared(), "quick model"), Set.of());
-      case INJECT_FAILURES -> new StageResult("store failures", "the implementation handled "
-          + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
       case EXPORT_AND_MUTATE -> new StageResult("witnesses and mutants",
           count(found.witnesses().size(), "witness") + ", " + count(found.mutants().size(), "mutant")
               + " of the spec and " + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"),
           Set.of());
     };
+  }
+
+  /** Returns empty if no exploration has injected a failure. */
+  static Optional<StageResult> ofStoreFailures(JobFindings found) {
+    long run = sum(found.explorations(), each -> each.row().unknown() + each.row().torn());
+    long covered = sum(found.explorations(), each -> each.row().covered());
+    String evidence = "the implementation handled " + count(run, "injected failure")
+        + (covered > run ? ", which cover " + count(covered, "failure") : "");
+    return run == 0 ? Optional.empty() : Optional.of(new StageResult("store failures", evidence, Set.of()));
   }
 
   private static <T> Set<String> names(List<T> rows, Function<T, Collection<String>> names) {

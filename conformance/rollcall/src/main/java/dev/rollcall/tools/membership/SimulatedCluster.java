@@ -2,6 +2,7 @@ package dev.rollcall.tools.membership;
 
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.detector.HeartbeatHistory;
@@ -11,6 +12,8 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +42,9 @@ public final class SimulatedCluster {
   private final Keys keys = new Keys("replay");
   private final List<String> names;
   private final List<NodeId> nodes;
+  private final AccessRecorder recorder;
+  /** For each process, the incarnation that an unresolved commit has stored, or 0. It is 0 between steps. */
+  private final long[] pendingIncarnations;
 
   // These collections are copy-on-write, so snapshots can share them.
   private List<ProcessState> processes;
@@ -51,6 +57,8 @@ public final class SimulatedCluster {
 
   private final RecentCache<MemorySnapshot, Registry> registries =
       new RecentCache<>(stored -> new Registry(stored, keys));
+  private final RecentCache<MembershipView, List<Long>> incarnations =
+      new RecentCache<>(view -> view.members().stream().map(view::incarnation).toList());
 
   /**
    * An immutable copy of the cluster's state. Snapshots share unchanged parts, so most comparisons are by identity.
@@ -63,6 +71,9 @@ public final class SimulatedCluster {
       MemorySnapshot store, MemorySnapshot stale, List<ProcessState> processes, List<Long> clocks,
       Set<Set<NodeId>> partitioned, Set<Integer> cut) {}
 
+  /** @param incarnations those in the process's view, which the equality of views ignores */
+  private record LocalState(ProcessState memory, List<Long> incarnations, long clock, boolean isCut) {}
+
   /** @param shared an empty store; closed with the cluster */
   SimulatedCluster(ModelConstants constants, SharedStore shared) {
     this.shared = shared;
@@ -70,6 +81,8 @@ public final class SimulatedCluster {
     this.config = constants.settings(CONFIG);
     this.names = constants.nodeOf().keySet().stream().sorted().toList();
     this.nodes = names.stream().map(constants.nodeOf()::get).toList();
+    this.recorder = new AccessRecorder(names.size(), constants.nodes());
+    this.pendingIncarnations = new long[names.size()];
     this.processes = names.stream().map(process -> ProcessState.NEW).toList();
     this.clocks = names.stream().map(process -> 0L).toList();
     this.snapshot = new Snapshot(shared.contents(), shared.stale(), processes, clocks, partitioned, cut);
@@ -101,10 +114,12 @@ public final class SimulatedCluster {
   }
 
   void setCut(int process, boolean isCut) {
+    recorder.onProcess(process);
     cut = with(cut, process, isCut);
   }
 
   void setPartitioned(Set<NodeId> link, boolean isPartitioned) {
+    recorder.onCell(recorder.cellOf(link));
     partitioned = with(partitioned, link, isPartitioned);
   }
 
@@ -124,6 +139,7 @@ public final class SimulatedCluster {
   }
 
   void advanceClock(int process, Duration time) {
+    recorder.onProcess(process);
     Long[] changed = clocks.toArray(new Long[0]);
     changed[process] += time.toNanos();
     clocks = List.of(changed);
@@ -136,6 +152,7 @@ public final class SimulatedCluster {
   }
 
   private void replace(int process, ProcessState state) {
+    recorder.onProcess(process);
     if (processes.get(process) != state) {
       ProcessState[] changed = processes.toArray(new ProcessState[0]);
       changed[process] = state;
@@ -152,6 +169,50 @@ public final class SimulatedCluster {
     } finally {
       processes = actual;
     }
+  }
+
+  /**
+   * Returns whether a probe succeeds. The network link must be up, and a running process must own the peer's membership
+   * record. A process also answers while the outcome of its join is unknown. If such a process did not answer, the
+   * specification would model that as a partition.
+   */
+  boolean reaches(NodeId from, NodeId peer) {
+    if (!from.equals(peer) && isPartitioned(Set.of(from, peer))) {
+      return false;
+    }
+    NodeRecord record = registry().record(peer);
+    for (int i = 0; record != null && i < nodes.size(); i++) {
+      if (nodeOf(i).equals(peer)) {
+        recorder.onCell(recorder.cellOfAnswers(i));
+        if (record.incarnation() == processes.get(i).incarnation() || record.incarnation() == pendingIncarnations[i]) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean isPartitioned(Set<NodeId> link) {
+    if (recorder.isRecording()) {
+      recorder.onCell(recorder.cellOf(link));
+    }
+    return !partitioned.isEmpty() && partitioned.contains(link);
+  }
+
+  /** Runs steps while a process waits for the outcome of a commit, which would give it this incarnation. */
+  void whileWaiting(int process, long incarnation, Runnable steps) {
+    NodeRecord record = registry().record(nodeOf(process));
+    pendingIncarnations[process] = record != null && record.incarnation() == incarnation ? incarnation : 0;
+    try {
+      steps.run();
+    } finally {
+      pendingIncarnations[process] = 0;
+      recorder.onProcess(process); // The resolution continues with the process's memory.
+    }
+  }
+
+  long pendingIncarnation(int process) {
+    return pendingIncarnations[process];
   }
 
   /** The guard of TLA+ {@code FindSilent}. */
@@ -216,15 +277,19 @@ public final class SimulatedCluster {
 
   /**
    * Returns whether the process should first try its step on a stale snapshot. The extra attempt doubles the cost, so
-   * larger models make it in only 1 of 64 states.
+   * larger models make it in only 1 of 64 states. The attempt must not change the outcome, so this is no input of the step.
    */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;
     for (int i = 0; i < processes.size(); i++) {
-      hash = 31 * (31 * hash + process(i).heartbeat()) + clocks.get(i) + process(i).view().number();
+      hash = 31 * (31 * hash + processes.get(i).heartbeat()) + clocks.get(i) + processes.get(i).view().number();
     }
     return !shared.isEmbedded() || names.size() == 1 || constants.clones()
         || (hash * 0x9E3779B97F4A7C15L) >>> 58 == 0;
+  }
+
+  AccessRecorder recorder() {
+    return recorder;
   }
 
   SharedStore shared() {
@@ -253,7 +318,14 @@ public final class SimulatedCluster {
   }
 
   public ProcessState process(int index) {
+    recorder.onProcess(index);
     return processes.get(index);
+  }
+
+  /** Returns a process's memory, clock and connection, as a value. */
+  Object localState(int process) {
+    ProcessState memory = process(process);
+    return new LocalState(memory, incarnations.of(memory.view()), clocks.get(process), cut.contains(process));
   }
 
   List<ProductionInvariants.ObservedProcess> observe() {
@@ -279,6 +351,7 @@ public final class SimulatedCluster {
   }
 
   public ClockReading reading(int process) {
+    recorder.onProcess(process);
     long nanos = clocks.get(process);
     return new ClockReading(nanos, Duration.ofNanos(nanos).toMillis());
   }
@@ -292,9 +365,18 @@ public final class SimulatedCluster {
     return constants.pauses() && lease.granted() ? lease.since() : reading(process);
   }
 
-  /** Returns a snapshot of the store. The same instance is returned until the store changes. */
+  /**
+   * Returns a snapshot of the store. The same instance is returned until the store changes. A step that calls this has
+   * the whole store in its footprint, so it should use {@link #reads}.
+   */
   public MemorySnapshot stored() {
+    recorder.onRange(KeyRange.ALL);
     return shared.contents();
+  }
+
+  /** Returns the store for reads outside a transaction. During a step, they enter its footprint. */
+  public ReadView reads() {
+    return recorder.recorded(shared.contents());
   }
 
   /** Returns the store as it was before the latest write. */
@@ -303,7 +385,7 @@ public final class SimulatedCluster {
   }
 
   public Registry registry() {
-    return registries.of(shared.contents());
+    return recorder.isRecording() ? new Registry(reads(), keys) : registries.of(shared.contents());
   }
 
   Set<Set<NodeId>> partitioned() {
@@ -323,7 +405,7 @@ public final class SimulatedCluster {
     int owner = -1;
     long latest = 0;
     for (int i = 0; record != null && i < processes.size(); i++) {
-      ProcessState process = processes.get(i);
+      ProcessState process = process(i);
       if (process.isRunning() && process.incarnation() == record.incarnation() && nodeOf(i).equals(node)
           && process.heartbeat() >= latest) {
         owner = process.heartbeat() == latest ? processes.size() : i;

@@ -108,7 +108,7 @@ final class MigrationSystem extends MembershipSystem {
     } else if (declared instanceof TakeDueActor take) {
       ActivateActor activate = new ActivateActor();
       declareAcquisition(take, take::perform, (context, process, election) -> {
-        boolean isTaken = stored().placement(election).isAt(new ActorHost(context.self(), process.incarnation()));
+        boolean isTaken = placements().placement(election).isAt(new ActorHost(context.self(), process.incarnation()));
         return isTaken ? activate.perform(context, process, election) : take.perform(context, process, election);
       });
     } else if (declared instanceof DeactivateActor deactivate) {
@@ -240,7 +240,7 @@ final class MigrationSystem extends MembershipSystem {
       NodeContext context = scoped(nodeContext);
       ActorOutcome first = step.with(context, state, epoch);
       if (first instanceof ActorOutcome.OutcomeUnknown) {
-        driver.runConcurrentSteps(state.incarnation());
+        driver.runConcurrentSteps(process, state.incarnation());
       }
       return driver.settled(action, process, first, ActorOutcome.OutcomeUnknown.class,
           unknown -> {
@@ -264,12 +264,16 @@ final class MigrationSystem extends MembershipSystem {
 
   /** Returns whether the step committed, that is, whether each actor has the expected placement or a newer one. */
   private boolean isApplied(ActorOutcome.OutcomeUnknown unknown) {
-    Placements placements = new Placements(cluster().stored(), keys());
+    Placements placements = placements();
     return unknown.ifApplied().entrySet().stream().allMatch(expected -> {
       PlacementRecord now = placements.placement(expected.getKey());
       return now.equals(expected.getValue())
           || !expected.getValue().isVacant() && now.epoch() > expected.getValue().epoch();
     });
+  }
+
+  private Placements placements() {
+    return new Placements(cluster().reads(), keys());
   }
 
   private StoredActors stored() {
@@ -285,19 +289,22 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * Performs a step, possibly with an injected fault. Then updates each process's local ownership state, as the runtime
+   * Performs a step, possibly with an injected fault. Then updates its process's local ownership state, as the runtime
    * would.
    */
   @Override
-  public StepResult perform(String action, Map<String, Value> params) {
+  protected StepResult execute(String action, Map<String, Value> params) {
     claimsInFlight = hosts.snapshot();
-    StepResult result = super.perform(action, params);
+    StepResult result = super.execute(action, params);
     if (action.equals("NodeLeave") && result instanceof StepResult.Performed) {
       hosts.end(processes().values().get(params.get("p")));
       driver.addExtraStep(() -> params.get("p") + " stops its actors first");
     }
     List<SimulatedHosts.Claims> claims = hosts.snapshot();
-    hosts.follow(this::stored);
+    Value process = process(params);
+    if (process != null) {
+      hosts.follow(processes().values().get(process), this::placements);
+    }
     if (hosts.snapshot() != claims) {
       driver.addExtraStep(() -> "a process drops the actors of an ended incarnation, or learns that its lease expired");
     }

@@ -3,6 +3,7 @@ package dev.rollcall.tools.migration;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Machine;
@@ -129,22 +130,20 @@ final class SimulatedHosts {
    * process can lose ownership through an expiry while the store still lists it as the owner. It then keeps its local
    * entry, because it still has to clear the stored record.
    */
-  void follow(Supplier<StoredActors> stored) {
-    for (int i = 0; i < claims.size(); i++) {
-      Claims before = claims.get(i);
-      if (before == Claims.NONE) {
-        continue;
-      }
-      ProcessState process = cluster.process(i);
-      if (process.incarnation() != before.incarnation()) {
-        end(i);
-      } else if (process.lapses() != before.lapses()) {
-        replace(i, before.incarnation(), process.lapses(), (actor, entry) -> {
-          Entry renewed = after(entry, OwnershipAction.LAPSE, OwnershipAction.RENEW);
-          return stored.get().placement(actor).epoch() == renewed.held() ? renewed
-              : after(renewed, OwnershipAction.DENIED);
-        });
-      }
+  void follow(int process, Supplier<Placements> stored) {
+    ProcessState state = cluster.process(process);
+    Claims before = claims.get(process);
+    if (before == Claims.NONE) {
+      return;
+    }
+    if (state.incarnation() != before.incarnation()) {
+      end(process);
+    } else if (state.lapses() != before.lapses()) {
+      replace(process, before.incarnation(), state.lapses(), (actor, entry) -> {
+        Entry renewed = after(entry, OwnershipAction.LAPSE, OwnershipAction.RENEW);
+        return stored.get().placement(actor).epoch() == renewed.held() ? renewed
+            : after(renewed, OwnershipAction.DENIED);
+      });
     }
   }
 

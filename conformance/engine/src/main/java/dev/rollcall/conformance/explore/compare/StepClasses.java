@@ -1,0 +1,360 @@
+package dev.rollcall.conformance.explore.compare;
+
+import dev.rollcall.conformance.explore.Footprints;
+import dev.rollcall.conformance.explore.Footprints.Footprint;
+import dev.rollcall.conformance.explore.StoreFault;
+import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
+import dev.rollcall.conformance.explore.compare.CellValues.Changes;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Runs each store failure once for each distinct input. Not thread-safe.
+ *
+ * <p>A step's <em>class</em> in a state is the values of its footprint: the cells that any of its executions has
+ * accessed. Steps are deterministic, so an execution has the same result and makes the same changes in all states of a
+ * class. When a footprint grows, the classes of its step are discarded.
+ *
+ * <p>A <em>pair</em> is a step that waits for the outcome of its commit, and another step that runs meanwhile. Usually
+ * the other step accesses no cell in which the waiting step differs from a finished one (if the commit was applied) or
+ * from none (if not). It then behaves as in the serial execution, and matters only through its changes to the cells
+ * that the resolution accesses. So a pair runs once for each class of the waiting step and each such change. Any other
+ * pair runs once for each combination of both steps' classes.
+ *
+ * <p>Executions are compared cell by cell, because equal variables in one state would say nothing about the rest of a
+ * class. This never reports a divergence: after any difference, the caller runs the plain check, which decides.
+ */
+public final class StepClasses {
+  /** The classes and pairs to remember, in about 200 MB. Forgetting them only repeats work. */
+  public static final int MAX_ENTRIES = 1_000_000;
+  private static final List<StoreFault> UNKNOWN =
+      List.of(StoreFault.UNKNOWN_NOT_COMMITTED, StoreFault.UNKNOWN_COMMITTED);
+  private static final long NOT_PASSED = -1;
+
+  private final Footprints system;
+  private final FaultCounts counts;
+  private final int maxEntries;
+  private final Map<String, Step> steps = new HashMap<>();
+  private int entries;
+  private State start;
+
+  private final class Step {
+    final int number = steps.size();
+    final ActionInstance instance;
+    final Footprint footprint = system.newFootprint();
+    /** The part of the footprint that is accessed to resolve an applied commit. */
+    final Footprint resolution = system.newFootprint();
+    final Map<Long, StepClass> classes = new HashMap<>();
+    /** The size of the footprint to which the classes belong. */
+    int size;
+    /** Its class in the state that is being checked, or null until needed. */
+    StepClass atStart;
+    // Caches the answers of mayHappenMeanwhile, by the number of the other step.
+    final BitSet asked = new BitSet();
+    final BitSet concurrent = new BitSet();
+
+    Step(ActionInstance instance) {
+      this.instance = instance;
+    }
+
+    StepClass classIn(State state) {
+      if (atStart == null) {
+        atStart = lookUp(start);
+      }
+      return state.changes.touch(footprint.cells()) ? lookUp(state) : atStart;
+    }
+
+    /** If the footprint grows later, the returned class is still valid for this state, and no other will find it. */
+    private StepClass lookUp(State state) {
+      if (size != footprint.size()) {
+        size = footprint.size();
+        classes.clear();
+      }
+      long inputs = state.values.hash(footprint.cells());
+      StepClass known = classes.get(inputs);
+      if (known == null) {
+        known = new StepClass(changesOf(this, state));
+        classes.put(inputs, known);
+        entries++;
+      }
+      return known;
+    }
+
+    boolean mayWaitFor(Step other) {
+      if (!asked.get(other.number)) {
+        asked.set(other.number);
+        concurrent.set(other.number, system.mayHappenMeanwhile(other.instance, instance));
+      }
+      return concurrent.get(other.number);
+    }
+  }
+
+  /** What is known about one step with one input. */
+  private static final class StepClass {
+    /** The effect of the step without a failure. */
+    final Changes changes;
+    /** The number of single failures with which the step has passed. */
+    long failures = NOT_PASSED;
+    /** One for each unknown outcome; empty until needed. */
+    List<Wait> waits = List.of();
+
+    StepClass(Changes changes) {
+      this.changes = changes;
+    }
+  }
+
+  /** How a class of steps waits for an unknown outcome. */
+  private static final class Wait {
+    final StoreFault fault;
+    /** Whether the step ends as it does without the failure, if nothing runs meanwhile. */
+    boolean endsAlike;
+    /** The cells in which another step could notice the wait. Empty if the step commits nothing, and never waits. */
+    Optional<BitSet> visible = Optional.empty();
+    /** The sorted inputs of the pairs that have passed. */
+    long[] passed = {};
+
+    Wait(StoreFault fault) {
+      this.fault = fault;
+    }
+
+    boolean isApplied() {
+      return fault.kind() == StoreFault.Kind.UNKNOWN_COMMITTED;
+    }
+
+    boolean hasPassed(long input) {
+      return Arrays.binarySearch(passed, input) >= 0;
+    }
+
+    void pass(long input) {
+      passed = Arrays.copyOf(passed, passed.length + 1);
+      passed[passed.length - 1] = input;
+      Arrays.sort(passed);
+    }
+  }
+
+  /** The state that is being checked, or one of its successors. Execution reaches a successor only when needed. */
+  private final class State {
+    final CellValues values;
+    /** How it differs from the state that is being checked. */
+    final Changes changes;
+    /** The step that leads to a successor; otherwise null. */
+    final Step step;
+    // What execution has left, or null until then. These values have the snapshot's tokens.
+    Object snapshot;
+    CellValues executed;
+
+    State(Object snapshot) {
+      system.restore(snapshot);
+      this.values = CellValues.of(system);
+      this.changes = Changes.NONE;
+      this.step = null;
+      this.snapshot = snapshot;
+      this.executed = values;
+    }
+
+    State(Step step, Changes changes) {
+      this.values = start.values.with(changes);
+      this.changes = changes;
+      this.step = step;
+    }
+
+    void restore() {
+      if (snapshot != null) {
+        system.restore(snapshot);
+        return;
+      }
+      start.restore();
+      system.repeat(step.instance);
+      snapshot = system.snapshot();
+      executed = CellValues.of(system);
+    }
+  }
+
+  /**
+   * @param counts receives the failures that are run or skipped here
+   * @param maxEntries once a state has left more classes and pairs, all are forgotten
+   */
+  public StepClasses(Footprints system, FaultCounts counts, int maxEntries) {
+    this.system = system;
+    this.counts = counts;
+    this.maxEntries = maxEntries;
+  }
+
+  /**
+   * Checks the single failures of an enabled step, unless they have passed in its class.
+   *
+   * @param check runs and counts the failures, and throws if one is not handled
+   */
+  public void failOnce(ActionInstance instance, Object from, Runnable check) {
+    begin(from);
+    Step step = step(instance);
+    Optional<StepClass> known = attempt(() -> withWaits(step));
+    if (known.isPresent() && known.get().failures != NOT_PASSED) {
+      counts.skip(known.get().failures);
+      return;
+    }
+    long before = counts.total();
+    system.recordInto(List.of(step.footprint));
+    try {
+      check.run();
+    } finally {
+      system.recordInto(List.of());
+    }
+    known.filter(passed -> passed.waits.stream().allMatch(wait -> wait.endsAlike))
+        .ifPresent(passed -> passed.failures = counts.total() - before);
+  }
+
+  /**
+   * Returns the indexes of the enabled steps whose late resolution equals a serial execution, whichever step runs
+   * meanwhile. The caller must give the other enabled steps to {@link LateResolutionCheck}.
+   */
+  public BitSet resolveLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
+    begin(from);
+    List<Step> all = Stream.concat(taken.stream(), disabled.stream()).map(this::step).toList();
+    List<Step> enabled = all.subList(0, taken.size());
+    BitSet passed = new BitSet();
+    for (int i = 0; i < enabled.size(); i++) {
+      Step step = enabled.get(i);
+      passed.set(i, attempt(() -> resolvesLate(step, enabled, all)).orElse(false));
+    }
+    return passed;
+  }
+
+  private void begin(Object from) {
+    if (start != null && start.snapshot == from) {
+      return;
+    }
+    if (entries > maxEntries) {
+      steps.values().forEach(step -> step.classes.clear());
+      entries = 0;
+    }
+    steps.values().forEach(step -> step.atStart = null);
+    start = new State(from);
+  }
+
+  private Step step(ActionInstance instance) {
+    return steps.computeIfAbsent(instance.step(), any -> new Step(instance));
+  }
+
+  /** Returns empty if an execution throws, which the plain check will then report. */
+  private <T> Optional<T> attempt(Supplier<T> executions) {
+    try {
+      return Optional.of(executions.get());
+    } catch (RuntimeException | AssertionError e) {
+      system.recordInto(List.of());
+      return Optional.empty();
+    }
+  }
+
+  private Changes changesOf(Step step, State state) {
+    state.restore();
+    perform(step);
+    Changes changes = CellValues.of(system).since(state.executed);
+    if (!changes.areWithin(step.footprint.cells())) {
+      throw new IllegalStateException(step.instance + " has no classes, because not all of its writes are recorded");
+    }
+    return changes;
+  }
+
+  /** Returns the class of an enabled step, after running each unknown outcome once with nothing in between. */
+  private StepClass withWaits(Step step) {
+    StepClass known = step.classIn(start);
+    if (known.waits.isEmpty()) {
+      CellValues finished = start.values.with(known.changes);
+      known.waits = UNKNOWN.stream().map(fault -> observe(step, fault, finished)).toList();
+    }
+    return known;
+  }
+
+  private Wait observe(Step step, StoreFault fault, CellValues finished) {
+    Wait wait = new Wait(fault);
+    CellValues serial = wait.isApplied() ? finished : start.values;
+    performWaiting(step, wait, () -> wait.visible = Optional.of(CellValues.of(system).differences(serial)));
+    wait.endsAlike = CellValues.of(system).differences(finished).isEmpty();
+    return wait;
+  }
+
+  private boolean resolvesLate(Step step, List<Step> enabled, List<Step> all) {
+    StepClass known = withWaits(step);
+    List<StoreFault> run = new ArrayList<>();
+    long skipped = 0;
+    for (Wait wait : known.waits) {
+      if (wait.visible.isEmpty()) {
+        continue;
+      }
+      State before = wait.isApplied() ? new State(step, known.changes) : start;
+      // If the commit was not applied, disabled steps stay disabled.
+      for (Step other : wait.isApplied() ? all : enabled) {
+        if (!step.mayWaitFor(other)) {
+          continue;
+        }
+        if (wait.hasPassed(inputOfPair(step, wait, other, before))) {
+          skipped++;
+        } else if (isSerial(step, wait, other, before)) {
+          // The execution may have enlarged a footprint, and with it the input.
+          wait.pass(inputOfPair(step, wait, other, before));
+          entries++;
+          run.add(wait.fault);
+        } else {
+          return false;
+        }
+      }
+    }
+    run.forEach(fault -> counts.count(step.instance.action(), fault.kind()));
+    counts.skip(skipped);
+    return true;
+  }
+
+  /** Hashes all that a pair depends on besides the waiting step's class. {@code before} is the other step's state. */
+  private static long inputOfPair(Step step, Wait wait, Step other, State before) {
+    Changes changes = other.classIn(before).changes;
+    BitSet accessed = other.footprint.cells();
+    if (accessed.intersects(wait.visible.orElseThrow())) {
+      return CellValues.mix(-2 - other.number, before.values.hash(accessed));
+    }
+    // Without the commit, the serial execution runs the whole step after the other one.
+    return changes.hash((wait.isApplied() ? step.resolution : step.footprint).cells());
+  }
+
+  private boolean isSerial(Step step, Wait wait, Step other, State before) {
+    List<StepResult> meanwhile = new ArrayList<>(1);
+    performWaiting(step, wait, () -> {
+      system.recordInto(List.of(other.footprint));
+      meanwhile.add(system.perform(other.instance.action(), other.instance.params()));
+    });
+    CellValues end = CellValues.of(system);
+    before.restore();
+    StepResult serial = perform(other);
+    if (!wait.isApplied()) {
+      perform(step);
+    }
+    return meanwhile.equals(List.of(serial)) && end.differences(CellValues.of(system)).isEmpty();
+  }
+
+  private void performWaiting(Step step, Wait wait, Runnable meanwhile) {
+    start.restore();
+    system.recordInto(List.of(step.footprint));
+    system.performUnder(wait.fault, step.instance.action(), step.instance.params(), () -> {
+      system.recordInto(List.of());
+      meanwhile.run();
+      system.recordInto(wait.isApplied() ? List.of(step.footprint, step.resolution) : List.of(step.footprint));
+    });
+    system.recordInto(List.of());
+  }
+
+  private StepResult perform(Step step) {
+    system.recordInto(List.of(step.footprint));
+    StepResult result = system.repeat(step.instance);
+    system.recordInto(List.of());
+    return result;
+  }
+}
