@@ -13,6 +13,9 @@ import java.util.List;
  * {@link #mayHappenMeanwhile} must not depend on the state.
  */
 public interface Footprints extends ExplorableSystem {
+  /** Marks a factory whose systems record their footprints, so that a run can say beforehand what it will cover. */
+  interface Recording extends ExplorableSystem.Factory {}
+
   /** The cells that some executions have read or written. */
   interface Footprint {
     /** Returns the cells, which the caller must not modify. A new key in a recorded range is among them. */

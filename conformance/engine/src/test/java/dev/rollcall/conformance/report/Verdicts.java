@@ -33,7 +33,7 @@ final class Verdicts {
         good ? List.of() : List.of("Leave"),
         List.of(new Verdict.WitnessRow("Happens", true, 4), new Verdict.WitnessRow("Also", good, 0)),
         List.of(new Verdict.WalkRow("Wander", true, 40, 2400)),
-        List.of(new Verdict.ExplorationRow("Small", true, 60000, 4000, 123456, 99999, 1234567, 1250, 17, 0),
+        List.of(new Verdict.ExplorationRow("Small", true, 60000, 4000, 123456, 99999, 1234567, 1250, 17, 0, 9_000_000),
             new Verdict.ExplorationRow("Large", good, 2_100_000, 90, 8_000_000, 0, 0, 999_999, 3, good ? 0 : 77)),
         List.of(new Verdict.SuiteRow("witnesses", true, 2, 9, 31, 0.5, ""),
             new Verdict.SuiteRow("walks Wander", good, 12, 99999, 123456, 2, "of five nodes")),

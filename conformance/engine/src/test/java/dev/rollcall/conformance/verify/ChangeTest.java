@@ -204,7 +204,7 @@ class ChangeTest extends DoorVerification {
 
     Verdict accepted = verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(accepted.verified()).isTrue();
-    assertThat(accepted.kept()).contains("Small", "Small on production", "EachWasInside", "Acquire.free");
+    assertThat(accepted.kept()).contains("Small", "Small with faults and mutants", "EachWasInside", "Acquire.free");
     assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json")
         .endsWith("directly: Larger");
     assertThat(door.small().distinct()).isEqualTo(18);
@@ -375,7 +375,7 @@ class ChangeTest extends DoorVerification {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "\\* A note.\n  /\\ uses[c] < MaxUses (* Another. *)");
     Map<Path, String> before = files();
     Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).accept();
-    assertThat(verdict.kept()).isEqualTo(cached).contains("Small", "Small on production", "Acquire.free");
+    assertThat(verdict.kept()).isEqualTo(cached).contains("Small", "Small with faults and mutants", "Acquire.free");
     assertThat(files()).isEqualTo(before);
     assertThat(verdict.claims().theorems()).extracting(Verdict.TheoremRow::name).containsExactly("(Door.tla, line 35)");
   }

@@ -50,7 +50,7 @@ class StageResultTest {
         "witnesses and mutants");
     assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
     assertThat(stages.get(0).properties()).contains("MutualExclusion");
-    assertThat(displays).contains("specification", "replay door", "models", "conformance", "store failures, mutants",
+    assertThat(displays).contains("specification", "replay door", "models", "conformance",
         "walks, witnesses, mutants", "walks door", "coverage", "claims");
   }
 

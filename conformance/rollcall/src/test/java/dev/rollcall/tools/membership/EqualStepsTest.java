@@ -47,6 +47,7 @@ class EqualStepsTest {
     Exploration reduced = explore(Protocol.standard(), ALL_STEPS.skippingEqualWork());
     assertThat(reduced.passed()).isTrue();
     assertThat(reduced.digest()).isEqualTo(all.digest());
+    assertThat(reduced.faults().covered()).isEqualTo(all.faults().total());
     assertThat(reduced.faults().total()).isLessThan(all.faults().total() / 2);
     all.faults().counts().forEach((action, kinds) -> kinds.forEach((kind, count) -> assertThat(
         reduced.faults().counts().get(action).get(kind) > 0).as("%s, %s", action, kind).isEqualTo(count > 0)));
@@ -63,6 +64,8 @@ class EqualStepsTest {
     assertThat(sample.passed()).isTrue();
     assertThat(sample.digest()).isEqualTo(all.digest());
     assertThat(sample.faults().total()).isPositive().isLessThan(all.faults().total());
+    assertThat(sample.faults().covered() - sample.faults().total()).as("skipped single failures").isPositive()
+        .isEqualTo(all.faults().covered() - all.faults().total());
     assertThat(sample.effects()).isEqualTo(all.effects());
     all.noticed().forEach(
         (mutant, kills) -> assertThat(sample.noticed().get(mutant).isEmpty()).as(mutant).isEqualTo(kills.isEmpty()));
