@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A strictly serializable key-value store with byte-string keys and values. Committed transactions appear to execute
  * one at a time, in an order that is consistent with real time and with their {@link Versionstamp}s.
  *
- * <p>Stores are thread-safe. Each {@link Transaction} may be used by one thread at a time.
+ * <p>Stores are thread-safe. Each {@link Transaction} may be used by one thread at a time. An implementation may
+ * block up to its timeout, but must not call a member that uses it.
  */
 public interface Store extends AutoCloseable {
 
