@@ -25,7 +25,8 @@ import java.util.TreeSet;
 
 /**
  * Turns a {@link TlcDump} into a trace by taking its steps in the specification. Every value of the trace comes from
- * the specification; the dump only selects among the successors of each state.
+ * the specification; the dump only selects among the successors of each state. If several actions explain a step that
+ * TLC does not name, the first one in the specification is taken.
  */
 public final class DumpResolver {
   private final TlcDump dump;

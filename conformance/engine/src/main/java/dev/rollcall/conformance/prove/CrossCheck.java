@@ -53,7 +53,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
   }
 
   /**
-   * The limits of a cross-check.
+   * The limits of a cross-check. They count work instead of time, so that they do not depend on machine load.
    *
    * @param bound TLC's transition limit; each initial state counts as one transition
    * @param samples the number of initial states, and of steps per action, to check against the Z3 translation

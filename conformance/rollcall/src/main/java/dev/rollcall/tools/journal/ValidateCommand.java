@@ -47,11 +47,16 @@ import picocli.CommandLine.Spec;
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",
-        "All nodes must have the journal enabled. docs/running-checks.md explains what a result means.",
+        "All nodes must have the journal enabled. docs/running-checks.md explains what a result means. "
+            + "Events before a snapshot are ignored, unless they go back to the start of the cluster.",
         "",
         "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
-            + "See docs/own-system.md."},
+            + "See docs/own-system.md.",
+        "",
+        "Search limits: up to five unlogged steps are inserted before an event. If that fails, the command "
+            + "reconsiders the last 30 events, or the last 300 with steps that the action has needed before. A valid "
+            + "log that needs more is rejected."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
