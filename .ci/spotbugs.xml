@@ -92,7 +92,7 @@
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_NO_SIDE_EFFECT"/>
-    <Class name="dev.rollcall.conformance.explore.compare.LateResolutionCheck"/>
+    <Class name="~dev\.rollcall\.conformance\.explore\.compare\.(LateResolutionCheck|StepClasses)"/>
   </Match>
   <!-- Returning null makes Map.merge remove the entry. -->
   <Match><Bug pattern="NP_BOOLEAN_RETURN_NULL"/><Class name="dev.rollcall.conformance.trace.ItfReader"/></Match>

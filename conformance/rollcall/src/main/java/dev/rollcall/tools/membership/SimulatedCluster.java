@@ -277,7 +277,8 @@ public final class SimulatedCluster {
 
   /**
    * Returns whether the process should first try its step on a stale snapshot. The extra attempt doubles the cost, so
-   * larger models make it in only 1 of 64 states. The attempt must not change the outcome, so this is no input of the step.
+   * larger models make it in only 1 of 64 states. The attempt must not change the outcome, so what decides this is
+   * not recorded as an input of the step.
    */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;

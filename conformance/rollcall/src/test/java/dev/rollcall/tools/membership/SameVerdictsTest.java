@@ -13,12 +13,14 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.tools.migration.MigrationFactory;
+import dev.rollcall.tools.migration.MigrationMutants;
 import java.util.BitSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,5 +95,12 @@ class SameVerdictsTest {
   @MethodSource("faultyResolutions")
   void classes_miss_no_step_that_a_faulty_resolution_fails(Protocol faulty) {
     assertThat(compare("Full", new MembershipFactory(faulty))).isPositive();
+  }
+
+  /** Without the guard, the retry of an applied deactivation vacates an actor that another node has activated. */
+  @Test
+  void classes_miss_no_step_that_a_faulty_retry_on_an_actor_fails() {
+    ActorActions faulty = MigrationMutants.actions().get("DeactivateActor.placed");
+    assertThat(compare("ActorsPair", new MigrationFactory(faulty))).isPositive();
   }
 }

@@ -249,7 +249,7 @@ public final class StepClasses {
   private <T> Optional<T> attempt(Supplier<T> executions) {
     try {
       return Optional.of(executions.get());
-    } catch (RuntimeException | AssertionError e) {
+    } catch (RuntimeException | Error e) {
       system.recordInto(List.of());
       return Optional.empty();
     }
