@@ -12,11 +12,7 @@ public record SchemaPage(String text) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   public static SchemaPage read() throws IOException {
-    return read("formats");
-  }
-
-  public static SchemaPage read(String name) throws IOException {
-    return new SchemaPage(Files.readString(Path.of("..", "docs", name + ".md")));
+    return new SchemaPage(Files.readString(Path.of("..", "docs", "formats.md")));
   }
 
   /** Returns the cells of the only table under the given heading, row by row. */

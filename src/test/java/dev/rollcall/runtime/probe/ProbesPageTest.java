@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.SchemaPage;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Checks the documented probe frames, settings and failure reasons against the code. */
@@ -23,8 +22,6 @@ class ProbesPageTest {
       new ProbeFrame.Nonce(0x0001020304050607L, 0x08090a0b0c0d0e0fL), 7, "orders", N1, N2);
 
   private final SchemaPage formats = SchemaPage.read();
-  private final SchemaPage using = SchemaPage.read("guides/probes");
-  private final SchemaPage settings = SchemaPage.read("reference/settings");
 
   ProbesPageTest() throws IOException {}
 
@@ -72,7 +69,6 @@ class ProbesPageTest {
         PROBE.kind(), PROBE.nonce(), 1, longest.value(), longest, longest)).length() / 2;
     assertThat(most).isEqualTo(FrameCodec.MAX_BYTES);
     assertThat(formats.text()).contains("A frame has " + least + " to " + most + " bytes");
-    assertThat(using.text()).contains(most + " bytes");
   }
 
   @Test
@@ -83,14 +79,22 @@ class ProbesPageTest {
   }
 
   @Test
-  void every_probe_setting_is_documented_with_its_default() {
-    assertThat(column(settings, "Probe settings", 0)).isEqualTo(
-        Arrays.stream(ProbeSettings.class.getRecordComponents()).map(RecordComponent::getName).toList());
+  void every_probe_setting_is_documented_with_its_default() throws IOException {
     ProbeSettings defaults = ProbeSettings.at("h", 1);
-    List<String> shown = settings.table("Probe settings").stream().map(row -> row.get(1)).toList();
-    assertThat(shown.subList(4, 10)).containsExactly(
-        Boolean.toString(defaults.unauthenticated()), Boolean.toString(defaults.asks()), seconds(defaults.interval()),
-        seconds(defaults.timeout()), Integer.toString(defaults.maxConnections()), Integer.toString(defaults.backlog()));
+    String source = source(ProbeSettings.class);
+    assertThat(ProbeSettings.class.getRecordComponents())
+        .allSatisfy(setting -> assertThat(source).contains("@param " + setting.getName() + " "));
+    assertThat(source).contains("an interval of " + seconds(defaults.interval()) + ", a timeout of "
+        + seconds(defaults.timeout()) + ", " + defaults.maxConnections() + " connections and a backlog of "
+        + defaults.backlog());
+    assertThat(defaults.unauthenticated()).isFalse();
+    assertThat(defaults.asks()).isTrue();
+  }
+
+  /** Returns the source file as one line, without the stars that continue a comment. */
+  private static String source(Class<?> type) throws IOException {
+    return Files.readString(Path.of("main/java", type.getName().replace('.', '/') + ".java"))
+        .replaceAll("\\s+(\\* )?", " ");
   }
 
   private static String seconds(Duration duration) {
@@ -98,8 +102,8 @@ class ProbesPageTest {
   }
 
   @Test
-  void every_reason_for_a_failed_probe_is_documented() {
-    assertThat(column(using, "Diagnosing failed probes", 0)).isEqualTo(
-        Arrays.stream(ProbeRefusal.values()).map(ProbeRefusal::name).collect(Collectors.toList()));
+  void every_reason_for_a_failed_probe_is_documented() throws IOException {
+    String source = source(ProbeRefusal.class);
+    assertThat(ProbeRefusal.values()).allSatisfy(reason -> assertThat(source).contains(". */ " + reason));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.report.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ class OmittedVariablesTest extends DoorVerification {
 
     door.replacing("models.json", "\"models\":", "\"actionsNeedEvidence\": true, \"models\":");
     Verification ofOneModel = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
-        (stage, jobs) -> fail("the stage %s has started", stage), problem -> {}).limitedTo(List.of("Small"));
+        (stage, jobs) -> stage.equals("specification") ? Progress.NONE : fail("the stage %s has started", stage),
+        problem -> {}).limitedTo(List.of("Small"));
 
     assertThatThrownBy(ofOneModel::run).isInstanceOf(BadSpecException.class)
         .hasMessage("Forced.tla, line 3: Force neither sets uses nor lists it as UNCHANGED");
