@@ -3,18 +3,24 @@ package dev.rollcall.tools.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
 import dev.rollcall.conformance.explore.compare.LateResolutionCheck;
 import dev.rollcall.conformance.explore.compare.StepClasses;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.ActorAttempt;
+import dev.rollcall.migration.DeactivateActor;
 import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.schema.Receipt;
 import dev.rollcall.tools.migration.MigrationFactory;
-import dev.rollcall.tools.migration.MigrationMutants;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -97,10 +103,14 @@ class SameVerdictsTest {
     assertThat(compare("Full", new MembershipFactory(faulty))).isPositive();
   }
 
-  /** Without the guard, the retry of an applied deactivation vacates an actor that another node has activated. */
+  /** Only the retry of an applied deactivation finds the actor vacant, so no step without a failure shows this bug. */
   @Test
   void classes_miss_no_step_that_a_faulty_retry_on_an_actor_fails() {
-    ActorActions faulty = MigrationMutants.actions().get("DeactivateActor.placed");
+    DeactivateActor action = new DeactivateActor();
+    List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
+    guards.add(new Guard<ActorAttempt>("faulty", Refusal.NO_QUORUM,
+        attempt -> !attempt.placement().isVacant() || attempt.registry().primary().holder().isPresent()));
+    ActorActions faulty = ActorActions.STANDARD.with(GuardedAction.withGuards(action, guards));
     assertThat(compare("ActorsPair", new MigrationFactory(faulty))).isPositive();
   }
 }
