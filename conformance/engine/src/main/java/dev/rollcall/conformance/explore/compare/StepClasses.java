@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -106,9 +107,15 @@ public final class StepClasses {
     long failures = NOT_PASSED;
     /** One for each unknown outcome; empty until needed. */
     List<Wait> waits = List.of();
+    /** The cells of the footprint that the step does not access with this input; null until needed. */
+    BitSet ignored;
 
     StepClass(Changes changes) {
       this.changes = changes;
+    }
+
+    int entries() {
+      return 1 + waits.stream().mapToInt(wait -> wait.passed.length).sum();
     }
   }
 
@@ -181,7 +188,7 @@ public final class StepClasses {
 
   /**
    * @param counts receives the failures that are run or skipped here
-   * @param maxEntries once a state has left more classes and pairs, all are forgotten
+   * @param maxEntries once a state has left more classes and pairs, at least half are forgotten
    */
   public StepClasses(Footprints system, FaultCounts counts, int maxEntries) {
     this.system = system;
@@ -234,11 +241,22 @@ public final class StepClasses {
       return;
     }
     if (entries > maxEntries) {
-      steps.values().forEach(step -> step.classes.clear());
-      entries = 0;
+      // Most classes are refusals, which take only one execution to learn again.
+      forget(known -> known.waits.isEmpty());
+      if (entries > maxEntries / 2) {
+        forget(known -> true);
+      }
     }
     steps.values().forEach(step -> step.atStart = null);
     start = new State(from);
+  }
+
+  private void forget(Predicate<StepClass> which) {
+    entries = 0;
+    for (Step step : steps.values()) {
+      step.classes.values().removeIf(which);
+      entries += step.classes.values().stream().mapToInt(StepClass::entries).sum();
+    }
   }
 
   private Step step(ActionInstance instance) {
@@ -315,14 +333,29 @@ public final class StepClasses {
   }
 
   /** Hashes all that a pair depends on besides the waiting step's class. {@code before} is the other step's state. */
-  private static long inputOfPair(Step step, Wait wait, Step other, State before) {
+  private long inputOfPair(Step step, Wait wait, Step other, State before) {
     Changes changes = other.classIn(before).changes;
-    BitSet accessed = other.footprint.cells();
-    if (accessed.intersects(wait.visible.orElseThrow())) {
-      return CellValues.mix(-2 - other.number, before.values.hash(accessed));
+    if (accessesAny(wait.visible.orElseThrow(), other, before)) {
+      // Cells have the other numbers, so this differs from each hash of changes.
+      return CellValues.mix(-2 - other.number, before.values.hash(other.footprint.cells()));
     }
     // Without the commit, the serial execution runs the whole step after the other one.
     return changes.hash((wait.isApplied() ? step.resolution : step.footprint).cells());
+  }
+
+  private boolean accessesAny(BitSet cells, Step step, State state) {
+    if (!cells.intersects(step.footprint.cells())) {
+      return false;
+    }
+    StepClass known = step.classIn(state);
+    if (known.ignored == null) {
+      Footprint accessed = system.newFootprint();
+      state.restore();
+      perform(step, accessed);
+      known.ignored = (BitSet) step.footprint.cells().clone();
+      known.ignored.andNot(accessed.cells());
+    }
+    return cells.stream().anyMatch(cell -> step.footprint.cells().get(cell) && !known.ignored.get(cell));
   }
 
   private boolean isSerial(Step step, Wait wait, Step other, State before) {
@@ -352,7 +385,11 @@ public final class StepClasses {
   }
 
   private StepResult perform(Step step) {
-    system.recordInto(List.of(step.footprint));
+    return perform(step, step.footprint);
+  }
+
+  private StepResult perform(Step step, Footprint into) {
+    system.recordInto(List.of(into));
     StepResult result = system.repeat(step.instance);
     system.recordInto(List.of());
     return result;
