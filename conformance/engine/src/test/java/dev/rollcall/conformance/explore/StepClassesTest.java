@@ -41,7 +41,7 @@ class StepClassesTest {
   /** Each flaw shows only in the last states, after the same steps have passed in others. */
   enum Flaw {
     NONE, READS_A_NEW_CELL, MINDS_THE_OTHER_STEP, MINDS_IT_IF_NOT_APPLIED, WAITS_VISIBLY, REFUSES_MEANWHILE,
-    LOSES_ITS_TOKEN, THROWS, HIDES_A_WRITE
+    LOSES_ITS_TOKEN, IS_UNDONE_ONCE_APPLIED, THROWS, HIDES_A_WRITE
   }
 
   private record Accessed(BitSet cells) implements Footprints.Footprint {
@@ -92,6 +92,8 @@ class StepClassesTest {
         default -> {
           if (shows(Flaw.LOSES_ITS_TOKEN)) {
             set(TOKEN, ++tokens);
+          } else if (shows(Flaw.IS_UNDONE_ONCE_APPLIED) && get(DATA) == 1) {
+            set(TOKEN, 0);
           } else if (shows(Flaw.HIDES_A_WRITE)) {
             cells[SEEN] = 1 + cells[WAITING];
           }
