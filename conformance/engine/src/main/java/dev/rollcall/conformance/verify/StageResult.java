@@ -5,7 +5,6 @@ import static dev.rollcall.conformance.report.TextLayout.sum;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,13 +47,12 @@ public record StageResult(String stage, String evidence, Set<String> properties)
     };
   }
 
-  /** Returns empty if no exploration has injected a failure. */
-  static Optional<StageResult> ofStoreFailures(JobFindings found) {
+  static StageResult ofStoreFailures(JobFindings found) {
     long run = sum(found.explorations(), each -> each.row().unknown() + each.row().torn());
     long covered = sum(found.explorations(), each -> each.row().covered());
     String evidence = "the implementation handled " + count(run, "injected failure")
         + (covered > run ? ", which cover " + count(covered, "failure") : "");
-    return run == 0 ? Optional.empty() : Optional.of(new StageResult("store failures", evidence, Set.of()));
+    return new StageResult("store failures", evidence, Set.of());
   }
 
   private static <T> Set<String> names(List<T> rows, Function<T, Collection<String>> names) {

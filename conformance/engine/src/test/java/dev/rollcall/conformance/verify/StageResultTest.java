@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,10 +24,15 @@ class StageResultTest {
   private Path temp;
 
   private final List<String> displays = new ArrayList<>();
+  private DoorSpec door;
+
+  @BeforeEach
+  void copySpec() {
+    door = DoorSpec.in(temp);
+  }
 
   private List<StageResult> passed(Door.Flaw ofMutant, Door.Flaw... ofProduction)
       throws IOException, InterruptedException {
-    DoorSpec door = DoorSpec.in(temp);
     for (Manifest.Witness witness : door.manifest().witnesses()) {
       new WitnessFiles(temp.resolve("traces"))
           .write(witness, new Witnesses(door.directory(), temp.resolve("work")).find(witness).trace().orElseThrow());
@@ -52,6 +58,15 @@ class StageResultTest {
     assertThat(stages.get(0).properties()).contains("MutualExclusion");
     assertThat(displays).contains("specification", "replay door", "models", "conformance",
         "walks, witnesses, mutants", "walks door", "coverage", "claims");
+  }
+
+  @Test
+  void a_model_with_only_mutants_reports_that_no_failure_was_injected() throws IOException, InterruptedException {
+    door.replacing("models.json", "\"faults\": true", "\"faults\": false")
+        .replacing("models.json", "\"covering\": true", "\"covering\": false");
+
+    assertThat(passed(Door.Flaw.NO_FREE)).filteredOn(passed -> passed.stage().equals("store failures"))
+        .extracting(StageResult::evidence).containsExactly("the implementation handled 0 injected failures");
   }
 
   @Test
