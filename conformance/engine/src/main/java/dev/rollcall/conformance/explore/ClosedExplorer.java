@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -175,16 +176,10 @@ public final class ClosedExplorer implements AutoCloseable {
     }
 
     Outcome expand() {
-      try {
-        // Waits for all workers even if one fails: the caller then uses their systems, which are not thread-safe.
-        pool.invokeAll(workers.stream().map(worker -> Executors.callable(() -> expandWith(worker))).toList())
-            .forEach(TaskFailures::await);
-      } catch (InterruptedException e) {
-        // The workers are interrupted too, but the system under test may swallow that.
-        outcome.set(new Outcome.Cancelled());
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("interrupted while exploring", e);
-      }
+      // Waits for all workers even if one fails: the caller then uses their systems, which are not thread-safe.
+      TaskFailures.await(CompletableFuture.allOf(workers.stream()
+          .map(worker -> CompletableFuture.runAsync(() -> expandWith(worker), pool))
+          .toArray(CompletableFuture<?>[]::new)));
       return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
     }
 
@@ -196,7 +191,10 @@ public final class ClosedExplorer implements AutoCloseable {
             return;
           }
           for (int i = from; i < Math.min(states.length, from + BATCH); i++) {
-            TaskFailures.throwIfInterrupted();
+            // The interrupt flag is no signal to stop, because the system under test may set or clear it.
+            if (pool.isShutdown()) {
+              return;
+            }
             worker.expand(states[i]).ifPresent(found -> finding.compareAndSet(null, found));
           }
         }

@@ -267,7 +267,6 @@ public final class Explorer implements TransitionListener {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
       for (StateHandle state = frontier.nextDetour(); state != null; state = frontier.nextDetour()) {
-        TaskFailures.throwIfInterrupted();
         run.progress().onPhase("exploring deferred states, " + frontier.reached() + " reached");
         Optional<Outcome> cut = limits.get();
         if (cut.isPresent()) {

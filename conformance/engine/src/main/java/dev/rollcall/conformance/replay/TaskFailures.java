@@ -1,10 +1,9 @@
 package dev.rollcall.conformance.replay;
 
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/** Propagates the failure of a task to the thread that waits for it, and ends a task that is interrupted. */
+/** Propagates the failure of a task to the thread that waits for it. */
 public final class TaskFailures {
   private TaskFailures() {}
 
@@ -17,13 +16,6 @@ public final class TaskFailures {
       throw new IllegalStateException("interrupted while waiting for a task", e);
     } catch (ExecutionException e) {
       throw unchecked(e.getCause());
-    }
-  }
-
-  /** Ends a long computation on an interrupt. It throws, so that partial work cannot be mistaken for a pass. */
-  public static void throwIfInterrupted() {
-    if (Thread.currentThread().isInterrupted()) {
-      throw new CancellationException("interrupted before the check was complete");
     }
   }
 

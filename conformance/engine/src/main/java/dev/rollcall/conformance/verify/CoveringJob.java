@@ -11,7 +11,6 @@ import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
-import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.trace.Trace;
@@ -86,7 +85,6 @@ final class CoveringJob {
     int kinds = 0;
     List<Walk> chosen = new ArrayList<>();
     for (Walk walk : drawn) {
-      TaskFailures.throwIfInterrupted();
       boolean diverges = replayer.replay(trace.next().stream(header.model()), coverage) instanceof Diverged;
       int covered = coverage.counts().size() + coverage.refusals().counts().values().stream().mapToInt(Map::size).sum();
       if (diverges || covered > kinds || chosen.size() < sample) {

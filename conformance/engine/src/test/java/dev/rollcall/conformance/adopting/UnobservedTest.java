@@ -330,7 +330,7 @@ class UnobservedTest {
   }
 
   @Test
-  void tracking_the_possible_states_is_reported_and_ends_on_an_interrupt() throws IOException {
+  void tracking_the_possible_states_is_reported() throws IOException {
     List<String> phases = new ArrayList<>();
     Conformance game = game(Copied.class, Fault.NONE).withTlc(run -> run.withProgress(new ProgressListener() {
       @Override
@@ -339,13 +339,11 @@ class UnobservedTest {
       @Override
       public void onPhase(String description) {
         phases.add(description);
-        Thread.currentThread().interrupt();
       }
     }));
 
-    assertThatThrownBy(game::check).hasMessageContaining("interrupted");
+    game.check();
 
-    assertThat(Thread.interrupted()).isTrue();
-    assertThat(phases).containsExactly("tracking possible states, set 1, queue 0");
+    assertThat(phases).startsWith("tracking possible states, set 1, queue 0");
   }
 }

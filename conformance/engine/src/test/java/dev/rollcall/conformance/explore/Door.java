@@ -24,7 +24,7 @@ public final class Door implements ClosedSystem {
   public enum Flaw {
     NO_FREE, NO_LIMIT, NO_HOLDER, STUCK, TOO_STRICT, RESTLESS, COUNTS_RELEASES, TIRED, APPLIES_TWICE, FORGETS_ITSELF,
     TORN, THROWS, UNFAIR, PROMISES_MORE, OVERWRITES, RESTLESS_IN_DOUBT, THROWS_IN_DOUBT,
-    STALE_PROPERTY, WEARS_OUT
+    STALE_PROPERTY, WEARS_OUT, INTERRUPTS_ITSELF
   }
 
   private static final int LIMIT = 2;
@@ -84,6 +84,9 @@ public final class Door implements ClosedSystem {
     }
     if (flaws.contains(Flaw.THROWS) && uses.get("c1") == 2) {
       throw new IllegalStateException("the door fell off");
+    }
+    if (flaws.contains(Flaw.INTERRUPTS_ITSELF)) {
+      Thread.currentThread().interrupt();
     }
     return action.equals("Acquire") ? acquire(client) : release(client);
   }

@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -16,10 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests that each phase of a long run reports progress, and ends on an interrupt. */
+/** Tests that each phase of a long run reports progress, and that an interrupt stops the workers. */
 class LongRunsTest {
   private static final Path SPEC = Path.of("src/test/resources/door");
   private static final TlcRun DOOR = TlcRun.of(SPEC, "Door", SPEC.resolve("Small.cfg")).withWorkers(1);
@@ -28,7 +27,7 @@ class LongRunsTest {
 
   private final List<String> phases = new CopyOnWriteArrayList<>();
 
-  private ProgressListener recording(Consumer<String> then) {
+  private ProgressListener recording() {
     return new ProgressListener() {
       @Override
       public void onProgress(Progress progress) {}
@@ -36,24 +35,8 @@ class LongRunsTest {
       @Override
       public void onPhase(String description) {
         phases.add(description);
-        then.accept(description);
       }
     };
-  }
-
-  private ProgressListener interruptingAt(String prefix) {
-    return recording(phase -> {
-      if (phase.startsWith(prefix)) {
-        Thread.currentThread().interrupt();
-      }
-    });
-  }
-
-  private static void assertInterrupted(Runnable run) {
-    Throwable thrown = catchThrowable(run::run);
-
-    assertThat(Thread.interrupted()).isTrue();
-    assertThat(thrown).hasMessageContaining("interrupted");
   }
 
   @Test
@@ -76,31 +59,39 @@ class LongRunsTest {
       }
     };
 
-    assertInterrupted(() -> {
-      try (ClosedExplorer explorer =
-          new ClosedExplorer(MODEL, Door.factory(), WALKS, ClosedExplorer.Options.DEFAULT, Optional.of(interrupting))) {
-        explorer.explore();
-      }
-    });
+    try (ClosedExplorer explorer =
+        new ClosedExplorer(MODEL, Door.factory(), WALKS, ClosedExplorer.Options.DEFAULT, Optional.of(interrupting))) {
+      assertThatThrownBy(explorer::explore).hasMessageContaining("interrupted");
+    }
 
+    assertThat(Thread.interrupted()).isTrue();
     expansions.get(1).join();
     assertThat(expansions).hasSize(2);
   }
 
   @Test
-  void live_walks_are_counted_and_end_on_an_interrupt() {
-    ClosedExplorer.Options how = ClosedExplorer.Options.DEFAULT.withProgress(interruptingAt("live walk 2 "));
+  void a_system_that_leaves_its_thread_interrupted_is_explored_to_the_end() {
+    ExplorableSystem.Factory door = Door.factory(Door.Flaw.INTERRUPTS_ITSELF);
 
-    assertInterrupted(() -> Explorer.run(MODEL, Door.factory(), WALKS, List.of(), how));
+    Exploration found = Explorer.run(MODEL, door, WALKS, List.of(), ClosedExplorer.Options.DEFAULT);
 
-    assertThat(phases).hasSize(3).startsWith("planning live walks").last().asString().startsWith("live walk 2 of ");
+    assertThat(Thread.interrupted()).as("the live walks ran on this thread").isTrue();
+    assertThat(found.passed()).isTrue();
+    assertThat(found.performed()).isEqualTo(24);
   }
 
   @Test
-  void the_search_for_a_shorter_counterexample_is_reported_and_ends_on_an_interrupt() {
-    TlcRun run = DOOR.withProgress(interruptingAt("searching for a shorter"));
+  void live_walks_are_counted() {
+    Explorer.run(MODEL, Door.factory(), WALKS, List.of(), ClosedExplorer.Options.DEFAULT.withProgress(recording()));
 
-    assertInterrupted(() -> Explorer.run(run, Door.factory(Door.Flaw.WEARS_OUT), WALKS));
+    assertThat(phases).startsWith("planning live walks").last().asString().matches("live walk (\\d+) of \\1");
+  }
+
+  @Test
+  void the_search_for_a_shorter_counterexample_is_reported() {
+    Explorer.run(DOOR.withProgress(recording()), Door.factory(Door.Flaw.WEARS_OUT), WALKS);
+
+    assertThat(phases).endsWith("searching for a shorter counterexample");
   }
 
   @Test
@@ -108,7 +99,7 @@ class LongRunsTest {
     Path specs = Path.of("src/test/resources/tlc");
     TlcRun run = TlcRun.of(specs, "Lock", specs.resolve("LockTemporalViolated.cfg")).withWorkers(1);
 
-    Tlc.check(ModelCheck.upTo(10_000, run.withProgress(recording(phase -> {}))));
+    Tlc.check(ModelCheck.upTo(10_000, run.withProgress(recording())));
 
     assertThat(phases).last().asString().matches("violated, checking \\w+ alone, \\d+ states");
   }

@@ -11,7 +11,6 @@ import dev.rollcall.conformance.explore.compare.StateTracker;
 import dev.rollcall.conformance.explore.compare.StateTracker.Observation;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.StateHandle;
 import java.time.Duration;
@@ -93,7 +92,6 @@ public final class CounterexampleSearch {
         moves = tracker.moves(system, path.end);
       }
       for (Move move : moves) {
-        TaskFailures.throwIfInterrupted();
         if (steps > MAX_STEPS || System.nanoTime() - start > MAX_TIME.toNanos() || cancelled.getAsBoolean()) {
           return markNotMinimal(found, "the search for one reached its limit after all paths of up to "
               + count(path.moves.size(), "step"));

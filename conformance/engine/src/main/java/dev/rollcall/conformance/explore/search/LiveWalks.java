@@ -23,7 +23,6 @@ import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
-import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
@@ -108,13 +107,12 @@ public final class LiveWalks {
     });
   }
 
-  /** Takes walks that cover a graph, up to the first divergence or an interrupt. */
+  /** Takes walks that cover a graph, up to the first divergence. */
   static Optional<Divergence> takeEach(
       TransitionGraph graph, ProgressListener progress, Function<Walk, Optional<Divergence>> take) {
     progress.onPhase("planning live walks");
     List<Walk> planned = CoveringSuite.of(graph, CoveringSuite.Options.DEFAULT).walks();
     for (int i = 0; i < planned.size(); i++) {
-      TaskFailures.throwIfInterrupted();
       progress.onPhase(String.format(Locale.ROOT, "live walk %,d of %,d", i + 1, planned.size()));
       Optional<Divergence> found = take.apply(planned.get(i));
       if (found.isPresent()) {

@@ -19,7 +19,6 @@ import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.RefusalPass;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
-import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -148,7 +147,6 @@ public final class UnobservedExplorer {
     }
     try (ExplorableSystem system = tracker.start(tracker.initials().iterator().next())) {
       for (Node node = queue.poll(); node != null && !shouldStop.getAsBoolean(); node = queue.poll()) {
-        TaskFailures.throwIfInterrupted();
         progress.onPhase("tracking possible states, set " + (node.number + 1) + ", queue " + queue.size());
         for (Move move : moves(system, node)) {
           Optional<Divergence> divergence = take(system, node, move);
