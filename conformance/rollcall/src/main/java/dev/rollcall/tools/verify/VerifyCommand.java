@@ -57,8 +57,8 @@ import picocli.CommandLine.Spec;
         "",
         "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
         "",
-        "With membership and --exec, it checks a port instead of the Java code, without cached results, proofs "
-            + "or mutants. See docs/traces-and-ports.md.",
+        "With membership and --exec, it checks a port instead of the Java code, without proofs or mutants. "
+            + "The port's results are never cached. See docs/traces-and-ports.md.",
         "",
         "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
             + "the program given with --exec. See docs/own-system.md."},
