@@ -1,0 +1,58 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Footprints;
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnCodePlanTest {
+  private static final Footprints.Recording RECORDING = new Footprints.Recording() {
+    @Override
+    public Set<String> variables() {
+      return Door.factory().variables();
+    }
+
+    @Override
+    public ExplorableSystem start(TraceHeader header, TraceState first) {
+      throw new AssertionError("planning starts no system");
+    }
+  };
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      # set,    states, has footprints, tries pairs, not run
+      QUICK,    5000,   false,          false,       most store failures
+      QUICK,    5000,   true,           true,        most pairs of steps
+      QUICK,    5000,   true,           false,       ''
+      QUICK,    21,     false,          true,        ''
+      STANDARD, 5000,   false,          true,        ''
+      """)
+  void the_plan_names_what_a_sample_leaves_out(ModelSet set, int states, boolean hasFootprints, boolean triesPairs,
+      String notRun, @TempDir Path temp) throws IOException {
+    DoorSpec door = DoorSpec.in(temp).replacing("models.json", "\"distinct\": 21", "\"distinct\": " + states)
+        .replacing("models.json", "\"covering\": true", "\"covering\": " + triesPairs);
+    VerifyOptions options = new VerifyOptions(
+        door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1, 1, "rollcall", false, true);
+    Implementation implementation = new Implementation(hasFootprints ? RECORDING : Door.factory(), List.of());
+
+    Plan plan = Plan.choose(options, new Systems(Map.of("door", implementation)), List.of());
+
+    assertThat(plan.notPlanned().stream().map(Verdict.NotRun::name).collect(Collectors.joining(", ")))
+        .isEqualTo(notRun);
+  }
+}
