@@ -35,7 +35,7 @@ public interface Progress extends AutoCloseable {
       public void onProgress(ProgressListener.Progress now) {
         // Counters that stand still must not replace the phase that explains why.
         if (generated.getAndSet(now.generated()) != now.generated()) {
-          at(job, String.format(Locale.ROOT, "%s, %,.0f/s, queue %,d, depth %d", count(now.distinct(), "state"),
+          at(job, String.format(Locale.ROOT, "%s, %,.0f steps/s, queue %,d, depth %d", count(now.distinct(), "state"),
               now.seconds() > 0 ? now.generated() / now.seconds() : 0, now.queued(), now.depth()));
         }
       }

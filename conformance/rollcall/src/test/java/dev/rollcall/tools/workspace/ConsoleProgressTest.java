@@ -93,7 +93,7 @@ class ConsoleProgressTest {
     }
 
     assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly(
-        "  stage 0/1: one pauses (120 s)", "  stage 0/1: one 9 states, 2/s, queue 1, depth 3 (240 s)");
+        "  stage 0/1: one pauses (120 s)", "  stage 0/1: one 9 states, 2 steps/s, queue 1, depth 3 (240 s)");
   }
 
   @Test
