@@ -5,7 +5,9 @@ import dev.rollcall.tools.history.HistoryChecker.Findings;
 import dev.rollcall.tools.history.HistoryChecker.Member;
 import dev.rollcall.tools.history.HistoryChecker.Worker;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The part of the {@link HistoryChecker} that checks when work may start, and in which epoch. Not thread-safe. */
 final class StartChecker {
@@ -17,6 +19,8 @@ final class StartChecker {
   private final Map<Name, Long> leastEpochs = new HashMap<>();
   /** Reopens that no known expiry explains yet. On real threads, only a late {@code leaseLost} may show a brief one. */
   private final Map<Source, Event.Callback> unexplainedReopens = new HashMap<>();
+  /** The members that have taken part in an election or held a lock, so that {@code close} may have to resign first. */
+  private final Set<Source> candidates = new HashSet<>();
 
   private record Start(long epoch, int position) {}
 
@@ -28,6 +32,10 @@ final class StartChecker {
   }
 
   void accept(Event event, int position) {
+    if ((event instanceof Event.Called call && call.name().isElection())
+        || (event instanceof Event.Callback work && work.name().isElection())) {
+      candidates.add(event.source());
+    }
     if (event instanceof Event.FencesTried tried) {
       checkFences(tried);
     } else if (event instanceof Event.Happened happened && happened.fact() == Event.Fact.LEASE_LOST) {
@@ -48,7 +56,9 @@ final class StartChecker {
 
   private void checkLifecycle(Event.Callback start) {
     Member member = history.member(start.source());
-    findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect),
+    // Elections close at once, but actors only after the resignations, which need the store.
+    boolean closesAtOnce = start.name().isElection() || !candidates.contains(start.source());
+    findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect && closesAtOnce),
         Guarantee.NOTHING_STARTS_AFTER_CLOSE, () -> start + " after close()");
     findings.require(!start.source().isExact() || !member.usesFactory(start.name()) || !member.hasCalledLeave,
         Guarantee.NOTHING_OPENS_AFTER_LEAVE, () -> start + " after leave()");

@@ -229,6 +229,22 @@ class HistoryCheckerTest extends HistoryFixture {
     violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, CLOSED", "true, CLOSE_IN_EFFECT"})
+  void a_closing_leader_may_start_only_actors_and_only_until_it_has_closed(boolean isElection, Fact tooLate) {
+    name = Name.election("reports");
+    start(N1);
+    happens(Fact.CLOSE_IN_EFFECT);
+    name = Name.actor("early");
+    start(N1);
+    violatesAtOnce();
+
+    happens(tooLate);
+    name = isElection ? Name.election("late") : Name.actor("late");
+    start(N1);
+    violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE);
+  }
+
   @Test
   void a_placed_actor_that_does_not_run_is_a_violation() {
     placeAt(N1);
