@@ -149,7 +149,7 @@ jobs:
         # Keep each time limit at twice what the step takes on two cores. GitHub allows at most 360 minutes.
         include:
           - {step: full-membership, jdk: 17, minutes: 240}
-          - {step: full-migration, jdk: 17, minutes: 120}
+          - {step: full-migration, jdk: 17, minutes: 100}
           - {step: full-others, jdk: 17, minutes: 90}
           # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
           - {step: quick, jdk: 17, minutes: 30}
