@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +72,15 @@ class RepliesTest {
     promise.future().cancel(false);
 
     assertThat(events).containsExactly("abandoned", "stage returned");
+  }
+
+  @Test
+  void close_cancels_the_oldest_future_first() {
+    List<String> names = IntStream.range(0, 100).mapToObj(i -> "request " + i).toList();
+    names.forEach(name -> unguarded().whenComplete((value, failure) -> events.add(name)));
+    replies.close();
+
+    assertThat(events).isEqualTo(names);
   }
 
   @Test
