@@ -87,6 +87,8 @@ public final class HistoryChecker {
     int leaveOverdueAt;
     int askedToLeaveAt;
     boolean isOverlapGranted;
+    /** For any election or lock. Never reset, because no event shows when a candidacy has left the store. */
+    boolean wasCandidate;
     boolean isAskedToClose;
     boolean isCloseInEffect;
     boolean isClosed;

@@ -5,9 +5,7 @@ import dev.rollcall.tools.history.HistoryChecker.Findings;
 import dev.rollcall.tools.history.HistoryChecker.Member;
 import dev.rollcall.tools.history.HistoryChecker.Worker;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** The part of the {@link HistoryChecker} that checks when work may start, and in which epoch. Not thread-safe. */
 final class StartChecker {
@@ -19,8 +17,6 @@ final class StartChecker {
   private final Map<Name, Long> leastEpochs = new HashMap<>();
   /** Reopens that no known expiry explains yet. On real threads, only a late {@code leaseLost} may show a brief one. */
   private final Map<Source, Event.Callback> unexplainedReopens = new HashMap<>();
-  /** The members that have taken part in an election or held a lock, so that {@code close} may have to resign first. */
-  private final Set<Source> candidates = new HashSet<>();
 
   private record Start(long epoch, int position) {}
 
@@ -32,10 +28,7 @@ final class StartChecker {
   }
 
   void accept(Event event, int position) {
-    if ((event instanceof Event.Called call && call.name().isElection())
-        || (event instanceof Event.Callback work && work.name().isElection())) {
-      candidates.add(event.source());
-    }
+    history.member(event.source()).wasCandidate |= showsCandidacy(event);
     if (event instanceof Event.FencesTried tried) {
       checkFences(tried);
     } else if (event instanceof Event.Happened happened && happened.fact() == Event.Fact.LEASE_LOST) {
@@ -49,6 +42,13 @@ final class StartChecker {
     }
   }
 
+  private static boolean showsCandidacy(Event event) {
+    if (event instanceof Event.Called call) {
+      return call.method() == Event.Method.CAMPAIGN || call.method() == Event.Method.SERVE;
+    }
+    return event instanceof Event.Callback work && work.name().isElection();
+  }
+
   /** Returns whether the member's state at a start is the state in which it decided on that start. */
   private boolean isPrompt(Source source) {
     return source.isExact() && !history.member(source).isDying();
@@ -57,7 +57,7 @@ final class StartChecker {
   private void checkLifecycle(Event.Callback start) {
     Member member = history.member(start.source());
     // Elections close at once, but actors only after the resignations, which need the store.
-    boolean closesAtOnce = start.name().isElection() || !candidates.contains(start.source());
+    boolean closesAtOnce = start.name().isElection() || !member.wasCandidate;
     findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect && closesAtOnce),
         Guarantee.NOTHING_STARTS_AFTER_CLOSE, () -> start + " after close()");
     findings.require(!start.source().isExact() || !member.usesFactory(start.name()) || !member.hasCalledLeave,

@@ -8,6 +8,7 @@ import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
 import static dev.rollcall.tools.history.Guarantee.RUNS_ONLY_WHILE_PLACED;
 import static dev.rollcall.tools.history.Guarantee.STARTS_ONLY_UNDER_LEASE;
 import static dev.rollcall.tools.history.Guarantee.WORKS_ONLY_WHILE_PLACED;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorWorker.CloseReason;
 import dev.rollcall.tools.history.Event.Drained;
@@ -15,6 +16,7 @@ import dev.rollcall.tools.history.Event.Fact;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Event.Outcome;
 import dev.rollcall.tools.history.Event.Stage;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -243,6 +245,18 @@ class HistoryCheckerTest extends HistoryFixture {
     name = isElection ? Name.election("late") : Name.actor("late");
     start(N1);
     violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CAMPAIGN, true", "SERVE, true", "LEADER, false", "RESIGN, false"})
+  void only_a_candidacy_lets_an_actor_start_during_close(Method method, boolean mayStart) {
+    name = Name.election("reports");
+    call(method, 0);
+    happens(Fact.CLOSE_IN_EFFECT);
+    name = Name.actor("late");
+    start(N1);
+
+    assertThat(checker.violations().keySet()).isEqualTo(mayStart ? Set.of() : Set.of(NOTHING_STARTS_AFTER_CLOSE));
   }
 
   @Test
