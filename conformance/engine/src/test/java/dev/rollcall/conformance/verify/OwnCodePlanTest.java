@@ -37,7 +37,7 @@ class OwnCodePlanTest {
   @CsvSource(textBlock = """
       # set,    states, has footprints, tries pairs, not run
       QUICK,    5000,   false,          false,       most store failures
-      QUICK,    5000,   true,           true,        most pairs of steps
+      QUICK,    5000,   true,           true,        most pairs of steps after unknown outcomes
       QUICK,    5000,   true,           false,       ''
       QUICK,    21,     false,          true,        ''
       STANDARD, 5000,   false,          true,        ''
