@@ -150,7 +150,7 @@ class RoundTripsTest {
       fleet.passUpTo(LEASE.dividedBy(4));
     }
 
-    assertWithinBudget("from `place` until the worker opens",
+    assertWithinBudget("from `place` until the actor's worker opens",
         roundTrips(fleet, took.stream().sorted().toList().get(2)), 10);
   }
 
