@@ -204,6 +204,8 @@ public enum Guarantee {
   OBSERVER_LOCATES_AS_STORED,
   // No member loses its lease before its first fault, or more than two leases after all faults have ended.
   HEALTHY_KEEPS_LEASE,
+  // No step that the liveness specification counts on stays enabled at a member that is able to take it.
+  FAIR_STEPS_ARE_TAKEN,
   // A run needs a bounded number of tasks and transactions.
   COMES_TO_REST,
   // After the faults, the cluster recovers within the bound for its slowest link.

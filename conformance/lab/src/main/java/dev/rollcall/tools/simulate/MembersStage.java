@@ -24,6 +24,7 @@ import dev.rollcall.tools.simulate.cluster.Violation;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario.Outcome;
+import dev.rollcall.tools.simulate.schedule.LastingSplits;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -57,9 +58,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, and
- * through fixed random schedules. Runs with the journal are validated against the specification. Runs without it cover
- * group commit, which the journal disables. It also runs each {@link GuaranteeScenario}.
+ * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, the
+ * {@link LastingSplits}, and fixed random schedules. Runs with the journal are validated against the specification.
+ * Runs without it cover group commit, which the journal disables. It also runs each {@link GuaranteeScenario}.
  */
 public final class MembersStage implements SimulationStage {
   private static final int NODES = 4;
@@ -149,10 +150,12 @@ public final class MembersStage implements SimulationStage {
     for (Path file : witnesses) {
       Optional.of(ItfReader.readAll(file)).filter(WitnessSchedule::fits).ifPresent(traces::add);
     }
-    return run(options, traces, seeds, progress);
+    return new MembersStage(build.specifiedIn(options.specDir()), testsUpperLayers)
+        .run(options, traces, LastingSplits.all(), seeds, progress);
   }
 
-  Result run(VerifyOptions options, List<Trace> traces, int seeds, IntFunction<Progress> progress) throws IOException {
+  Result run(VerifyOptions options, List<Trace> traces, Map<String, Schedule> splits, int seeds,
+      IntFunction<Progress> progress) throws IOException {
     long began = System.nanoTime();
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
     ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
@@ -166,6 +169,7 @@ public final class MembersStage implements SimulationStage {
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
       jobs.add(() -> run("a loss of commits, seed " + seed, WorkerSchedules.loss(seed), false));
     });
+    splits.forEach((name, split) -> jobs.add(() -> run(name, split, false)));
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
     List<GuaranteeScenario> scenarios = scenarios(seeds);

@@ -64,7 +64,7 @@ class MembersStageTest {
 
   private SimulationStage.Result run(MemberBuild build, String witness) throws IOException {
     Trace trace = ItfReader.readAll(TRACES.resolve(witness + ".itf.json"));
-    return new MembersStage(build).run(options(), List.of(trace), 0, jobs -> Progress.NONE);
+    return new MembersStage(build).run(options(), List.of(trace), Map.of(), 0, jobs -> Progress.NONE);
   }
 
   private VerifyOptions options() {
@@ -180,7 +180,7 @@ class MembersStageTest {
     Trace trace = ItfReader.readAll(TRACES.resolve("FormerPrimaryLearnsOfSuccessor.itf.json"));
 
     SimulationStage.Result result =
-        new MembersStage(faulty).shareOf(Set.of("membership")).run(options(), List.of(trace), 8, jobs -> Progress.NONE);
+        new MembersStage(faulty).shareOf(Set.of("membership")).run(options(), List.of(trace), Map.of(), 8, jobs -> Progress.NONE);
 
     assertThat(result.row().schedules()).isEqualTo(2);
     assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated");

@@ -4,6 +4,8 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.RunningMember.Assembly;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +22,23 @@ public interface MemberBuild {
   /** Returns false for an earlier release, whose listeners need not get the events that are promised today. */
   default boolean isCurrent() {
     return true;
+  }
+
+  /** Returns the steps that its specification counts on. */
+  default List<FairStep> fairSteps() {
+    return LivenessSpec.fairSteps();
+  }
+
+  /** Returns the same build, with the fair steps of the specification in this directory. */
+  default MemberBuild specifiedIn(Path specDir) {
+    record Specified(MemberBuild build, Protocol protocol, boolean isCurrent, List<FairStep> fairSteps)
+        implements MemberBuild {
+      @Override
+      public Started start(Assembly assembly) {
+        return build.start(assembly);
+      }
+    }
+    return new Specified(this, protocol(), isCurrent(), LivenessSpec.fairSteps(specDir));
   }
 
   /**

@@ -49,7 +49,9 @@ public final class SimulatedProcess {
   private final SimulatedThreads threads;
   private final VirtualLoop loop;
   private final VirtualLoop timer;
+  private final MemberBuild build;
   private final MemberBuild.Started started;
+  private final boolean joinAwaitsProbes;
   /** The simulated application on this process, or null if the simulation has no applications. */
   private final Application application;
   private final Optional<SimulatedObserver> observer;
@@ -95,12 +97,13 @@ public final class SimulatedProcess {
         .config(config).settings(settings).hostsActors(hostsActors).probes(fleet.network().probes(member))
         .metrics(metrics()).clock(member.clock()::nanos).wallClock(lease.wallClock());
     fleet.journalRetention().ifPresent(builder::journal);
-    MemberBuild build = fleet.build(member.node());
-    configureCallbacks(builder, build, variant, isSerial);
+    this.build = fleet.build(member.node());
+    configureCallbacks(builder, variant, isSerial);
     options.accept(builder);
     Platform platform = platform(random);
     Assembly assembly = builder.assemble(platform);
     this.hostsActors = assembly.context().hosting() != Hosting.NONE;
+    this.joinAwaitsProbes = assembly.environment().joinAwaitsProbes();
     this.started = build.start(assembly);
     this.observer = variant.hasObserver()
         ? Optional.of(new SimulatedObserver(fleet, this, platform)) : Optional.empty();
@@ -113,7 +116,7 @@ public final class SimulatedProcess {
     }
   }
 
-  private void configureCallbacks(MemberBuilder builder, MemberBuild build, Variant variant, boolean isSerial) {
+  private void configureCallbacks(MemberBuilder builder, Variant variant, boolean isSerial) {
     // Skip events if there is no listener. In large clusters, most of the run time would go into formatting views.
     if (application == null && fleet.listener() == Fleet.Listener.SILENT) {
       return;
@@ -223,6 +226,14 @@ public final class SimulatedProcess {
 
   FleetMember member() {
     return member;
+  }
+
+  MemberBuild build() {
+    return build;
+  }
+
+  boolean joinAwaitsProbes() {
+    return joinAwaitsProbes;
   }
 
   public boolean hostsActors() {

@@ -14,6 +14,8 @@ import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
+import dev.rollcall.tools.simulate.cluster.FairStep;
+import dev.rollcall.tools.simulate.cluster.FairnessCheck;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -55,6 +57,7 @@ final class ScenarioRun {
   private final VirtualTime time;
   private final ScheduleSteps steps;
   private final History history;
+  private final List<FairStep> fairSteps;
   private final Map<String, WorkKind> kinds = new LinkedHashMap<>();
   private final List<ScriptedMember> members = new ArrayList<>();
   private final List<Call<?>> calls = new ArrayList<>();
@@ -83,6 +86,7 @@ final class ScenarioRun {
     this.time = fleet.time();
     this.steps = new ScheduleSteps(fleet);
     this.history = fleet.history();
+    this.fairSteps = build.fairSteps();
     fleet.useBuilds((node, at) -> build);
   }
 
@@ -91,6 +95,7 @@ final class ScenarioRun {
     history.onViolation(this::violated);
     new FleetInvariants(fleet);
     DecisionChecks.watch(fleet);
+    FairnessCheck.watch(fleet, fairSteps);
     fleet.afterEachRun(() -> members.forEach(ScriptedMember::sampleQueries));
     fleet.afterEachRun(this::check);
     fleet.afterEachWork(this::spendBudget);

@@ -14,6 +14,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
+import dev.rollcall.tools.simulate.cluster.FairnessCheck;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetApplications;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
@@ -120,6 +121,7 @@ public final class Simulation {
     }
     this.invariants = new FleetInvariants(fleet);
     DecisionChecks.watch(fleet);
+    FairnessCheck.watch(fleet, build.fairSteps());
     fleet.afterEachRun(this::runDoctor);
     fleet.afterEachWork(this::spendBudget);
     this.clients = new FencedClients(fleet, schedule.seed());
