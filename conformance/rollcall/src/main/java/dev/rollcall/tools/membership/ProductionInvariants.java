@@ -133,7 +133,7 @@ public final class ProductionInvariants {
 
     void check(String invariant, Optional<String> violation) {
       if (violation.isPresent() && !(cluster.constants().clones() && WAIVED_FOR_CLONES.contains(invariant))) {
-        violations.add(new InvariantViolation(invariant, violation.get()));
+        violations.add(new InvariantViolation(invariant, violation.get() + " (checked in ProductionInvariants.java)"));
       }
     }
   }

@@ -136,7 +136,7 @@ final class ActorInvariants {
 
   private void check(String invariant, boolean holds, Supplier<String> explanation) {
     if (!holds) {
-      violations.add(new InvariantViolation(invariant, explanation.get()));
+      violations.add(new InvariantViolation(invariant, explanation.get() + " (checked in ActorInvariants.java)"));
     }
   }
 }

@@ -86,7 +86,8 @@ final class TimingSystem extends SpecAdapter {
           .filter(heartbeat -> cluster.state(d).history().isSilent(cluster.node(t), heartbeat)).isPresent();
       if (silent && cluster.isLive(t)) {
         violated.add(new InvariantViolation("SilentMeansLeaseOver",
-            cluster.node(t) + " is silent to " + cluster.node(d) + " and has a live lease"));
+            cluster.node(t) + " is silent to " + cluster.node(d)
+                + " and has a live lease (checked in TimingSystem.java)"));
       }
     });
     return violated;

@@ -293,6 +293,6 @@ public final class FleetInvariants {
 
   private void report(Guarantee property, String why) {
     violations.add(new Violation(fleet.time().now(), property, why));
-    fleet.violated(property, why);
+    fleet.violated(property, why + " (checked in FleetInvariants.java)");
   }
 }

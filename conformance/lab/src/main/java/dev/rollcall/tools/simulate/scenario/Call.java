@@ -37,7 +37,8 @@ final class Call<T> {
   }
 
   Condition returns(T value) {
-    return new Condition(text + " has returned " + value, () -> hasSucceeded() && value.equals(future.join()));
+    return new Condition(text + " has returned " + value, () -> hasSucceeded() && value.equals(future.join()))
+        .showing("its result", () -> hasSucceeded() ? future.join() : "missing");
   }
 
   Condition fails(Class<? extends Exception> type) {

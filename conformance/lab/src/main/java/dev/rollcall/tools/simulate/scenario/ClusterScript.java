@@ -99,8 +99,8 @@ abstract class ClusterScript extends Script {
 
   /** Expects the condition to become true no sooner than the given time, and at most {@code slack} later. */
   final void awaitAt(Condition condition, Duration earliest, Duration slack) {
-    keep(new Condition("not before " + VirtualTime.seconds(earliest) + " s: " + condition.text(),
-        () -> !condition.holds()), earliest.minus(now()));
+    keep(condition.negated("not before " + VirtualTime.seconds(earliest) + " s: " + condition.text()),
+        earliest.minus(now()));
     await(condition, earliest.plus(slack).minus(now()));
   }
 
@@ -121,7 +121,8 @@ abstract class ClusterScript extends Script {
   static Condition viewIs(List<ScriptedMember> members) {
     Set<NodeId> nodes = Set.copyOf(nodes(members));
     return new Condition("the view at each of " + members + " has exactly these members",
-        () -> members.stream().allMatch(member -> member.api().view().members().equals(nodes)));
+        () -> members.stream().allMatch(member -> member.api().view().members().equals(nodes)))
+        .showing("the list of their views", () -> members.stream().map(member -> member.api().view()).toList());
   }
 
   final Condition passes(Fence fence) {
@@ -136,7 +137,7 @@ abstract class ClusterScript extends Script {
   }
 
   static <T> Condition equal(String what, Supplier<T> actual, T expected) {
-    return new Condition(what + " is " + expected, () -> expected.equals(actual.get()));
+    return new Condition(what + " is " + expected, () -> expected.equals(actual.get())).showing(what, actual);
   }
 
   /** Returns a list that receives each state that a commit gives to the node's record from now on. */

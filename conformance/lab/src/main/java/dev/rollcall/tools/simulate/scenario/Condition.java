@@ -1,15 +1,45 @@
 package dev.rollcall.tools.simulate.scenario;
 
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A statement about a running scenario, with its wording for a failure message. */
-record Condition(String text, BooleanSupplier test) {
+/**
+ * A statement about a running scenario, with its wording for a failure message.
+ *
+ * @param actuals describe the current values that the statement compares
+ */
+record Condition(String text, BooleanSupplier test, List<Supplier<String>> actuals) {
+  Condition(String text, BooleanSupplier test) {
+    this(text, test, List.of());
+  }
 
   boolean holds() {
     return test.getAsBoolean();
   }
 
+  /** Returns the same statement, whose failure also shows this value. */
+  Condition showing(String what, Supplier<?> actual) {
+    return new Condition(text, test, actualsAnd(List.of(() -> what + " is " + actual.get())));
+  }
+
   Condition and(Condition other) {
-    return new Condition(text + ", and " + other.text, () -> holds() && other.holds());
+    return new Condition(text + ", and " + other.text, () -> holds() && other.holds(), actualsAnd(other.actuals));
+  }
+
+  Condition negated(String wording) {
+    return new Condition(wording, () -> !holds(), actuals);
+  }
+
+  /** Returns the statement, followed by the actual values. */
+  String describeFailure() {
+    return actuals.isEmpty() ? text
+        : actuals.stream().map(Supplier::get).collect(Collectors.joining(", and ", text + "; actual: ", ""));
+  }
+
+  private List<Supplier<String>> actualsAnd(List<Supplier<String>> more) {
+    return Stream.concat(actuals.stream(), more.stream()).toList();
   }
 }

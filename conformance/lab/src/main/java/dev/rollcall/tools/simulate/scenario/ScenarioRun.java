@@ -203,14 +203,14 @@ final class ScenarioRun {
 
   private void await(Guarantee guarantee, Condition condition, Duration within) {
     if (!passUntil(condition.test(), within)) {
-      violated(guarantee, "expected within " + within.toMillis() + " ms: " + condition.text());
+      violated(guarantee, "expected within " + within.toMillis() + " ms: " + condition.describeFailure());
       throw new StopException();
     }
   }
 
   void keep(Condition condition, Duration duration) {
     if (passUntil(() -> !condition.holds(), duration)) {
-      violated(subject(), "expected at this point: " + condition.text());
+      violated(subject(), "expected at this point: " + condition.describeFailure());
       throw new StopException();
     }
   }

@@ -135,7 +135,7 @@ abstract class Script {
   }
 
   static Condition not(Condition condition) {
-    return new Condition("not (" + condition.text() + ")", () -> !condition.holds());
+    return condition.negated("not (" + condition.text() + ")");
   }
 
   final Condition allCallsAreDone() {

@@ -111,7 +111,8 @@ abstract class ScriptedProcess {
 
   final Condition saw(int times, String callback) {
     return new Condition(this + " has seen " + callback + " exactly " + count(times, "time"),
-        () -> Collections.frequency(invoked, callback) == times);
+        () -> Collections.frequency(invoked, callback) == times)
+        .showing("the count of " + callback, () -> Collections.frequency(invoked, callback));
   }
 
   /** The lease is valid according to the simulator's commits and clocks. */
@@ -129,7 +130,8 @@ abstract class ScriptedProcess {
 
   final Condition isStoredAs(NodeState state) {
     return new Condition(this + " is " + state.specName() + " in the store",
-        () -> run.registry().state(node()) == state);
+        () -> run.registry().state(node()) == state)
+        .showing(toString(), () -> run.registry().state(node()).specName());
   }
 
   final Condition isSuspected() {

@@ -90,10 +90,26 @@ class GuaranteeScenariosTest {
   }
 
   @Test
+  void a_failed_comparison_shows_the_actual_values() {
+    class WrongTerm extends ClusterScript {
+      @Checks(Guarantee.NO_SPLIT_BRAIN)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void compare() {
+        members(2);
+        expect(termIs(7).and(not(viewNumberIs(3))));
+      }
+    }
+
+    assertThat(GuaranteeScenario.of(WrongTerm::new).get(0).run(MemberActions.STANDARD, 0).violation().orElseThrow()
+        .why()).contains("the term is 7").endsWith("; actual: the term is 1, and the view number is 2");
+  }
+
+  @Test
   void the_simulator_counts_the_votes_itself() {
     MemberBuild capped = Builds.withConfig(config -> config.withVotes(2));
 
-    assertThat(violationOf("VotesFailNodes", capped).toString()).contains("with 2 of 3 votes");
+    assertThat(violationOf("VotesFailNodes", capped).toString()).contains("with 2 of 3 votes",
+        "DecisionChecks.java restates VotesDecide");
   }
 
   @Test
