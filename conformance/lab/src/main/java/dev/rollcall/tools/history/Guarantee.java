@@ -198,6 +198,8 @@ public enum Guarantee {
   CLOSE_REASON_IS_TRUE,
   // Fenced writes are linearizable, and their terms and epochs never fall.
   FENCED_WRITES,
+  // Once a process has left or has learned of its failure, primary() is empty.
+  DEPARTED_NODE_NAMES_NO_PRIMARY,
   // An observer is up to date after the faults.
   OBSERVER_CATCHES_UP,
   // An observer locates a current epoch at the stored host.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -29,6 +30,7 @@ import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.cluster.SimulatedObserver;
+import dev.rollcall.tools.simulate.schedule.LastingSplits;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -38,6 +40,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -180,7 +183,8 @@ class MembersStageTest {
     Trace trace = ItfReader.readAll(TRACES.resolve("FormerPrimaryLearnsOfSuccessor.itf.json"));
 
     SimulationStage.Result result =
-        new MembersStage(faulty).shareOf(Set.of("membership")).run(options(), List.of(trace), Map.of(), 8, jobs -> Progress.NONE);
+        new MembersStage(faulty).shareOf(Set.of("membership")).run(options(), List.of(trace), Map.of(), 8,
+            jobs -> Progress.NONE);
 
     assertThat(result.row().schedules()).isEqualTo(2);
     assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated");
@@ -217,6 +221,15 @@ class MembersStageTest {
     });
 
     assertThat(run(faulty, "SecondNodeJoins").failure().orElseThrow()).startsWith("MembershipConsistency is violated");
+  }
+
+  @Test
+  void a_node_outside_the_cluster_that_names_a_primary_is_reported() {
+    MemberBuild remembers =
+        Builds.answering("primary", real -> none -> Optional.of(new PrimaryInfo(NodeId.of("n1"), 1, 1, Instant.EPOCH)));
+    Schedule leave = LastingSplits.all().get("a lasting 1:1 split with 1 vote and a leave of n2");
+
+    assertThat(new Simulation(leave, remembers, false).run().broken()).containsExactly("DepartedNodeNamesNoPrimary");
   }
 
   @Test

@@ -134,6 +134,7 @@ public final class FleetInvariants {
         checkAnswers(fleet.members().get(i), processes.get(i));
         if (!processes.get(i).hasValidLease()) {
           checkUnclaimedLease(fleet.members().get(i));
+          checkDeparture(fleet.members().get(i));
         }
       }
     }
@@ -149,6 +150,15 @@ public final class FleetInvariants {
       }
     } catch (DamagedValueException e) {
       skip(e);
+    }
+  }
+
+  /** The iteration of the event loop that ends an incarnation must also forget the primary. */
+  private void checkDeparture(FleetMember member) {
+    SimulatedProcess process = member.simulated();
+    if (!process.state().isRunning() && !process.isBusy() && process.build().isCurrent()) {
+      require(Guarantee.DEPARTED_NODE_NAMES_NO_PRIMARY, member.api().primary()
+          .map(primary -> member.node() + " is outside the cluster, but primary() returns " + primary.node()));
     }
   }
 

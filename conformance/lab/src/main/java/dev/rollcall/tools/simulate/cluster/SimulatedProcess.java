@@ -240,6 +240,11 @@ public final class SimulatedProcess {
     return hostsActors;
   }
 
+  /** Returns whether an iteration of the member's event loop is in progress. */
+  boolean isBusy() {
+    return loop.isBusy();
+  }
+
   public boolean isEnded() {
     return ended;
   }
