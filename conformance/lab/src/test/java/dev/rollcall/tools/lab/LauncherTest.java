@@ -132,6 +132,19 @@ class LauncherTest {
   }
 
   @Test
+  void a_build_works_with_a_tar_that_reads_no_list_of_files() throws Exception {
+    useFakeJdk();
+    Path tar = program("busybox/tar", """
+        case " $* " in *" --null "* | *" -T "*) exit 1 ;; esac
+        PATH=${PATH#*:} exec tar "$@"
+        """);
+    environment.put("PATH", tar.getParent() + ":" + System.getenv("PATH"));
+    Files.createSymbolicLink(source.resolveSibling(".#Launcher.java"), Path.of("an editor's lock"));
+    Files.writeString(source.resolveSibling("a name with spaces"), "");
+    assertThat(run(0)).isEqualTo("one");
+  }
+
+  @Test
   void concurrent_commands_publish_one_build() throws Exception {
     useFakeJdk("bash '" + script + "' >second", ":");
     assertThat(run(0)).isEqualTo("one");

@@ -48,6 +48,7 @@ class WatchTest {
     ProcessBuilder builder =
         TestProcesses.builder("bash", script.toString(), "--watch", "--quick", "--seed", "7", "Small");
     builder.environment().put("TMPDIR", Files.createDirectory(home.resolve("tmp")).toString());
+    builder.environment().compute("PATH", (name, path) -> home.resolve("bin") + ":" + path);
     return builder.redirectErrorStream(true).start();
   }
 
@@ -101,6 +102,20 @@ class WatchTest {
     }
     assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(7)
         .containsOnly("verify --quick --fail-fast --seed 7 Small");
+  }
+
+  @Test
+  void watch_mode_refuses_a_find_that_cannot_detect_changes() throws IOException, InterruptedException {
+    Path find = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("find"),
+        "#!/bin/sh\ncase $* in *-cnewer*) exit 1 ;; esac\n");
+    assertThat(find.toFile().setExecutable(true)).isTrue();
+    Process process = watch();
+    try (BufferedReader lines = process.inputReader()) {
+      assertThat(lines.readLine()).contains("needs a find with -cnewer", "findutils");
+      assertThat(process.waitFor()).isEqualTo(2);
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   @Test
