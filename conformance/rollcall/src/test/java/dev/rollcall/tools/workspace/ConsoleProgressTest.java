@@ -106,6 +106,14 @@ class ConsoleProgressTest {
   }
 
   @Test
+  void at_full_verbosity_the_bar_is_drawn_on_the_given_stream() {
+    try (Progress progress = progress(80, 1)) {
+      progress.done("one");
+    }
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("stage");
+  }
+
+  @Test
   void short_jobs_print_no_progress_without_a_terminal() {
     try (Progress progress = progress(0, 2)) {
       progress.at("one", "begins");
