@@ -1,5 +1,6 @@
 package dev.rollcall.store.fdb;
 
+import dev.rollcall.TestOutput;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
@@ -97,7 +98,7 @@ public final class FdbCluster implements ExecutionCondition {
   /** Prints the line unless it has already been printed. */
   public static void say(String line) {
     if (SAID.add(line)) {
-      System.out.println(line);
+      TestOutput.show(line);
     }
   }
 

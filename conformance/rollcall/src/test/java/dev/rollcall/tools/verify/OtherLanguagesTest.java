@@ -3,6 +3,7 @@ package dev.rollcall.tools.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rollcall.TestOutput;
 import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class OtherLanguagesTest {
       isInstalled = false;
     }
     if (!isInstalled) {
-      System.out.println("OtherLanguagesTest not run in part: the path has no working " + tool);
+      TestOutput.show("OtherLanguagesTest not run in part: the path has no working " + tool);
     }
     assumeTrue(isInstalled, "not run: there is no " + tool);
   }
