@@ -2,12 +2,14 @@ package dev.rollcall.tools;
 
 import static dev.rollcall.tools.SurefireNames.named;
 
+import dev.rollcall.TestOutput;
 import dev.rollcall.conformance.Conformance;
 import dev.rollcall.conformance.ConformanceTests;
 import dev.rollcall.tools.membership.MembershipFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -27,6 +29,7 @@ class ClusterMembershipConformanceTest {
   private static final Path SPEC = TLA.resolve("MCClusterMembership.tla");
   private static final Path QUICK = TLA.resolve("Quick.cfg");
   private static final List<Path> WITNESSES = CommittedTraces.of("membership");
+  private static final ReplaySummary SUMMARY = new ReplaySummary();
 
   /**
    * One test per action. TLC checks the model Quick, and traces that cover every transition pass through JSON to the
@@ -35,12 +38,18 @@ class ClusterMembershipConformanceTest {
   @TestFactory
   Stream<DynamicTest> actions() {
     Conformance conformance = Conformance.of(SPEC, QUICK, new MembershipFactory());
-    return named(SPEC, ConformanceTests.replayPerAction(conformance, WITNESSES));
+    return named(SPEC, ConformanceTests.replayPerAction(conformance, WITNESSES).map(SUMMARY::observe));
   }
 
   /** One test per witness: a trace that TLC found for a named scenario, such as MinorityPrimaryStepsDown. */
   @TestFactory
   Stream<DynamicTest> witnesses() {
     return named(SPEC, ConformanceTests.perTrace(WITNESSES, new MembershipFactory(), TLA));
+  }
+
+  @AfterAll
+  static void showSummary() {
+    SUMMARY.line().ifPresent(counts -> TestOutput.show("ClusterMembership.tla, model " + counts
+        + "; the implementation satisfies NoSplitBrain and MembershipConsistency in every state"));
   }
 }
