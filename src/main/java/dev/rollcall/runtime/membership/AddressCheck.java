@@ -1,20 +1,30 @@
 package dev.rollcall.runtime.membership;
 
 import dev.rollcall.Electorate;
+import dev.rollcall.protocol.Reads;
 import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.detect.ProbedReachability;
 import dev.rollcall.runtime.loop.Deadline;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Remembers that no probe has reached a joining node for a lease, although the cluster was running. Such a node must
- * not join alone when the others restart, because they could not reach it, and so could not join. Not thread-safe.
+ * not join alone when the others restart, because they could not reach it, and so could not join. The check
+ * lapses if they do not return, because no peer is left to show that the address works again. Not thread-safe.
  */
 final class AddressCheck {
+  /** The failure timeouts for which the cluster must have no live member. They cover an ordinary restart. */
+  private static final int TIMEOUTS_UNTIL_LAPSE = 4;
+
   private final MemberContext member;
   private final ProbedReachability reachability;
   private final Deadline probeExpected;
+  /** Set while the check has failed and the cluster has no live member. */
+  private final Deadline lapse;
+  private long leaseExpiries;
   private Optional<Heartbeat> peerHeartbeat = Optional.empty();
   private boolean hasSeenLivePeer;
 
@@ -22,10 +32,12 @@ final class AddressCheck {
     this.member = member;
     this.reachability = reachability;
     this.probeExpected = member.clock.deadline();
+    this.lapse = member.clock.deadline();
   }
 
   void begin() {
     probeExpected.in(member.config.leaseDuration());
+    lapse.off();
     peerHeartbeat = Optional.empty();
     hasSeenLivePeer = false;
   }
@@ -39,6 +51,38 @@ final class AddressCheck {
     peerHeartbeat = member.read(registry -> registry.heartbeat(electorate.living().first()));
     boolean isSamePeer = before.map(Heartbeat::incarnation).equals(peerHeartbeat.map(Heartbeat::incarnation));
     hasSeenLivePeer = isSamePeer && !before.equals(peerHeartbeat);
+  }
+
+  /** Lets a failed check lapse once the cluster has had no live member for long enough. */
+  void poll() {
+    if (!hasFailed()) {
+      return;
+    }
+    if (!member.hasLease() || member.readLenient(this::hasLiveMember)) {
+      lapse.off();
+    } else if (!lapse.isSet() || member.process().lapses() != leaseExpiries) {
+      // An outage that has cost this node its lease may also have kept the others from returning.
+      leaseExpiries = member.process().lapses();
+      lapse.in(lapseTime());
+    } else if (lapse.isDue()) {
+      begin();
+    }
+  }
+
+  /** Unlike a quorum, this counts Leaving nodes, whose restart begins only after their drain. */
+  private boolean hasLiveMember(Registry registry) {
+    registry.prefetch(reads -> Reads.electorate(reads, member.node.keys(), member.process()));
+    Electorate electorate = registry.electorate(member.config.votes());
+    return registry.records().entrySet().stream()
+        .anyMatch(node -> node.getValue().state().isMember() && !electorate.isDoomed(node.getKey()));
+  }
+
+  boolean isLapsing() {
+    return lapse.isSet();
+  }
+
+  Duration lapseTime() {
+    return member.config.failureTimeout().multipliedBy(TIMEOUTS_UNTIL_LAPSE);
   }
 
   /** Returns whether the join must wait for a probe, even if it could form a quorum alone. */

@@ -72,8 +72,16 @@ final class JoinStatus {
   }
 
   void waitsForInboundProbe() {
-    waits(Kind.QUORUM, "", "a quorum: no peer's probe has arrived at its advertised address \"" + member.node.address()
-        + "\" yet. If that lasts, check the address, the firewall and the secret, and that the peers send probes");
+    waitsForProbe("If that lasts, check the address, the firewall and the secret, and that the peers send probes");
+  }
+
+  void waitsForLiveMember(Duration atMost) {
+    waitsForProbe("The cluster has no live member; once that has lasted " + atMost.toMillis() + " ms, it joins alone");
+  }
+
+  private void waitsForProbe(String details) {
+    waits(Kind.QUORUM, details, "a quorum: no peer's probe has arrived at its advertised address \""
+        + member.node.address() + "\" yet. " + details);
   }
 
   /**

@@ -20,7 +20,10 @@ public enum Guarantee {
   MINORITY_DECIDES_NOTHING,
   /** With peer probes, a member on the smaller side of a partition reports that after a lease. */
   MINORITY_IS_REPORTED,
-  /** With {@code joinAwaitsProbes}, a node that no peer reaches stays out while the cluster has a live member. */
+  /**
+   * With {@code joinAwaitsProbes}, a node that no peer reaches stays out until the cluster has had no live member for
+   * four failure timeouts.
+   */
   UNREACHABLE_NODE_STAYS_OUT,
   /** A primary steps down if it reaches less than half of its quorum set. */
   PRIMARY_NEEDS_HALF,

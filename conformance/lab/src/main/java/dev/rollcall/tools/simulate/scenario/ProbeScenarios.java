@@ -9,12 +9,14 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks the health and the join of a node that its peers cannot reach, with fewer and more nodes than successors. */
 final class ProbeScenarios extends ClusterScript {
   private static final Consumer<MemberBuilder> AWAITS_PROBES = builder -> builder.joinAwaitsProbes(true);
+  private static final Duration LAPSE = FAILURE_TIMEOUT.multipliedBy(4);
 
   @Checks(MINORITY_IS_REPORTED)
   void a_member_that_no_peer_reaches_reports_its_address_after_a_lease() {
@@ -92,10 +94,7 @@ final class ProbeScenarios extends ClusterScript {
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
   void a_node_that_was_kept_out_does_not_take_over_when_the_others_restart() {
     ScriptedMember n1 = probingMembers(1).get(0);
-    ScriptedMember wrong = awaitingOutsider(run().fleet().add());
-    partitionOneWay(List.of(n1), List.of(wrong));
-    wrong.join();
-    pass(LEASE.multipliedBy(2).plus(POLL));
+    ScriptedMember wrong = keptOutBy(n1);
 
     either(n1::leave, n1::crash);
 
@@ -104,6 +103,42 @@ final class ProbeScenarios extends ClusterScript {
     await(restarted.isPrimary(), RECOVERY);
     heal(List.of(restarted), List.of(wrong));
     await(wrong.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_that_was_kept_out_joins_after_four_failure_timeouts_without_a_live_member() {
+    run().fleet().network().enableProbes();
+    ScriptedMember n1 = member(WorkKind.LISTENER, builder -> builder.drain(CompletableFuture::new));
+    ScriptedMember last = keptOutBy(n1);
+
+    either(n1::leave, n1::crash);
+    await(not(n1.isInView().and(not(n1.isSuspected()))), DRAIN_TIMEOUT.plus(SOON));
+    Duration alone = now();
+    heal(List.of(n1), List.of(last));
+
+    await(reports(last, Code.JOIN_WAITING, last + ":7000", "no live member", "60000 ms"), DETECTION);
+    awaitAt(last.isInView(), alone.plus(LAPSE), DETECTION.plus(POLL));
+    await(last.isPrimary(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void the_wait_for_a_live_member_starts_again_after_a_restart_and_after_an_outage() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = keptOutBy(n1);
+    n1.leave();
+    keep(not(wrong.isInView()), LAPSE.minus(POLL));
+
+    either(() -> {
+      ScriptedMember restarted = secondProcessOf(n1);
+      pass(DETECTION);
+      restarted.leave();
+    }, () -> {
+      either(wrong::cut, wrong::pause);
+      pass(LEASE);
+      wrong.heal();
+    });
+
+    awaitAt(wrong.isInView(), now().plus(LAPSE), PROBING);
   }
 
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
@@ -119,6 +154,14 @@ final class ProbeScenarios extends ClusterScript {
 
     await(viewIs(List.of(n1, sound)), PROBING);
     heal(wrong, List.of(n1, sound));
+  }
+
+  private ScriptedMember keptOutBy(ScriptedMember peer) {
+    ScriptedMember wrong = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(peer), List.of(wrong));
+    wrong.join();
+    pass(LEASE.multipliedBy(2).plus(POLL));
+    return wrong;
   }
 
   private ScriptedMember awaitingOutsider(FleetMember machine) {
