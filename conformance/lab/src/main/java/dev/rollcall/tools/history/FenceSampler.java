@@ -14,14 +14,17 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives the latest work on each name a write that has passed its fence, and tries to commit it when the next work
- * starts. The write changes no key. Thread-safe.
+ * Gives the primary, and the latest work on each name, a write that has passed its fence, and tries to commit it when
+ * the successor starts. The write changes no key. Thread-safe.
  */
 final class FenceSampler {
   private static final Bytes KEY = Bytes.utf8("late-write");
 
   private final Store store;
   private final Map<Name, Writer> writers = new ConcurrentHashMap<>();
+  private final Writer primary = new Writer(true);
+
+  private record Handover(boolean isStale, boolean formerWrites) {}
 
   FenceSampler(Store store) {
     this.store = store;
@@ -29,39 +32,47 @@ final class FenceSampler {
 
   /** Tries the fences of a work that starts and of its predecessor. Returns empty if it succeeds no other work. */
   Optional<Event> started(Source source, Name name, Fence fence) {
-    return writers.computeIfAbsent(name, Writer::new).succeed(source, fence);
+    return writers.computeIfAbsent(name, any -> new Writer(name.isElection())).succeed(fence)
+        .map(tried -> new Event.FencesTried(source, name, fence.token(), tried.isStale, tried.formerWrites));
+  }
+
+  /** Returns whether the fence is that of a new primary, whose predecessor still commits a fenced write. */
+  boolean formerPrimaryWrites(Fence current) {
+    return primary.succeed(current).filter(Handover::formerWrites).isPresent();
   }
 
   /** Begins each write again while its fence passes, because the store would reject an old transaction anyway. */
   void renew() {
     writers.values().forEach(Writer::renew);
+    primary.renew();
   }
 
   void abort() {
     writers.values().forEach(Writer::abort);
+    primary.abort();
   }
 
   private final class Writer {
-    private final Name name;
+    private final boolean hasTerms;
     /** Null until the first work has started. */
     private Fence fence;
     private Optional<Transaction> checked = Optional.empty();
     private boolean isStale;
 
-    Writer(Name name) {
-      this.name = name;
+    Writer(boolean hasTerms) {
+      this.hasTerms = hasTerms;
     }
 
-    synchronized Optional<Event> succeed(Source source, Fence next) {
+    synchronized Optional<Handover> succeed(Fence next) {
       // All work of one term shares a fence. On real threads, a start can also be overtaken by its successor's.
-      if (fence != null && (next.token() < fence.token() || (next.token() == fence.token() && name.isElection()))) {
+      if (fence != null && (next.token() < fence.token() || (next.token() == fence.token() && hasTerms))) {
         return Optional.empty();
       }
       boolean formerWrites = fence != null && (commits(checked) || commits(begin()));
       fence = next;
       isStale = false;
       checked = begin();
-      return Optional.of(new Event.FencesTried(source, name, next.token(), isStale, formerWrites));
+      return Optional.of(new Handover(isStale, formerWrites));
     }
 
     synchronized void renew() {

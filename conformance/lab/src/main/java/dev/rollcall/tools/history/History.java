@@ -177,6 +177,14 @@ public final class History {
     fences.started(source, name, fence).ifPresent(this::record);
   }
 
+  /** Opens a write under the fence of a primary. If its term is new, tries to commit the previous primary's write. */
+  public void tryPrimaryFence(NodeId node, Fence fence) {
+    if (fences.formerPrimaryWrites(fence)) {
+      require(false, Guarantee.FENCED_WRITES, () -> node + " is primary in term " + fence.token()
+          + ", and the previous primary still commits a write that has passed its fence");
+    }
+  }
+
   /** Keeps the open write of each work young enough to commit. Call it about once a second. */
   public void renewWrites() {
     fences.renew();

@@ -196,6 +196,9 @@ public final class FleetInvariants {
               + (process.claimsPrimary() ? "is primary in term " + process.state().primaryTerm()
                   : "is not primary under a valid lease"));
     }
+    if (fence != null) {
+      fleet.history().tryPrimaryFence(member.node(), fence);
+    }
   }
 
   private void singleActivation() {
