@@ -1,0 +1,96 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.helpers.NOPLogger;
+
+/** The scenarios of {@code RecoversOrNeedsRestart} cover lost transactions and slow callbacks. */
+class LostWorkWatchTest {
+  private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+
+  /** Each new transaction runs the next of these. */
+  private final Queue<Runnable> inStore = new ArrayDeque<>();
+  private final Store store = new ForwardingStore(new MemoryStore()) {
+    @Override
+    protected Transaction wrap(Transaction transaction) {
+      Optional.ofNullable(inStore.poll()).ifPresent(Runnable::run);
+      return transaction;
+    }
+  };
+  /** Runs out of memory when it decides whether to retry a request. */
+  private final ManualMember member = new ManualMember("n1", store, NOPLogger.NOP_LOGGER,
+      all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
+          all.workers(), all.spare(), tries -> runOutOfMemory(), all.probes(), all.placement(), all.balances(),
+          all.drain(), all.random(), all.wake()));
+
+  private static boolean runOutOfMemory() {
+    throw new OutOfMemoryError("injected failure");
+  }
+
+  private boolean needsRestart() {
+    return member.driver().health().needsRestart();
+  }
+
+  @Test
+  void a_member_that_has_lost_a_placement_needs_a_restart() {
+    ManualMember.join(member);
+    inStore.add(() -> {
+      throw StoreUnavailableException.withoutStackTrace("injected failure");
+    });
+
+    CompletableFuture<?> placed = member.driver().actors().place(ActorId.of("a"));
+    ManualMember.advance(LEASE.multipliedBy(3), member);
+    assertThat(needsRestart()).isFalse();
+    ManualMember.advance(LEASE.multipliedBy(2), member);
+
+    assertThat(placed).isNotDone();
+    assertThat(needsRestart()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4, true", "0, 3, false", "4, 4, false"})
+  void a_member_needs_a_restart_while_its_thread_hangs_soon_after_the_error(int after, int hangs, boolean expected) {
+    ManualMember.join(member);
+    inStore.add(LostWorkWatchTest::runOutOfMemory);
+    ManualMember.advance(LEASE.multipliedBy(after), member);
+
+    List<Boolean> answers = new ArrayList<>();
+    inStore.add(() -> {
+      member.pauseFor(LEASE.multipliedBy(hangs));
+      answers.add(needsRestart());
+    });
+    ManualMember.advance(LEASE, member);
+
+    assertThat(answers).containsExactly(expected);
+    assertThat(needsRestart()).isFalse();
+  }
+
+  @Test
+  void an_error_in_a_change_of_ownership_or_in_its_deferred_task_is_noted() {
+    Owner owner = member.core().owner;
+
+    assertThatThrownBy(() -> owner.change(LostWorkWatchTest::runOutOfMemory)).isInstanceOf(OutOfMemoryError.class);
+    assertThat(owner.outOfMemory.take()).isTrue();
+
+    owner.change(() -> owner.later(LostWorkWatchTest::runOutOfMemory));
+    assertThat(owner.outOfMemory.take()).isTrue();
+  }
+}

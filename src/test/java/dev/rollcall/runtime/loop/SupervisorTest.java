@@ -1,0 +1,53 @@
+package dev.rollcall.runtime.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SupervisorTest {
+  /** Runs its value in the constructor of each thread that inherits it. */
+  private static final ThreadLocal<Runnable> ON_NEW_THREAD = new InheritableThreadLocal<>() {
+    @Override
+    protected Runnable childValue(Runnable hook) {
+      hook.run();
+      return hook;
+    }
+  };
+
+  /** As on a full heap, this error cannot be wrapped in another. */
+  private static final class FullHeapError extends OutOfMemoryError {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public String getLocalizedMessage() {
+      throw new OutOfMemoryError("injected failure");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void threads_can_be_created_again_after_a_full_heap(boolean failsInCaller) {
+    Thread caller = Thread.currentThread();
+    AtomicBoolean isFull = new AtomicBoolean();
+    ON_NEW_THREAD.set(() -> {
+      if (isFull.get() && caller.equals(Thread.currentThread()) == failsInCaller) {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
+        throw new FullHeapError();
+      }
+    });
+    ThreadFactory threads = new Supervisor(failure -> {}).threads("worker");
+
+    isFull.set(true);
+    assertThatThrownBy(() -> threads.newThread(() -> {}))
+        .isInstanceOf(failsInCaller ? FullHeapError.class : IllegalStateException.class);
+    isFull.set(false);
+
+    assertThat(threads.newThread(() -> {}).getName()).isEqualTo("worker");
+  }
+}
