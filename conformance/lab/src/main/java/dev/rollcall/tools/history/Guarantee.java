@@ -46,6 +46,8 @@ public enum Guarantee {
   SETTINGS_TAKE_EFFECT,
   /** The guarantees also hold for many nodes, many actors and long ids. */
   SIZE_CHANGES_NOTHING,
+  /** After a store call has thrown something unexpected, the member recovers, or reports that it needs a restart. */
+  RECOVERS_OR_NEEDS_RESTART,
 
   // Migration
   /** At most one member runs an actor under a valid lease. */

@@ -32,7 +32,8 @@ import java.util.function.Supplier;
 
 /**
  * One process's connection to the shared store, which injects latency and faults within the contract of {@link Store}.
- * Other processes keep running while a call is delayed or paused. Not thread-safe.
+ * A scenario can also make it throw outside that contract. Other processes keep running while a call is delayed or
+ * paused. Not thread-safe.
  */
 public final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
@@ -58,6 +59,13 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   /** The store's contents just before and just after a commit. */
   public record Change(MemorySnapshot before, MemorySnapshot after) {}
+
+  /** Where a transaction throws. No schedule has this fault, so that seeds keep their meaning. */
+  public enum ThrowPoint {
+    IN_BEGIN, IN_READ, BEFORE_COMMIT, AFTER_COMMIT
+  }
+
+  private record Throwing(ThrowPoint point, double rate, Throwable thrown) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
@@ -94,6 +102,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       List.copyOf(late).forEach(this::commitLate);
     }
     call(deadline);
+    mayThrow(ThrowPoint.IN_BEGIN);
     Transaction transaction = opener.get();
     receive(deadline);
     return delayed != null || faults.any() || fleet.tracksWatches()
@@ -192,6 +201,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
     call(deadline);
+    mayThrow(ThrowPoint.BEFORE_COMMIT);
     if (writes && shouldInject(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
@@ -209,6 +219,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     MemorySnapshot before = fleet.store().snapshot();
     CommitOutcome outcome = transaction.tryCommit();
     Change change = nanos() > sent ? beforeSleep : new Change(before, fleet.store().snapshot());
+    mayThrow(ThrowPoint.AFTER_COMMIT);
     if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
       return outcome;
     }
@@ -237,6 +248,16 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
+  private void mayThrow(ThrowPoint point) {
+    Throwing throwing = faults.throwing;
+    if (throwing != null && throwing.point == point && random.nextDouble() < throwing.rate) {
+      if (throwing.thrown instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) throwing.thrown;
+    }
+  }
+
   /** Decides at random whether to inject the fault into the next commit or watch. Counts each injection. */
   private boolean shouldInject(InjectedFault fault) {
     Double rate = faults.rates.get(fault);
@@ -258,6 +279,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
     private <T> T received(T result) {
       receive(deadline);
+      mayThrow(ThrowPoint.IN_READ);
       return result;
     }
 
@@ -287,6 +309,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       call(deadline);
       view.prefetch(reads);
       receive(deadline);
+      mayThrow(ThrowPoint.IN_READ);
     }
 
     @Override
@@ -316,12 +339,15 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     private long latencyNanos;
     private Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
+    /** Null unless calls throw outside the store's contract. */
+    private Throwing throwing;
     /** Where range reads time out, or null. */
     private KeyRange timingOut;
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
-      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null;
+      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
+          || throwing != null;
     }
 
     /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
@@ -348,12 +374,18 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       rates.put(fault, rate);
     }
 
+    /** Makes the given fraction of calls throw an error or an unchecked exception. */
+    public void throwAt(ThrowPoint point, double rate, Throwable thrown) {
+      throwing = new Throwing(point, rate, thrown);
+    }
+
     public void heal() {
       rates.clear();
       latencyNanos = 0;
       readVersion = Duration.ZERO;
       callsUntilPause = 0;
       timingOut = null;
+      throwing = null;
     }
   }
 }

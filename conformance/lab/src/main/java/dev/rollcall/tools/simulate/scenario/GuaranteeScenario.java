@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 /** One scenario of a {@link Script}. A seed determines its choices, the latency of the store and all jitter. */
 public final class GuaranteeScenario {
   private static final List<Supplier<Script>> OF_MEMBERSHIP = List.of(
-      MembershipScenarios::new, ProbeScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new);
+      MembershipScenarios::new, ProbeScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new,
+      RollingRestartScenarios::new, ThrowingStoreScenarios.OfMembership::new);
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
-      LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new);
+      LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
+      ThrowingStoreScenarios.OfWork::new);
 
   private final Supplier<Script> script;
   private final Method method;

@@ -10,6 +10,7 @@ import dev.rollcall.doctor.Eviction;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.SimulatedProcess;
@@ -172,6 +173,12 @@ abstract class ScriptedProcess {
   final void stallStore() {
     run.log("* the store stalls for " + this);
     machine.latency(STALLED);
+  }
+
+  /** Makes the given fraction of store calls throw something that the store's contract does not mention. */
+  final void throwInStore(ThrowPoint point, double rate, Throwable thrown) {
+    run.log("* the store of " + this + " throws " + thrown.getClass().getSimpleName() + " " + point + " " + rate);
+    machine.storeFaults().throwAt(point, rate, thrown);
   }
 
   final void pause() {
