@@ -59,6 +59,7 @@ public final class SimulatedProcess {
   private final List<Runnable> stalled = new ArrayList<>();
   private boolean hostsActors;
   private int queuedRequests;
+  private Duration resumedAt = Duration.ZERO;
   private boolean isAskedToClose;
   private boolean ended;
 
@@ -316,9 +317,14 @@ public final class SimulatedProcess {
 
   /** Resumes the process after a pause or a suspension. */
   void resume() {
+    resumedAt = fleet.time().now();
     store.resume();
     stalled.forEach(retry -> fleet.time().at(fleet.time().nowNanos(), retry));
     stalled.clear();
+  }
+
+  boolean hasResumedAfter(Duration time) {
+    return resumedAt.compareTo(time) > 0;
   }
 
   /** Runs the request as soon as the process is neither busy nor paused, after all earlier ones. */
