@@ -2,11 +2,9 @@ package dev.rollcall.conformance;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
-import dev.rollcall.conformance.model.BadManifestException;
-import dev.rollcall.conformance.model.BrokenGuards;
 import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Hash;
-import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.DivergenceReport;
 import dev.rollcall.conformance.replay.PrefixShrinker;
@@ -23,7 +21,6 @@ import dev.rollcall.conformance.trace.TraceStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,15 +55,6 @@ final class TestFailures {
     this.models = models;
   }
 
-  /** Finds a model in a directory's manifest. A missing or invalid manifest must not hide the failure. */
-  static Optional<TlcRun> listedModel(Path specDir, String name) {
-    try {
-      return Manifest.read(specDir).entry(name).map(entry -> entry.runIn(specDir));
-    } catch (BadManifestException e) {
-      return Optional.empty();
-    }
-  }
-
   /** Replays the trace that {@code rollcall.replay} names, if this check saved it, and returns its divergence. */
   Optional<SharedCheck.Failed> replaySaved() {
     String file = System.getProperty(REPLAY);
@@ -90,7 +78,7 @@ final class TestFailures {
     }
     int step = diverged.get().step();
     var failure = new PrefixShrinker.Failure(trace.prefix(step), diverged.get());
-    String text = brokenGuards(failure) + new DivergenceReport(file, step, failure, command.with(REPLAY, file)).text();
+    String text = cause(failure) + new DivergenceReport(file, step, failure, command.with(REPLAY, file)).text();
     return Optional.of(new SharedCheck.Failed(diverged, new AssertionError(file + " still diverges\n\n" + text)));
   }
 
@@ -143,19 +131,18 @@ final class TestFailures {
   }
 
   private String full(DivergenceReport report) {
-    return brokenGuards(report.failure()) + report.text();
+    return cause(report.failure()) + report.text();
   }
 
   private String brief(DivergenceReport report) {
-    return brokenGuards(report.failure()) + report.brief();
+    return cause(report.failure()) + report.brief();
   }
 
-  /** Returns a paragraph with the guards that forbid the tried step, or an empty string. */
-  private String brokenGuards(PrefixShrinker.Failure failure) {
-    Trace trace = failure.trace();
-    List<String> lines = failure.diverged().tried().flatMap(tried -> models.apply(trace.header().model())
-        .map(model -> BrokenGuards.lines(BrokenGuards.find(model, trace, tried.step())))).orElse(List.of());
-    return lines.isEmpty() ? "" : String.join("\n", lines) + "\n\n";
+  /** Returns a paragraph with the broken guards and the Java class, or an empty string. */
+  private String cause(PrefixShrinker.Failure failure) {
+    String text =
+        DivergenceCause.of(failure, models.apply(failure.trace().header().model())).text(factory::javaClassOf);
+    return text.isEmpty() ? "" : text + "\n";
   }
 
   private static DivergenceReport shortened(TraceSource source, Replayer replayer, Diverged diverged)

@@ -24,6 +24,7 @@ class ConformanceFailureTest {
   @Test
   void a_failure_names_the_broken_guard_and_fits_a_screen() {
     assertThat(failure(Path.of("../../tla")).lines()).hasSizeLessThan(45)
+        .contains("Java class: dev.rollcall.protocol.ElectPrimary")
         .anyMatch(line -> line.startsWith("Broken guard: HasQuorum(p) (ClusterMembership.tla, line "));
   }
 

@@ -87,6 +87,11 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
 
     @Override
+    public Optional<String> javaClassOf(String action) {
+      return plain.javaClassOf(action);
+    }
+
+    @Override
     public Set<String> sets() {
       return plain instanceof ExplorableSystem.Factory full ? full.sets() : Set.of();
     }

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -112,6 +113,11 @@ public interface SystemUnderTest extends AutoCloseable {
      */
     default Set<String> unobserved() {
       return Set.of();
+    }
+
+    /** Returns the Java class that implements an action, for the message of a divergence. By default it is unknown. */
+    default Optional<String> javaClassOf(String action) {
+      return Optional.empty();
     }
 
     /**

@@ -45,7 +45,7 @@ public final class TextLayout {
     return this;
   }
 
-  /** Wraps text at spaces, or inside words if necessary, and indents the continuation lines. */
+  /** Wraps text at spaces, or inside a word that is longer than a line, and indents the continuation lines. */
   public static List<String> wrap(String paragraph, int width) {
     return wrap(paragraph, width, "  ");
   }
@@ -58,7 +58,10 @@ public final class TextLayout {
       while (indent.length() + rest.length() > width) {
         int room = width - indent.length();
         int space = rest.lastIndexOf(' ', room);
-        int cut = space > room / 2 ? space : room;
+        int wordEnd = rest.indexOf(' ', room);
+        int wordLength = (wordEnd < 0 ? rest.length() : wordEnd) - space - 1;
+        boolean fitsNextLine = space > 0 && continued.length() + wordLength <= width;
+        int cut = fitsNextLine || space > room / 2 ? space : room;
         lines.add(indent + rest.substring(0, cut));
         rest = rest.substring(cut).stripLeading();
         indent = continued;

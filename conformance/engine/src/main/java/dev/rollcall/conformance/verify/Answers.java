@@ -2,9 +2,9 @@ package dev.rollcall.conformance.verify;
 
 import static dev.rollcall.conformance.report.TextLayout.count;
 
-import dev.rollcall.conformance.model.BrokenGuards;
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.replay.Difference;
@@ -89,13 +89,14 @@ final class Answers {
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
-      List<FalseConjunct> guards = brokenGuards(trace.get());
-      body = steps(trace.get(), variablesAtFault(trace.get(), guards));
+      DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(),
+          manifest.entry(trace.get().header().model()).map(model -> model.runIn(options.specDir())));
+      body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
       head.addAll(changedDefinitions());
       // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
       text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
-      tail.addAll(isCode ? divergence(trace.get(), guards, Math.max(2, room)) : List.of());
+      tail.addAll(isCode ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
@@ -118,14 +119,9 @@ final class Answers {
 
   private static String headline(Trace trace, String otherwise) {
     Map<String, String> notes = trace.header().notes();
-    return violatesOnlyProperties(trace)
+    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(notes.get("kind"))
         ? notes.get("violations").split(":", 2)[0] + " is violated, although all variables match the spec"
         : notes.getOrDefault("divergence", otherwise);
-  }
-
-  /** The last step then had the specified effect, and may only have exposed a fault of other code, such as a fence. */
-  private static boolean violatesOnlyProperties(Trace trace) {
-    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(trace.header().notes().get("kind"));
   }
 
   /**
@@ -170,12 +166,6 @@ final class Answers {
     return List.of();
   }
 
-  private List<FalseConjunct> brokenGuards(Trace trace) {
-    String tried = trace.header().notes().getOrDefault("tried", "");
-    return manifest.entry(trace.header().model()).filter(any -> !tried.isEmpty())
-        .map(model -> BrokenGuards.find(model.runIn(options.specDir()), trace, tried)).orElse(List.of());
-  }
-
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
     String property = trace.header().notes().get("violates");
     return manifest.entry(trace.header().model()).filter(any -> property != null)
@@ -197,25 +187,18 @@ final class Answers {
   }
 
   /** Describes the implementation's missing guard or other mismatch, and names the Java class to edit. */
-  private List<String> divergence(Trace trace, List<FalseConjunct> guards, int room) {
-    Map<String, String> notes = trace.header().notes();
-    String tried = notes.getOrDefault("tried", "");
-    Optional<Manifest.Configured> entry = manifest.entry(trace.header().model());
-    List<String> lines = new ArrayList<>();
-    BrokenGuards.lines(guards).forEach(line -> lines.add(cut(line)));
-    if (lines.isEmpty()) {
-      notes.getOrDefault("details", "").lines().filter(line -> !line.isBlank()).forEach(lines::add);
-    }
+  private List<String> divergence(Trace trace, DivergenceCause cause, int room) {
+    List<String> lines = cause.guards().isEmpty()
+        ? trace.header().notes().getOrDefault("details", "").lines().filter(line -> !line.isBlank()).toList()
+        : cause.guardLines().stream().map(Answers::cut).toList();
     List<String> shown = new ArrayList<>(lines.subList(0, lines.size() > room ? room - 1 : lines.size()));
     if (shown.size() < lines.size()) {
       shown.add("    ...");
     }
-    if (violatesOnlyProperties(trace)) {
-      return shown;
-    }
-    String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");
-    entry.filter(Manifest.OfSystem.class::isInstance).map(Manifest.OfSystem.class::cast)
-        .flatMap(model -> plan.whereToEdit(model.system(), action, advice)).ifPresent(shown::add);
+    manifest.entry(trace.header().model()).filter(Manifest.OfSystem.class::isInstance)
+        .map(Manifest.OfSystem.class::cast)
+        .flatMap(model -> cause.classLine(action -> plan.whereToEdit(model.system(), action, advice)))
+        .ifPresent(shown::add);
     return shown;
   }
 

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.rollcall.conformance.model.BrokenGuards;
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.Scope;
@@ -187,8 +187,8 @@ public final class RunPage {
       page.add(name, trace, new Comment(group));
       return;
     }
-    List<FalseConjunct> broken = own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))
-        .map(run -> BrokenGuards.find(run, trace, tried)).orElse(List.of());
+    List<FalseConjunct> broken = DivergenceCause.ofSaved(trace,
+        own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))).guards();
     List<Guard> guards = broken.stream()
         .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal()))))
@@ -196,7 +196,7 @@ public final class RunPage {
     List<Excerpt> definitions =
         guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();
     if (brokenGuard.isEmpty()) {
-      brokenGuard = broken.stream().map(BrokenGuards::describe).collect(Collectors.joining(", "));
+      brokenGuard = broken.stream().map(DivergenceCause::describe).collect(Collectors.joining(", "));
     }
     page.add(name, trace,
         new Comment(group, guards, guards.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions));

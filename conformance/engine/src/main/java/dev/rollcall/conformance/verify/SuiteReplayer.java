@@ -65,7 +65,8 @@ public final class SuiteReplayer {
     this.requestedStore = requestedStore;
   }
 
-  private Path prefix(String suite) {
+  /** Returns the file in which the shortest divergence of a suite is saved. */
+  public Path prefix(String suite) {
     return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
   }
 

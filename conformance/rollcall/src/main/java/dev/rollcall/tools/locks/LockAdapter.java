@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -41,6 +42,11 @@ final class LockAdapter extends SpecAdapter {
     @Override
     public Set<String> variables() {
       return Set.copyOf(NAMES.list());
+    }
+
+    @Override
+    public Optional<String> javaClassOf(String action) {
+      return Optional.of(LockMachine.class.getName() + ", at " + action);
     }
 
     @Override

@@ -350,7 +350,7 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  protected List<InvariantViolation> violatedAfterReply() {
+  public List<InvariantViolation> violatedAfterReply() {
     List<InvariantViolation> violated = new ArrayList<>(super.violatedAfterReply());
     violated.addAll(ActorInvariants.violatedBy(cluster(), keys(), constants, stored(), hosts));
     return violated;

@@ -6,12 +6,14 @@ import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.verify.Implementation;
+import dev.rollcall.migration.QueueVisit;
 import dev.rollcall.migration.QueueVisit.Plan;
 import dev.rollcall.migration.QueueVisit.Purpose;
 import dev.rollcall.runtime.election.Wait;
 import dev.rollcall.runtime.election.Wait.Effect;
 import dev.rollcall.tools.membership.TraceConstants;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -25,6 +27,11 @@ public final class QueueImplementation {
     @Override
     public Set<String> variables() {
       return Set.copyOf(QueueAdapter.NAMES.list());
+    }
+
+    @Override
+    public Optional<String> javaClassOf(String action) {
+      return Optional.of(Wait.class.getName() + " or " + QueueVisit.class.getName());
     }
 
     @Override

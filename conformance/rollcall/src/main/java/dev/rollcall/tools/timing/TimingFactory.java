@@ -5,6 +5,7 @@ import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Starts one simulated cluster per HeartbeatLease trace. Thread-safe. */
@@ -22,6 +23,11 @@ public final class TimingFactory implements ExplorableSystem.Factory {
   @Override
   public Set<String> variables() {
     return TimingProjection.VARIABLES;
+  }
+
+  @Override
+  public Optional<String> javaClassOf(String action) {
+    return Optional.of("one of those that the header of HeartbeatLease.tla lists");
   }
 
   @Override

@@ -274,8 +274,8 @@ final class VerifyCommand implements Callable<Integer> {
         .limitedTo(scope.names())
         .reporting(console::passed)
         .alerting(console::failed)
-        .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
-            List.of("membership", "migration")));
+        .advising(new Verification.Advice(acceptCommand(models), systems::javaClassOf,
+            Production::withoutSpecMutant, List.of("membership", "migration")));
     CompiledSources.ofThisProcess().ifPresent(sources -> verification.watching(sources::edited));
     // The simulator's module depends on this one, so its stage is loaded as a service.
     ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);

@@ -1,9 +1,11 @@
 package dev.rollcall.tools.workspace;
 
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Shell;
 import java.nio.file.Files;
@@ -76,6 +78,12 @@ public final class OwnSpec {
       throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
     }
     return model(spec);
+  }
+
+  /** Finds the cause of a saved divergence, in the selected model or else in the one that the trace names. */
+  public DivergenceCause causeOf(Trace saved, Workspace workspace) {
+    return DivergenceCause.ofSaved(saved,
+        model(workspace.spec()).or(() -> DivergenceCause.listedModel(workspace.spec(), saved.header().model())));
   }
 
   /** Sends the messages of the models that are selected from now on to a listener, instead of printing them. */

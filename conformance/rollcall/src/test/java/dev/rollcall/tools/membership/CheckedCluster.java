@@ -1,5 +1,6 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.replay.ActionCoverage.RefusalCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.DivergenceReport;
@@ -8,6 +9,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
@@ -15,6 +17,7 @@ import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,10 +40,18 @@ final class CheckedCluster {
     private static final long serialVersionUID = 1L;
 
     private final transient PrefixShrinker.Failure failure;
+    private final transient TlcRun model;
+    private final transient SystemUnderTest.Factory factory;
 
-    Divergence(Trace trace, Diverged diverged) {
+    Divergence(Trace trace, Diverged diverged, TlcRun model, SystemUnderTest.Factory factory) {
       super(diverged.kind() + " after " + trace.steps() + " steps");
       this.failure = new PrefixShrinker.Failure(trace, diverged);
+      this.model = model;
+      this.factory = factory;
+    }
+
+    String explanation() {
+      return DivergenceCause.of(failure, Optional.of(model)).text(factory::javaClassOf);
     }
 
     DivergenceReport report(String name, String command) {
@@ -130,7 +141,7 @@ final class CheckedCluster {
   }
 
   private void fail(Diverged diverged) {
-    throw new Divergence(trace(), diverged);
+    throw new Divergence(trace(), diverged, model.run(), factory);
   }
 
   @Override

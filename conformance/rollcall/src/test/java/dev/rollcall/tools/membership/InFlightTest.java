@@ -2,10 +2,16 @@ package dev.rollcall.tools.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.explore.compare.Successors;
 import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.replay.ReplaySuite;
+import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.CodeMutants;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.protocol.Attempt;
@@ -17,7 +23,9 @@ import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.verify.Production;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,5 +76,22 @@ class InFlightTest {
         .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
 
     assertThat(firstViolation(mutant.variant().factory(), system).name()).isEqualTo(invariant);
+  }
+
+  @Test
+  void a_step_to_another_state_is_not_blamed_for_its_state_in_flight_and_is_no_valid_choice() throws Exception {
+    Trace trace = ItfReader.readAll(Path.of("../traces/PrimaryResignsAndSuccessorIsElected.itf.json"));
+    Map<String, Value> n1 = Map.of("p", Value.of("n1"));
+    try (var system =
+        new MembershipFactory().withoutInFlight("PrimaryResign").start(trace.header(), trace.states().get(0))) {
+      system.perform("NodeJoin", n1);
+
+      var mismatch = new StepCheck(system).take("PrimaryResign", n1, system.project());
+
+      assertThat(system.violatedInvariants()).isNotEmpty();
+      assertThat(mismatch.orElseThrow().details().violations()).isEmpty();
+      Transition allowed = new Transition(null, null, false, false);
+      assertThat(new Successors(allowed, Map.of(system.project(), allowed)).choice(system, mismatch)).isEmpty();
+    }
   }
 }

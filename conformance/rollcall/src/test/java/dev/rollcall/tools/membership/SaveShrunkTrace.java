@@ -30,7 +30,8 @@ final class SaveShrunkTrace implements AroundPropertyHook {
         DivergenceReport report = divergence.report(name, "scripts/rollcall replay " + file);
         Files.createDirectories(DIRECTORY);
         report.writePrefix(file);
-        return result.mapToFailed(name + " diverges; saved as " + file + "\n\n" + report.text());
+        return result.mapToFailed(
+            name + " diverges; saved as " + file + "\n\n" + divergence.explanation() + "\n" + report.text());
       }
     }
     return result;

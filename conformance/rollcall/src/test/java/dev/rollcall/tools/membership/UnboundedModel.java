@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** ClusterMembership, loaded by TLC but not explored: each state evaluates its steps on demand. Not thread-safe. */
 final class UnboundedModel {
+  private final TlcRun run;
   private final TraceHeader header;
   private final List<String> actions;
   private final StateHandle initial;
@@ -29,7 +30,7 @@ final class UnboundedModel {
   /** Loads a model of seven nodes. */
   UnboundedModel(int votes, boolean pauses) {
     String name = "SevenNodes";
-    TlcRun run = TlcRun.of(Path.of("../../tla/MCClusterMembership.tla"), configuration(votes, pauses));
+    run = TlcRun.of(Path.of("../../tla/MCClusterMembership.tla"), configuration(votes, pauses));
     List<StateHandle> states = new CopyOnWriteArrayList<>();
     // The empty route ends TLC's search at the initial state.
     CheckResult result = Tlc.check(run.withWorkers(1).along(List.of()).withTransitions(new TransitionListener() {
@@ -62,6 +63,10 @@ final class UnboundedModel {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  TlcRun run() {
+    return run;
   }
 
   TraceHeader header() {

@@ -111,7 +111,8 @@ class WrongQuorumTest {
       Path saved = SaveShrunkTrace.fileOf(context);
 
       assertThat(result.throwable()).as("the property's failure").hasValueSatisfying(
-          failure -> assertThat(failure).hasMessageContaining("scripts/rollcall replay " + saved));
+          failure -> assertThat(failure).hasMessageContainingAll("scripts/rollcall replay " + saved,
+              "Broken guard: HasQuorum(", "Java class: dev.rollcall.protocol."));
       assertThat(result.shrunkSample()).as("a smaller chain than the first that failed").isPresent();
       assertThat(ItfReader.readAll(saved).steps()).isLessThanOrEqualTo(MAX_SHRUNK_STEPS);
       assertThat(replayOnMutant(saved)).isInstanceOfSatisfying(ReplayResult.Diverged.class,

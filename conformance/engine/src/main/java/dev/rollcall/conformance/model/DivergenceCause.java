@@ -1,0 +1,99 @@
+package dev.rollcall.conformance.model;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.PrefixShrinker;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where to look for the cause of a divergence. Commands, JUnit tests and the report all get it from here. Immutable.
+ *
+ * @param guards the guards of the specification that forbid the step; empty if it is allowed, or TLC cannot tell
+ * @param action the action at fault. Empty if the step had the specified effect and only violates a property, because
+ *     it may have exposed a fault of other code, such as a fence
+ */
+public record DivergenceCause(List<FalseConjunct> guards, Optional<String> action) {
+  /** @param model the trace's model, in which TLC evaluates the guards */
+  public static DivergenceCause of(PrefixShrinker.Failure failure, Optional<TlcRun> model) {
+    return of(failure.trace(), failure.diverged().tried().map(ActionInstance::step).orElse(""),
+        failure.diverged().kind().name(), model);
+  }
+
+  /** Finds the cause in a saved trace, whose notes describe the divergence. */
+  public static DivergenceCause ofSaved(Trace trace, Optional<TlcRun> model) {
+    Map<String, String> notes = trace.header().notes();
+    return of(trace, notes.getOrDefault("tried", ""), notes.getOrDefault("kind", ""), model);
+  }
+
+  private static DivergenceCause of(Trace trace, String tried, String kind, Optional<TlcRun> model) {
+    TraceState last = trace.states().get(trace.steps());
+    String action = tried.isEmpty() ? last.action() : tried.replaceFirst("(?s)\\(.*", "");
+    return new DivergenceCause(
+        tried.isEmpty() || model.isEmpty() ? List.of() : brokenGuards(model.get(), last, tried),
+        kind.equals(ReplayResult.Kind.INVARIANT_VIOLATED.name()) ? Optional.empty() : Optional.of(action));
+  }
+
+  /** Finds a model in a directory's manifest. A missing or invalid manifest must not hide the divergence. */
+  public static Optional<TlcRun> listedModel(Path specDir, String name) {
+    try {
+      return Manifest.read(specDir).entry(name).map(entry -> entry.runIn(specDir));
+    } catch (BadManifestException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the broken guards and the Java class, each line with its newline. Empty if neither is known. */
+  public String text(Function<String, Optional<String>> classOfAction) {
+    return Stream.concat(guardLines().stream(), classLine(classOfAction).stream()).map(line -> line + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** Returns a line for each guard, followed by the values that it read. */
+  public List<String> guardLines() {
+    List<String> lines = new ArrayList<>();
+    for (FalseConjunct guard : guards) {
+      lines.add("Broken guard: " + describe(guard));
+      guard.values().forEach((name, value) -> lines.add("    " + name + " = " + value));
+    }
+    return lines;
+  }
+
+  public Optional<String> classLine(Function<String, Optional<String>> classOfAction) {
+    return action.flatMap(classOfAction).map(name -> "Java class: " + name);
+  }
+
+  /** Returns a guard's formula and location, on one line. */
+  public static String describe(FalseConjunct guard) {
+    return guard.formula().replaceAll("\\s+", " ") + " (" + guard.module() + ".tla, line " + guard.line() + ")";
+  }
+
+  private static List<FalseConjunct> brokenGuards(TlcRun model, TraceState last, String tried) {
+    try {
+      return Tlc.evaluate(model, spec -> falseConjuncts(spec, last, tried));
+    } catch (SpecErrorException | IllegalArgumentException e) {
+      return List.of();
+    }
+  }
+
+  private static List<FalseConjunct> falseConjuncts(Evaluator spec, TraceState last, String tried) {
+    StateHandle state = spec.with(spec.initialStates().get(0), last.vars());
+    return spec.actions(state).stream().filter(label -> state.choices(label, Optional.empty()).stream()
+        .anyMatch(all -> label.step().equals(tried) || TraceState.step(label.action(), all).equals(tried)))
+        .findFirst().map(label -> spec.falseConjuncts(state, label)).orElse(List.of());
+  }
+}
