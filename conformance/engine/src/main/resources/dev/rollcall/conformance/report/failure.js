@@ -73,11 +73,13 @@ function failure(trace) {
   const {tried, unproved, story, details, kind, command: again} = trace.notes;
   const {guards, definitions} = trace.comment;
   const states = comparison(trace);
+  const outdated = details?.match(/^(Outdated read: )(.*(?:\n  .*)*)/m);
   const isExplained = states && ["STATE_DIFFERS", "PERFORMED_THOUGH_DISABLED"].includes(kind);
   return element("article", {}, element("h3", {}, headline(trace)), element("div", {class: states && "beside"},
     element("div", {},
       unproved && story ? element("p", {}, story) : "",
       brokenGuards(guards),
+      outdated ? element("p", {}, element("strong", {class: "bad"}, outdated[1]), outdated[2]) : "",
       violationsOf(trace).map(text => element("p", {}, element("strong", {class: "bad"}, "Violated: "), text)),
       definitions.map(text => definition(text, guards)),
       again ? command(again) : "",

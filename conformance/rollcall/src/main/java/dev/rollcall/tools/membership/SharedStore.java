@@ -19,6 +19,7 @@ public final class SharedStore {
   private final Store store;
   /** The embedded store, which takes and restores snapshots cheaply; null when replaying on another store. */
   private final MemoryStore embedded;
+  private final OutdatedReads outdatedReads = new OutdatedReads();
   private MemorySnapshot contents = MemorySnapshot.EMPTY;
   private MemorySnapshot stale = MemorySnapshot.EMPTY;
   private boolean isCurrent;
@@ -27,7 +28,10 @@ public final class SharedStore {
   private UnaryOperator<Transaction> decorator = UnaryOperator.identity();
 
   private SharedStore(Store store, MemoryStore embedded) {
-    this.store = new InterceptedStore(store, transaction -> decorator.apply(transaction));
+    this.store = new InterceptedStore(store, transaction -> {
+      outdatedReads.beginTransaction();
+      return decorator.apply(transaction);
+    });
     this.embedded = embedded;
   }
 
@@ -57,8 +61,13 @@ public final class SharedStore {
     }
     MemorySnapshot current = contents();
     MemoryStore copy = new MemoryStore(stale, () -> 0);
-    return Optional.of(decorator.apply(
-        InterceptedStore.committingWith(copy.begin(), transaction -> commitOn(copy, current, transaction))));
+    Transaction begun =
+        InterceptedStore.committingWith(copy.begin(), transaction -> commitOn(copy, current, transaction));
+    return Optional.of(decorator.apply(outdatedReads.track(begun, stale, current)));
+  }
+
+  OutdatedReads outdatedReads() {
+    return outdatedReads;
   }
 
   private CommitOutcome commitOn(MemoryStore copy, MemorySnapshot current, Transaction transaction) {

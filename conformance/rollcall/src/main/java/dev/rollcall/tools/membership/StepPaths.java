@@ -71,8 +71,9 @@ final class StepPaths implements DelayedStore.Timer {
         store.struck().forEach(fault -> counts.count(step.action(), fault.kind()));
         if (!end.equals(once) && (store.struck().isEmpty() || !allowed.contains(end))) {
           String effect = end.state.equals(before) ? "no" : end.state.equals(once.state) ? "its" : "a wrong";
+          String read = shared.outdatedReads().hasOccurred() ? ", after an outdated read" : "";
           return Optional.of(new InvariantViolation(ONCE, step.step() + " ends as " + end.result + " with " + effect
-              + " effect" + (isSlow ? ", with empty commits" : "") + "; injected: " + store.struck()));
+              + " effect" + (isSlow ? ", with empty commits" : "") + read + "; injected: " + store.struck()));
         }
       }
     }

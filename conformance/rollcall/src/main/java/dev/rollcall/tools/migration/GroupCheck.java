@@ -103,7 +103,7 @@ final class GroupCheck {
             + pair.stream().map(Candidate::text).toList() + (results.equals(expected)
                 ? " leave other data in the store than " + (isApplied ? "in sequence" : "before")
                 : " end as " + results + " instead of " + expected)
-            + (isStale ? ", on a stale read version" : "; injected: " + struck)));
+            + (isStale ? ", on an outdated snapshot" : "; injected: " + struck)));
       }
     }
     return Optional.empty();

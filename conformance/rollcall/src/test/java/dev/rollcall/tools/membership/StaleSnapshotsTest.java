@@ -10,9 +10,11 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.MemorySnapshot;
@@ -117,5 +119,43 @@ class StaleSnapshotsTest {
     Manifest.Model model = Manifest.read(SPEC).model("QuickClones").orElseThrow();
     assertThat(explore(new MembershipFactory()).digest()).contains(model.digestOf(SPEC).orElseThrow());
     assertThat(explore(flawed).digest()).isNotEqualTo(model.digestOf(SPEC));
+  }
+
+  @Test
+  void an_outdated_read_counts_until_its_transaction_is_retried() {
+    try (Transaction stale = speculative()) {
+      stale.get(KEPT);
+      assertThat(shared.outdatedReads().keys()).isEmpty();
+      stale.getRange(KeyRange.ALL);
+    }
+    assertThat(shared.outdatedReads().keys())
+        .containsExactly(Keys.describe(DELETED), Keys.describe(INSERTED), Keys.describe(UPDATED));
+    step(retry -> retry.get(UPDATED));
+    assertThat(shared.outdatedReads().keys()).isEmpty();
+  }
+
+  private static String divergence(ExplorableSystem.Factory factory) {
+    return ModelExploration.inLockstep(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), 1, factory,
+        ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION, Check.REFUSAL)), List.of(), shown -> {})
+        .exploration().divergence().orElseThrow().text("").replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void a_divergence_names_the_key_whose_outdated_value_was_read() {
+    ExplorableSystem.Factory flawed = new MembershipFactory().withStoreWrapper(store -> new InterceptedStore(store,
+        begun -> new ForwardingTransaction(begun) {
+          @Override
+          protected Bytes get(ReadView view, Bytes key) {
+            return super.get(Keys.describe(key).endsWith("/primary") ? delegate.snapshot() : view, key);
+          }
+        }));
+    assertThat(divergence(flawed)).contains(", after an outdated read: ")
+        .containsPattern("Outdated read: the step's snapshot lacked the latest write to cluster/\\S+/primary\\.");
+  }
+
+  @Test
+  void a_missing_guard_is_not_blamed_on_an_outdated_read() {
+    assertThat(divergence(ProductionMutants.all().stream().filter(each -> each.name().equals("ElectPrimary.vacant"))
+        .findFirst().orElseThrow().variant().factory())).doesNotContainIgnoringCase("outdated");
   }
 }

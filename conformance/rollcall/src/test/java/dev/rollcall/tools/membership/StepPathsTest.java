@@ -97,7 +97,8 @@ class StepPathsTest {
         return isEmptyCommit ? CommitOutcome.Committed.READ_ONLY : outcome;
       }
     });
-    assertThat(violated(flawed, "NodeLeave")).startsWith(StepPaths.ONCE).contains("with empty commits");
+    assertThat(violated(flawed, "NodeLeave")).startsWith(StepPaths.ONCE)
+        .contains("with empty commits, after an outdated read");
   }
 
   @Test

@@ -167,7 +167,7 @@ public final class StateTracker {
     } catch (RuntimeException | Error e) {
       Mismatch crash = StepCheck.crashed(e).orElseThrow();
       return successors.isEmpty() ? diverged(from, Check.REFUSAL, disabling.get(0), step, crash)
-          : diverged(from, Check.TRANSITION, successors.get(0), null, check.withExtraSteps(crash));
+          : diverged(from, Check.TRANSITION, successors.get(0), null, check.withContext(crash));
     }
     if (!(result instanceof StepResult.Refused refused)) {
       return successors.isEmpty()
@@ -175,7 +175,7 @@ public final class StateTracker {
               new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, check.changed(before, observed(disabling.get(0)), "")))
           : performed(system, from, successors, result);
     } else if (disabling.isEmpty()) {
-      return diverged(from, Check.TRANSITION, successors.get(0), null, check.withExtraSteps(
+      return diverged(from, Check.TRANSITION, successors.get(0), null, check.withContext(
           new Mismatch(Kind.REFUSED, new Details(refused.reason(), List.of(), List.of(), Optional.empty()))));
     } else if (hasChanged) {
       return diverged(from, Check.REFUSAL, disabling.get(0), step, new Mismatch(Kind.CHANGED_THOUGH_REFUSED,
