@@ -200,11 +200,14 @@ public final class Summary {
   private TextTable properties() {
     TextTable table =
         new TextTable().texts("Properties").numbers("models", "states", "transitions").texts("kills mutants of");
+    List<ViolatedProperty> violated = ViolatedProperty.in(verdict.problems());
     Set<String> names = new LinkedHashSet<>();
+    violated.forEach(property -> names.add(property.name()));
     verdict.models().forEach(row -> names.addAll(row.properties()));
     for (String name : names) {
       List<Verdict.ModelRow> rows = verdict.models().stream().filter(r -> r.properties().contains(name)).toList();
-      boolean refuted = rows.stream().anyMatch(r -> r.violated().equals(name));
+      boolean refuted = rows.stream().anyMatch(r -> r.violated().equals(name))
+          || violated.stream().anyMatch(property -> property.name().equals(name));
       // A model that TLC did not finish is no evidence that the property holds.
       boolean holds = rows.stream().allMatch(Verdict.ModelRow::explored);
       Set<String> killers = new TreeSet<>();
@@ -213,6 +216,9 @@ public final class Summary {
       table.row(refuted || holds ? marked(!refuted, name) : "  ?    " + name, rows.size(),
           TextLayout.sum(rows, Verdict.ModelRow::distinct), TextLayout.sum(rows, Verdict.ModelRow::transitions),
           TextLayout.joinFirst(List.copyOf(killers), 3));
+      if (violated.contains(new ViolatedProperty(name, true))) {
+        table.row(NOTE + "violated by the implementation");
+      }
     }
     return table;
   }

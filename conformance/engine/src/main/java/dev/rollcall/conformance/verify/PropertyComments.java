@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.report.ReportPage.Excerpt;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Finds the comments that describe the properties of a verdict, for the report. Stateless. */
+/** Finds the comments and formulas of the properties of a verdict, for the report. Stateless. */
 final class PropertyComments {
   private PropertyComments() {}
 
@@ -39,6 +40,21 @@ final class PropertyComments {
       }
     });
     return comments;
+  }
+
+  /** @param text the comment above the definition; may be empty */
+  record Statement(String text, Excerpt formula) {}
+
+  /** Returns the nearest definition of a property, in the first of the modules that has one. */
+  static Optional<Statement> statementOf(String property, Path specDir, List<String> modules) {
+    return modules.stream().flatMap(module -> ModuleFiles.of(specDir, module).stream()).distinct()
+        .flatMap(file -> ModuleFiles.definitions(file).stream()).filter(each -> each.name().equals(property))
+        .findFirst().map(each -> new Statement(each.description(), excerpt(each)));
+  }
+
+  static Excerpt excerpt(Definition definition) {
+    return new Excerpt(definition.module().toFile().getName().replace(".tla", ""), definition.start() + 1,
+        definition.text());
   }
 
   private static Map<String, Set<String>> propertiesByModule(

@@ -13,6 +13,7 @@ import dev.rollcall.conformance.report.ReportPage.Excerpt;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Guard;
 import dev.rollcall.conformance.report.ReportPage.Track;
+import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -59,6 +60,7 @@ public final class RunPage {
   private final Optional<TlcRun> own;
   private final SpecText text;
   private final ReportPage page;
+  private final List<String> failingModules = new ArrayList<>();
   private String brokenGuard = "";
 
   /**
@@ -100,8 +102,7 @@ public final class RunPage {
     Instant ended = Files.getLastModifiedTime(file).toInstant();
     page.put("verdict", verdict);
     page.put("ended", ended.toString());
-    page.put("comments", PropertyComments.of(verdict, specDir,
-        name -> own.map(TlcRun::rootModule).or(() -> manifest.entry(name).map(Manifest.Configured::module))));
+    page.put("comments", PropertyComments.of(verdict, specDir, this::moduleOf));
     List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {
@@ -111,6 +112,7 @@ public final class RunPage {
       Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));
       addFailures(outDir.resolve("failures"), begun);
       addFailures(outDir.resolve("counterexamples"), begun);
+      addViolated(verdict, selected);
     }
     for (Manifest.Witness witness : selected.witnesses()) {
       Path trace = new WitnessFiles(tracesDir).file(witness);
@@ -122,6 +124,25 @@ public final class RunPage {
     verdict.get("specTaken").fieldNames().forEachRemaining(actions::add);
     page.put("actionsWith", selected.mutants().stream().map(Manifest.Mutant::action).distinct()
         .collect(Collectors.toMap(name -> name, name -> text.actionsWith(name, actions))));
+  }
+
+  private Optional<String> moduleOf(String entry) {
+    return own.map(TlcRun::rootModule).or(() -> manifest.entry(entry).map(Manifest.Configured::module));
+  }
+
+  /** Adds the violated properties, those of the root cause first, and the definition of the first. */
+  private void addViolated(JsonNode verdict, Manifest selected) {
+    String answer = verdict.at("/answer/text").asText();
+    List<ViolatedProperty> violated =
+        ViolatedProperty.in(verdict.path("problems").valueStream().map(JsonNode::asText).toList()).stream()
+            .sorted(Comparator.comparing(property -> !answer.contains(" " + property.name() + " is violated")))
+            .toList();
+    page.put("violated", violated);
+    // Several modules may define a name such as TypeOK, so prefer those of the failures. A simulation has none.
+    List<String> modules = own.map(model -> List.of(model.rootModule())).orElseGet(() -> Stream
+        .concat(failingModules.stream(), selected.models().stream().map(Manifest.Model::module)).distinct().toList());
+    violated.stream().findFirst().flatMap(first -> PropertyComments.statementOf(first.name(), specDir, modules))
+        .ifPresent(statement -> page.put("statement", statement));
   }
 
   /**
@@ -173,6 +194,7 @@ public final class RunPage {
     for (Map.Entry<Path, Trace> failure : failures.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.comparingInt(Trace::steps))).toList()) {
       add(failure.getKey().toFile().getName().replace(ItfWriter.SUFFIX, ""), failure.getValue(), "Failures");
+      moduleOf(failure.getValue().header().model()).ifPresent(failingModules::add);
     }
   }
 
@@ -276,8 +298,7 @@ public final class RunPage {
 
     SpecText(List<Path> modules) {
       modules.stream().flatMap(file -> ModuleFiles.definitions(file).stream())
-          .forEach(each -> definitions.add(new Definition(each.name(),
-              new Excerpt(each.module().toFile().getName().replace(".tla", ""), each.start() + 1, each.text()),
+          .forEach(each -> definitions.add(new Definition(each.name(), PropertyComments.excerpt(each),
               new HashSet<>(List.of(each.text().split("\\W+"))))));
     }
 

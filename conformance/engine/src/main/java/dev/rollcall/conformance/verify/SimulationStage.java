@@ -43,7 +43,8 @@ public interface SimulationStage {
   Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) throws IOException;
 
   /**
-   * @param failure a one-line summary, followed by details; empty if the stage passed
+   * @param failure a one-line summary, followed by details; empty if the stage passed. If the summary says
+   *     {@code PROPERTY is violated}, reports mark that property
    * @param missed for each witness that was not reached, the first step that was not taken. Each needs the line
    *     {@code WITNESS: REASON} in {@code missed-by-STAGE.txt} beside the traces, if that file exists
    * @param taken the actions that the implementation took while it followed the witnesses

@@ -4,6 +4,8 @@
 const provedBy = proof => proof.passed ? proof.properties.filter(p => p.status === "proved").map(p => p.name) : [];
 const provedProperties = () => new Set((verdict.proofs ?? []).flatMap(provedBy));
 
+const violated = data.violated ?? [];
+
 /** Collects the run's proofs, models and mutants for one property. */
 function evidenceOf(name) {
   const models = verdict.models.filter(model => model.properties.includes(name));
@@ -15,7 +17,10 @@ function evidenceOf(name) {
     provedIn: proofs.filter(proof => provedBy(proof).includes(name)),
     isOpen: proofs.some(proof => proof.properties.some(p => p.name === name && p.status === "open")),
     conforming: checked.filter(model => verdict.explorations.some(row => row.name === model.name && row.passed)),
-    isViolatedByImplementation: data.traces.some(trace => violationsOf(trace).some(line => line.startsWith(`${name}:`))),
+    isViolatedBySpec: models.some(model => model.violated === name)
+      || violated.some(each => each.name === name && !each.byImplementation),
+    isViolatedByImplementation: violated.some(each => each.name === name && each.byImplementation)
+      || data.traces.some(trace => violationsOf(trace).some(line => line.startsWith(`${name}:`))),
     mutants: verdict.specMutants.filter(mutant => mutant.killed && mutant.by === name)
   };
 }
@@ -54,8 +59,7 @@ function header() {
   return element("header", {class: verdict.verified ? "passed" : "failed"},
     element("h1", {}, mark(verdict.verified), ` ${result}`, only && ` (${only})`),
     port && element("p", {}, "The implementation is ", element("code", {}, port), ". The Java code was not checked."),
-    element("p", {}, conclusion()),
-    verdict.verified ? "" : guaranteesLine(),
+    violated.length ? violation() : [element("p", {}, conclusion()), ...verdict.verified ? [] : undecided()],
     leftOut.length ? element("p", {}, `Left out: ${leftOut.join(", ")}.`) : "",
     element("p", {class: "facts quiet"}, commit(), [`${verdict.set} model set`, `seed ${verdict.seed}`,
       `${verdict.seconds.toFixed(1)} s` + (verdict.kept?.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
@@ -73,28 +77,42 @@ function notRunLine() {
 }
 
 /** A failed run may have skipped checks, so a property without a violation is undecided. */
-function holds({isOpen, violatedIn, isViolatedByImplementation}) {
-  return isOpen || violatedIn.length || isViolatedByImplementation ? false : verdict.verified || undefined;
+function holds({isOpen, isViolatedBySpec, isViolatedByImplementation}) {
+  return isOpen || isViolatedBySpec || isViolatedByImplementation ? false : verdict.verified || undefined;
 }
 
-/** Shows the guarantees of a failed run in the header, because the failure precedes their table. */
-function guaranteesLine() {
-  const named = result => (data.guarantees ?? []).map(each => each.property).filter(name => holds(evidenceOf(name)) === result);
-  return [[false, "Violated or not proved"], [undefined, "Not established by this run"]]
-    .filter(([result]) => named(result).length).map(([result, text]) =>
-      element("p", {}, mark(result), ` ${text}: `, element("strong", {}, named(result).join(", "))));
+/** Names the first violated property, with its comment and formula if the specification defines it. */
+function violation() {
+  const [first, ...others] = new Set(violated.map(each => each.name));
+  const {text, formula} = data.statement ?? {};
+  return [
+    element("p", {class: "violation"}, element("strong", {}, first),
+      ` is violated by the ${violated[0].byImplementation ? "implementation" : "specification"}.`),
+    text ? element("p", {}, text) : "",
+    formula ? element("figure", {}, definition(formula, []), element("figcaption", {class: "quiet"}, `${formula.module}.tla`)) : "",
+    others.length ? element("p", {}, `Also violated: ${others.join(", ")}.`) : "",
+    verdict.answer?.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
+}
+
+/** Names the properties whose proof failed, and the guarantees that the run has left open. */
+function undecided() {
+  const open = new Set((verdict.proofs ?? []).flatMap(proof => proof.properties).filter(p => p.status === "open").map(p => p.name));
+  const rest = (data.guarantees ?? []).map(each => each.property).filter(name => holds(evidenceOf(name)) === undefined);
+  return [
+    open.size ? element("p", {}, mark(false), " Not proved: ", element("strong", {}, [...open].join(", "))) : "",
+    rest.length ? element("p", {class: "quiet"}, mark(undefined), ` Not established by this run: ${rest.join(", ")}`) : ""];
 }
 
 function guarantee({property, statement}, found) {
   const cell = (style, text, detail = "") => [element("span", {class: style}, text), " ", element("small", {}, detail)];
-  const {violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
+  const {isViolatedBySpec, violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
   return [
     [element("strong", {}, marked(holds(found), property)),
       element("span", {class: "statement"}, statement)],
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`
       + (provedIn.some(proof => proof.hypotheses?.length) ? ", under assumptions" : ""))
       : cell("quiet", "No proof in this run"),
-    violatedIn.length ? cell("bad", "Violated", `in ${violatedIn.map(model => model.name).join(", ")}`)
+    isViolatedBySpec ? cell("bad", "Violated", violatedIn.length ? `in ${violatedIn.map(model => model.name).join(", ")}` : "")
       : checked.length ? cell("", counted(checked.length, "model"), `with ${counted(sum(checked, "distinct"), "state")}`)
         : cell("quiet", "Not checked"),
     isViolatedByImplementation ? cell("bad", "Violated")
@@ -107,8 +125,10 @@ function guarantees() {
   const ofCode = verdict.scope?.port ? "Holds in the port" : "Asserted on the implementation";
   const columns = ["Guarantee", "Proved (Z3)", "Model-checked (TLC)", ofCode, "Mutants killed"];
   const rows = (data.guarantees ?? []).map(each => [each, evidenceOf(each.property)])
-    .filter(([, found]) => found.models.length || found.proofs.length || found.isViolatedByImplementation)
-    .map(([each, found]) => guarantee(each, found));
-  return rows.length && section("guarantees", "Guarantees",
-    stackingTable("guarantees", "Guarantees", columns, columns.map(text => element("th", {scope: "col"}, text)), rows));
+    .filter(([, found]) => found.models.length || found.proofs.length || holds(found) === false);
+  const table = stackingTable("guarantees", "Guarantees", columns, columns.map(text => element("th", {scope: "col"}, text)),
+    rows.map(([each, found]) => guarantee(each, found)));
+  const hasResult = ([, found]) => holds(found) === false || found.provedIn.length || found.checked.length || found.mutants.length;
+  return rows.length && (rows.some(hasResult) ? section("guarantees", "Guarantees", table)
+    : fold("guarantees", "Guarantees", "Not checked in this run", table));
 }

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.Value;
@@ -196,5 +197,13 @@ class DivergenceReportTest {
     Replayer replayer = new Replayer(ToyLock.factory(ToyLock.Fault.UNFAIR));
     assertThat(replayer.replay(saved.stream("t"), new ActionCoverage()))
         .isInstanceOf(Diverged.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = ToyLock.Fault.class, mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "WORN_OUT"})
+  void a_summary_finds_the_violated_properties_in_a_report(ToyLock.Fault fault) {
+    DivergenceReport report = report(fault, ToyLock.withEnabled(ToyLock.handOver()), "");
+    assertThat(ViolatedProperty.in(List.of(report.text()))).isEqualTo(report.failure().diverged().details()
+        .violations().stream().map(violation -> new ViolatedProperty(violation.name(), true)).toList());
   }
 }

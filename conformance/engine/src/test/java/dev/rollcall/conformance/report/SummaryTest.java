@@ -113,4 +113,14 @@ class SummaryTest {
     assertThat(bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"))
         .isEqualTo(Files.readString(GOLDEN.resolve("failed.md")));
   }
+
+  @Test
+  void a_property_that_only_a_simulation_violates_is_marked_as_failed() {
+    Verdict verdict = new Verdict(false, "quick", 1, Verdicts.verified().models(), List.of(), List.of(), List.of(),
+        List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of(),
+        List.of("members: Sound is violated by whole members.\nIt does not say that Safe is violated."), false,
+        List.of(), 2);
+    assertThat(print(verdict)).containsSubsequence("FAIL Sound", "violated by the implementation", "ok   Safe")
+        .doesNotContain("ok   Sound");
+  }
 }
