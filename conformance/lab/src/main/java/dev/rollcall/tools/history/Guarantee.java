@@ -13,6 +13,8 @@ public enum Guarantee {
   // Membership
   /** At most one member is primary. A silent one is replaced after its lease, within {@code failoverBound}. */
   NO_SPLIT_BRAIN,
+  /** Two views with the same number have the same members. */
+  MEMBERSHIP_CONSISTENCY,
   /**
    * With peer probes, an election needs answers from a quorum. By default, a join and the removal of a failed node
    * count each peer until its probe has failed.
@@ -175,7 +177,6 @@ public enum Guarantee {
   OBSERVER_GETS_EACH_CHANGE,
 
   // Invariants of the protocol's state
-  MEMBERSHIP_CONSISTENCY,
   FAILED_MEANS_LEASE_OVER,
   LIVE_LEASE_NOT_SUSPECTED,
   PRIMARY_CLAIM_IS_CURRENT,

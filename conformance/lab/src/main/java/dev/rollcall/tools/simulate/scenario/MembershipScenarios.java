@@ -7,6 +7,7 @@ import static dev.rollcall.NodeState.LEAVING;
 import static dev.rollcall.NodeState.LEFT;
 import static dev.rollcall.tools.history.Guarantee.ACTORS_FAIL_OVER;
 import static dev.rollcall.tools.history.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
+import static dev.rollcall.tools.history.Guarantee.MEMBERSHIP_CONSISTENCY;
 import static dev.rollcall.tools.history.Guarantee.MEMBERS_ARE_DETERMINISTIC;
 import static dev.rollcall.tools.history.Guarantee.MINORITY_DECIDES_NOTHING;
 import static dev.rollcall.tools.history.Guarantee.NODES_FOLLOW_LIFECYCLE;
@@ -17,6 +18,7 @@ import static dev.rollcall.tools.history.Guarantee.SINGLE_ACTIVATION;
 
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,23 @@ final class MembershipScenarios extends ClusterScript {
     awaitAt(primaryAmong(others), lastHeartbeat.plus(LEASE), FAILOVER.minus(LEASE));
     n1.heal();
     keep(primaryAmong(others).and(not(n1.isPrimary())).and(not(passes(fence))), LEASE);
+  }
+
+  /** A member that misses two changes keeps its old view under the old number, and then catches up. */
+  @Checks(MEMBERSHIP_CONSISTENCY)
+  void membership_consistency() {
+    List<ScriptedMember> all = members(3);
+    ScriptedMember n2 = all.get(1);
+    await(viewIs(all));
+    MembershipView old = n2.api().view();
+
+    either(n2::pause, n2::cut);
+    await(all.get(2).leave().succeeds());
+    ScriptedMember n4 = member();
+
+    expect(viewNumberIs(old.number() + 2).and(equal("the view at n2", n2.api()::view, old)));
+    n2.heal();
+    await(viewIs(List.of(all.get(0), n2, n4)).and(equal("the view at n2", n2.api()::view, n4.api().view())), LEASE);
   }
 
   /** With nine members, each probes only some of the others until it becomes a candidate. */

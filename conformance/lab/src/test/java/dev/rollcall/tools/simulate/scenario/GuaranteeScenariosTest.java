@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate.scenario;
 import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.runtime.RunningMember;
@@ -102,6 +103,14 @@ class GuaranteeScenariosTest {
 
     assertThat(GuaranteeScenario.of(WrongTerm::new).get(0).run(MemberActions.STANDARD, 0).violation().orElseThrow()
         .why()).contains("the term is 7").endsWith("; actual: the term is 1, and the view number is 2");
+  }
+
+  @Test
+  void views_with_one_number_and_different_members_are_inconsistent() {
+    MemberBuild stopsCounting = Builds.answering("view",
+        real -> none -> new MembershipView(Math.min(3, real.api().view().number()), real.api().view().members()));
+
+    assertThat(violationOf("MembershipConsistency", stopsCounting).promise()).isEqualTo("MembershipConsistency");
   }
 
   @Test
