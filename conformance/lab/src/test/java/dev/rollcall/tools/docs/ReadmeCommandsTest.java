@@ -2,10 +2,14 @@ package dev.rollcall.tools.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +36,29 @@ class ReadmeCommandsTest {
   @Test
   void a_removed_guard_prints_the_documented_divergence() throws IOException {
     follow("explore", 1);
+  }
+
+  /** A passing run reproduces the pins, so this needs no run. */
+  @Test
+  void the_invariants_are_asserted_in_the_documented_number_of_states() throws IOException {
+    Path spec = Path.of("../../tla");
+    for (String invariant : List.of("NoSplitBrain", "MembershipConsistency")) {
+      long states = Manifest.read(spec).modelsOf(ModelSet.QUICK).stream()
+          .filter(model -> model.system().equals("membership") && model.conformance())
+          .filter(model -> model.config(spec).properties().contains(invariant))
+          .mapToLong(Manifest.Model::distinct).sum();
+      assertThat(shown("ok +" + invariant + " +asserted in (\\S+ states)").group(1))
+          .isEqualTo(TextLayout.count(states, "state"));
+    }
+  }
+
+  @Test
+  void the_manual_explains_each_kind_of_evidence_in_a_pass() throws IOException {
+    String pass = Files.readString(Path.of("../engine/src/test/resources/report/brief.txt"));
+    List<String> kinds = Pattern.compile("(?m)^ok {3}([a-z].*?) {2}").matcher(pass).results()
+        .map(line -> "ok " + line.group(1)).toList();
+    assertThat(kinds).isNotEmpty()
+        .isSubsetOf(Page.read(Path.of("../../docs/running-checks.md")).column("Reading the result", 0));
   }
 
   private void follow(String command, int exit) throws IOException {
