@@ -88,7 +88,10 @@ public enum Guarantee {
   LAST_REQUEST_WINS,
   /** A name that a member has acquired either runs there or is released, even after an unknown outcome. */
   NOTHING_LEFT_BEHIND,
-  /** After {@code close()} has returned, nothing starts. Work that had started still gets its stop callback. */
+  /**
+   * After {@code close()} has returned, nothing starts, unless a callback or job called it with {@code leaveOnClose}.
+   * Work that had started still gets its stop callback.
+   */
   NOTHING_STARTS_AFTER_CLOSE,
   /** Every lease expiry is reported with {@code leaseLost}, however brief. */
   EVERY_EXPIRY_IS_REPORTED,
