@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Asks for a restart if work makes no progress after an {@link OutOfMemoryError}. The member's loop retries its tasks,
+ * Asks for a restart if work makes no progress after an {@code OutOfMemoryError}. The member's loop retries its tasks,
  * but such an error can also abort a change of ownership, or the handler that would report a transaction's outcome.
  * Nothing repeats those. The error alone is no reason for a restart, because most members recover from it.
  */
@@ -56,7 +56,7 @@ final class LostWorkWatch extends MemberTask {
 
   /** Thread-safe, because the member's own thread may be waiting for the lost work. */
   Optional<Complaint> complaint() {
-    boolean isAfterError = isSuspecting || member.supervisor.outOfMemory.isSet() || member.owner.outOfMemory.isSet();
+    boolean isAfterError = isSuspecting || member.supervisor.outOfMemory.isSet();
     if (isStuck || (isAfterError && isTooLong(member.steps.busyFor()))) {
       return Optional.of(new Complaint(Code.WORK_STUCK, "some of the member's work has made no progress for "
           + STUCK_LEASES + " leases after an OutOfMemoryError. Restart the process"));
@@ -70,7 +70,7 @@ final class LostWorkWatch extends MemberTask {
 
   @Override
   protected long run() {
-    if (member.supervisor.outOfMemory.take() || member.owner.outOfMemory.take()) {
+    if (member.supervisor.outOfMemory.take()) {
       suspectAllWork();
       deadline.now();
     }

@@ -88,9 +88,9 @@ class LostWorkWatchTest {
     Owner owner = member.core().owner;
 
     assertThatThrownBy(() -> owner.change(LostWorkWatchTest::runOutOfMemory)).isInstanceOf(OutOfMemoryError.class);
-    assertThat(owner.outOfMemory.take()).isTrue();
+    assertThat(member.environment().supervisor().outOfMemory.take()).isTrue();
 
     owner.change(() -> owner.later(LostWorkWatchTest::runOutOfMemory));
-    assertThat(owner.outOfMemory.take()).isTrue();
+    assertThat(member.environment().supervisor().outOfMemory.take()).isTrue();
   }
 }

@@ -1,12 +1,12 @@
 package dev.rollcall.runtime.loop;
 
-/** Remembers an {@link OutOfMemoryError} without allocating, so that it works on a full heap. Thread-safe. */
+/** Remembers an {@code OutOfMemoryError} without allocating, so that it works on a full heap. Thread-safe. */
 public final class OutOfMemoryFlag {
   private boolean isSet;
 
-  static {
+  OutOfMemoryFlag() {
     // The first call resolves a class through the class loader, which allocates.
-    new OutOfMemoryFlag().note(new OutOfMemoryError());
+    note(new Throwable());
   }
 
   /** Sets the flag if the failure is for lack of memory. */
