@@ -88,7 +88,7 @@ final class LostWorkWatch extends MemberTask {
 
   private boolean canProgress() {
     return member.isActive() && member.wantsMembership() && member.steps.isStoreReachable()
-        && !member.admission.isThrottled();
+        && !member.admission.isThrottled() && !health.get().complainsOf(Code.LISTENER_BLOCKED);
   }
 
   private void suspectAllWork() {
@@ -96,7 +96,7 @@ final class LostWorkWatch extends MemberTask {
     suspectUntil.in(member.config.leaseDuration().multipliedBy(SUSPECT_LEASES));
   }
 
-  /** Starts the measurement again, so that an outage never causes a restart. */
+  /** Starts the measurement again, so that neither an outage nor a slow callback causes a restart. */
   private void postpone() {
     if (isSuspecting || !suspects.keySet().stream().allMatch(LostWorkWatch::isTransaction)) {
       suspectAllWork();

@@ -147,23 +147,18 @@ abstract class ThrowingStoreScenarios extends ClusterScript {
     }
 
     @Checks(RECOVERS_OR_NEEDS_RESTART)
-    void slow_work_needs_a_restart_only_right_after_a_full_heap_and_until_it_continues() {
+    void neither_a_slow_callback_nor_an_outage_needs_a_restart_after_a_full_heap() {
       ScriptedMember n1 = member(WorkKind.WORKER);
-      n1.block("start early", "start late");
-      n1.take("running", "early");
-      keep(not(needsRestart(n1)), LEASE.multipliedBy(5));
-
+      n1.take("running");
       n1.throwInStore(ThrowPoint.IN_BEGIN, 1, error());
       pass(POLL);
       n1.heal();
-      n1.cut();
-      keep(not(needsRestart(n1)), LEASE.multipliedBy(5));
-      n1.heal();
-      awaitAt(needsRestart(n1), now().plus(LEASE.multipliedBy(4)), LEASE);
 
-      n1.unblock("start early");
-      await(not(needsRestart(n1)), DETECTION);
-      n1.take("late");
+      either(n1::cut, () -> {
+        n1.block("start slow");
+        n1.take("slow");
+      });
+
       keep(not(needsRestart(n1)), LEASE.multipliedBy(6));
     }
 
