@@ -91,8 +91,8 @@ final class LivenessSpec {
       }
     }
     List<FairStep> steps = new ArrayList<>();
-    conditions.forEach((mention, names) -> steps.add(
-        new FairStep(mention.action(), mention.premises(), String.join(" and ", names) + " (" + mention.at() + ")")));
+    conditions.forEach((mention, names) -> steps.add(new FairStep(mention.action(), mention.premises(),
+        mention.at() + " lists it for " + String.join(" and ", names))));
     return List.copyOf(steps);
   }
 

@@ -106,7 +106,7 @@ class FairnessCheckTest {
 
     assertThat(violations(split("2:1 split with 1 vote and a resignation"), needsAllPeers)).singleElement().asString()
         .containsPattern("^FairStepsAreTaken: ElectPrimary\\(n1\\) has been enabled since \\d+\\.\\d+ s")
-        .contains("WF_vars(Progress \\/ HolderPolls) in SplitSpec (MCLiveness.tla, line ");
+        .contains("MCLiveness.tla, line ", "WF_vars(Progress \\/ HolderPolls) in SplitSpec");
   }
 
   @Test
