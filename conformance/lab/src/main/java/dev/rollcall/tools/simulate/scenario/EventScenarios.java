@@ -17,6 +17,8 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.NODE_PAUSE;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberHealth;
 import dev.rollcall.protocol.schema.Keys;
 
 /** Scenarios for the events of members and observers. The history compares each one with the store. */
@@ -173,6 +175,11 @@ final class EventScenarios extends Script {
     n1.heal();
     await(n1.saw("superseded"), RECOVERY);
     keep(n1.saw(1, "superseded"), LEASE);
+    MemberHealth health = n1.api().health();
+    expect(new Condition("n1 needs a restart because it is superseded, and reports no lost commits",
+        () -> health.needsRestart() && health.complainsOf(Code.SUPERSEDED)
+            && !health.complainsOf(Code.STORE_LOST_COMMITS))
+        .showing("its health", () -> health));
   }
 
   @Checks(HEALTH_ISSUES_ARE_REPORTED)
