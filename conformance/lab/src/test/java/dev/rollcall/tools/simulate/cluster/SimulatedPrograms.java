@@ -205,7 +205,8 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   private FleetMember joinWith(UnaryOperator<Assembly> change) {
-    fleet.useBuilds((node, time) -> assembly -> build.start(change.apply(assembly)));
+    fleet.useBuilds((node, time) -> Builds.replacing(MemberBuild.class, build, "start",
+        arguments -> build.start(change.apply((Assembly) arguments[0]))));
     FleetMember member = fleet.add();
     member.latency(new Latency(ROUND_TRIP, Duration.ZERO));
     member.start();
