@@ -170,7 +170,7 @@ public final class ActionTable {
     return in(state).stream().flatMap(action -> evaluableSuccessors(action, state).stream()).toList();
   }
 
-  private List<Successor> evaluableSuccessors(LabelledAction action, TLCState state) {
+  List<Successor> evaluableSuccessors(LabelledAction action, TLCState state) {
     try {
       List<Successor> found = new ArrayList<>();
       addSuccessors(action, state, found);

@@ -115,14 +115,12 @@ public final class OutcomeReader {
    * overwrites TLC's static state, so {@code spec} cannot be evaluated afterwards.
    */
   public static List<PropertyFormulas> formulasByProperty(TlcRun run, LoadedSpec spec) {
-    List<String> properties = spec.properties();
-    return properties.size() == 1
-        ? List.of(formulas(properties.get(0), spec.tool()))
-        : properties.stream().map(p -> formulas(p, LoadedSpec.load(run, spec.scratch(), Optional.of(p)).tool()))
-            .toList();
+    return spec.properties().stream().map(property -> formulasOf(property, run, spec)).toList();
   }
 
-  private static PropertyFormulas formulas(String property, FastTool alone) {
+  private static PropertyFormulas formulasOf(String property, TlcRun run, LoadedSpec spec) {
+    FastTool alone = spec.properties().size() == 1 ? spec.tool()
+        : LoadedSpec.load(run, spec.scratch(), Optional.of(property)).tool();
     return new PropertyFormulas(property, alone.getImpliedInits().length, alone.getImpliedActions().length,
         alone.getImpliedTemporals().length, Arrays.asList(alone.getInvNames()));
   }
@@ -144,7 +142,8 @@ public final class OutcomeReader {
   private Outcome named(
       Kind kind, String reported, int index, ToIntFunction<PropertyFormulas> count, Counterexample trace) {
     int before = 0;
-    for (PropertyFormulas formulas : formulasByProperty(run, spec)) {
+    for (String property : spec.properties()) {
+      PropertyFormulas formulas = formulasOf(property, run, spec);
       before += count.applyAsInt(formulas);
       if (index >= 0 && index < before) {
         return new Violated(formulas.kind(kind), formulas.property(), trace);
@@ -157,7 +156,8 @@ public final class OutcomeReader {
     if (spec.invariants().contains(reported)) {
       return new Violated(Kind.INVARIANT, reported, trace);
     }
-    for (PropertyFormulas formulas : formulasByProperty(run, spec)) {
+    for (String property : spec.properties()) {
+      PropertyFormulas formulas = formulasOf(property, run, spec);
       if (formulas.invariants().contains(reported)) {
         return new Violated(formulas.kind(Kind.INVARIANT), formulas.property(), trace);
       }

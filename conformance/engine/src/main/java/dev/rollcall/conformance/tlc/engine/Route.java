@@ -1,51 +1,65 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.ActionTable.LabelledAction;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import tlc2.tool.ITool;
-import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/** Restricts TLC's search to the behaviours that take a given sequence of steps, which may revisit a state. */
+/** Restricts TLC's search to the behaviours that take given sequences of steps, which may revisit a state. */
 final class Route {
-  private final ITool tool;
   private final ActionTable actions;
-  private final List<String> steps;
+  private final List<List<String>> sequences;
+  private final boolean takesAllExits;
   /** Maps a state's fingerprint to the prescribed steps that leave that state. Filled before the search starts. */
   private final Map<Long, Set<String>> exits = new ConcurrentHashMap<>();
 
-  Route(ITool tool, ActionTable actions, List<String> steps) {
-    this.tool = tool;
+  private Route(ActionTable actions, List<List<String>> sequences, boolean takesAllExits) {
     this.actions = actions;
-    this.steps = steps;
+    this.sequences = sequences;
+    this.takesAllExits = takesAllExits;
   }
 
-  /** Follows the prescribed step sequence from an initial state, as far as the spec allows it. */
+  /** Returns the restriction of {@link TlcRun#along} or {@link TlcRun#around}, if the run has one. */
+  static Optional<Route> of(TlcRun run, ActionTable actions) {
+    return run.routesAround().isEmpty() ? run.route().map(steps -> new Route(actions, List.of(steps), false))
+        : Optional.of(new Route(actions, run.routesAround(), true));
+  }
+
+  /** Follows each sequence from an initial state, as far as the spec allows it. */
   void beginAt(TLCState initial) {
+    sequences.forEach(steps -> follow(initial, steps));
+  }
+
+  private void follow(TLCState initial, List<String> steps) {
     Map<Long, TLCState> reached = Map.of(initial.fingerPrint(), initial);
     for (String step : steps) {
       Map<Long, TLCState> next = new HashMap<>();
       reached.forEach((fingerprint, state) -> {
         exits.computeIfAbsent(fingerprint, any -> new HashSet<>()).add(step);
         for (LabelledAction action : matching(state, Set.of(step))) {
-          StateVec successors = tool.getNextStates(action.action(), state);
-          for (int i = 0; i < successors.size(); i++) {
-            next.putIfAbsent(successors.elementAt(i).fingerPrint(), successors.elementAt(i));
-          }
+          // The search takes this step again, and reports an error in it with its trace.
+          actions.evaluableSuccessors(action, state).stream().map(ActionTable.Successor::state)
+              .filter(TLCState::allAssigned).forEach(to -> next.putIfAbsent(to.fingerPrint(), to));
         }
       });
       reached = next;
     }
+    reached.keySet().forEach(last -> exits.putIfAbsent(last, new HashSet<>()));
   }
 
   /** Returns the actions that the search takes in this state. */
   List<LabelledAction> from(TLCState state) {
-    return matching(state, exits.getOrDefault(state.fingerPrint(), Set.of()));
+    Set<String> prescribed = exits.get(state.fingerPrint());
+    if (prescribed == null) {
+      return List.of();
+    }
+    return takesAllExits ? actions.in(state) : matching(state, prescribed);
   }
 
   private List<LabelledAction> matching(TLCState state, Set<String> wanted) {
