@@ -373,7 +373,7 @@ public final class Explorer implements TransitionListener {
     Set<StateHandle> started = new LinkedHashSet<>();
     for (StateHandle wanted : initials.values()) {
       try (ExplorableSystem system = factory.start(header, traceOf(wanted))) {
-        Optional<Mismatch> mismatch = new StepCheck(system).compare(wanted.values());
+        Optional<Mismatch> mismatch = new StepCheck(system).compare(wanted.values(), factory.adviceOnVariables());
         StateHandle at = mismatch.isEmpty() ? wanted
             : mismatch.get().kind() == Kind.STATE_DIFFERS && mismatch.get().details().violations().isEmpty()
                 ? byState.get(system.project()) : null;

@@ -87,6 +87,11 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
 
     @Override
+    public String adviceOnVariables() {
+      return plain.adviceOnVariables();
+    }
+
+    @Override
     public Optional<String> javaClassOf(String action) {
       return plain.javaClassOf(action);
     }

@@ -42,6 +42,12 @@ public record Pin(long distinct, long transitions, int depth, String digest, Str
     return found;
   }
 
+  /** Returns whether these results describe the model's pinned state graph. Without a digest, the counts decide. */
+  public boolean hasGraphOf(Manifest.Model model) {
+    return model.digest().isEmpty() ? distinct == model.distinct() && transitions == model.transitions()
+        : digest.equals(model.digest());
+  }
+
   private static void compare(List<String> found, String what, Object now, Object pinned) {
     if (!now.equals(pinned)) {
       found.add(what + ": found " + now + ", the manifest says " + pinned

@@ -66,6 +66,11 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
     return filter(whole.systems(), system -> isAll() || names.contains(system));
   }
 
+  /** Returns all entries of each system that is selected, wholly or in part. */
+  public Manifest ofItsSystems(Path specDir) {
+    return isAll() ? whole : of(selected.systems(), whole, specDir).selected();
+  }
+
   /** Returns whether the manifest has an entry of this name that is not selected. */
   public boolean excludes(String entry) {
     return whole.entry(entry).isPresent() && selected.entry(entry).isEmpty();

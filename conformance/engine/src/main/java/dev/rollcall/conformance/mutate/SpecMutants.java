@@ -107,25 +107,15 @@ public final class SpecMutants {
     return Optional.of(check(mutant, run -> run.along(steps))).filter(Result::killed);
   }
 
-  /**
-   * Replays a mutant's counterexample on the unmutated spec. If the property is violated there too, returns a shortest
-   * violation. This quickly detects a spec edit that has the same effect as the mutation.
-   */
-  public Optional<CheckResult> violationAlong(Manifest.Mutant mutant, List<String> steps) {
-    TlcRun unmutated = query(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));
-    return Tlc.check(unmutated.along(steps)).outcome() instanceof Outcome.Violated
-        ? Optional.of(Tlc.check(unmutated)).filter(found -> found.outcome() instanceof Outcome.Violated)
-        : Optional.empty();
-  }
-
   /** Returns the name of the definition that a mutant changes. */
   public String definitionOf(Manifest.Mutant mutant) {
     return Mutation.of(mutant, specDir).in();
   }
 
-  /** Returns false if an edit has changed or removed the line that a mutant changes. Runs no TLC. */
+  /** Returns false if an edit has changed or removed a mutant's line or property. Runs no TLC. */
   public boolean fits(Manifest.Mutant mutant) {
     try {
+      requireProperty(mutant);
       write(mutant);
       return true;
     } catch (BadManifestException e) {
@@ -142,12 +132,16 @@ public final class SpecMutants {
     }
   }
 
-  private Result check(Manifest.Mutant mutant, UnaryOperator<TlcRun> how) {
+  private void requireProperty(Manifest.Mutant mutant) {
     ConfigFile config = mutant.config(specDir);
     if (!config.properties().contains(mutant.violates())) {
       throw new BadManifestException(specDir.resolve(Manifest.FILE), mutant.name() + ": " + mutant.cfg()
           + " does not check " + mutant.violates() + "; it checks " + config.properties());
     }
+  }
+
+  private Result check(Manifest.Mutant mutant, UnaryOperator<TlcRun> how) {
+    requireProperty(mutant);
     Written written = write(mutant);
     CheckResult result = Tlc.check(how.apply(query(mutant, written.overlay)));
     boolean killed = result.outcome() instanceof Outcome.Violated violated
@@ -172,7 +166,8 @@ public final class SpecMutants {
       Path overlay = Files.createDirectories(workDir.resolve(mutant.name()));
       Definition changed = ModuleFiles.definition(specDir, mutant.module(), mutation.in()).orElseThrow(
           () -> new BadManifestException(
-              mutation.source(), "no module that " + mutant.module() + " uses defines " + mutation.in()));
+              mutation.source(), "no module that " + mutant.module() + " uses defines " + mutation.in()
+                  + "; if the spec has changed, change the mutant with it"));
       String file = changed.module().getFileName().toString();
       Files.writeString(overlay.resolve(file), mutation.applyTo(changed));
       return new Written(mutation.what(), file.replace(".tla", ""), mutation.in(), overlay);

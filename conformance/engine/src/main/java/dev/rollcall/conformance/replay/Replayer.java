@@ -140,7 +140,7 @@ public final class Replayer {
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
             + " determine these variables, leave them out of the trace with --ignore or ItfOptions.ignoring");
       }
-      StepCheck.checkVariables(observed(state).keySet(), factory.variables());
+      StepCheck.checkVariables(observed(state).keySet(), factory);
       SystemUnderTest system;
       try {
         system = factory.start(trace.header(), state);

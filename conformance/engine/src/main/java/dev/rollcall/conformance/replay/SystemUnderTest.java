@@ -120,6 +120,12 @@ public interface SystemUnderTest extends AutoCloseable {
       return Optional.empty();
     }
 
+    /** Says how to make the {@link #variables} match the spec's, for the message that they differ. */
+    default String adviceOnVariables() {
+      return "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
+          + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"";
+    }
+
     /**
      * Returns a new system in its initial state, which shares no mutable state with other systems.
      *

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Immutable. */
+/** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Not thread-safe. */
 final class Answers {
   private static final int MAX_LINES = 25;
   /**
@@ -43,14 +43,19 @@ final class Answers {
 
   private final VerifyOptions options;
   private final Manifest manifest;
-  private final List<Change> changes;
+  private final DefinitionEdits edits;
+  /** The edits that only adapt UNCHANGED, as a new variable requires of most actions. */
+  private final List<Change> adaptations;
+  private final List<Change> decisions;
   private final Advice advice;
   private final Plan plan;
 
   Answers(Plan plan, Advice advice) {
     this.options = plan.options();
     this.manifest = plan.scope().whole();
-    this.changes = plan.edits().changes();
+    this.edits = new DefinitionEdits(options.specDir());
+    this.adaptations = plan.edits().changes().stream().filter(edits::changesOnlyUnchanged).toList();
+    this.decisions = plan.edits().changes().stream().filter(change -> !adaptations.contains(change)).toList();
     this.advice = advice;
     this.plan = plan;
   }
@@ -155,15 +160,18 @@ final class Answers {
     return models.isEmpty() ? List.of() : wrapped("The implementation conforms in " + joinFirst(models) + ".");
   }
 
+  /** Names each decision. Leaves out their places if there are many. */
   private List<String> changedDefinitions() {
-    List<String> texts = changes.stream().map(Change::text).toList();
-    for (int shown = Math.min(MAX_NAMES, texts.size()); shown > 0; shown--) {
-      List<String> lines = wrapped("Changed definitions: " + TextLayout.joinFirst(texts, shown));
-      if (lines.size() <= 3 || shown == 1) {
-        return lines;
-      }
+    List<String> lines = new ArrayList<>();
+    if (!decisions.isEmpty()) {
+      lines.addAll(wrapped("Changed definitions: " + decisions.stream()
+          .map(decisions.size() <= MAX_NAMES ? Change::text : Change::name).collect(Collectors.joining(", "))));
     }
-    return List.of();
+    if (!adaptations.isEmpty()) {
+      lines.add(cut("Changed only in UNCHANGED: "
+          + TextLayout.joinFirst(adaptations.stream().map(Change::name).toList(), 3)));
+    }
+    return lines;
   }
 
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
@@ -259,7 +267,7 @@ final class Answers {
     outdated.stream().filter(each -> each.subject().equals(Claims.FILE)).flatMap(each -> each.text().lines().limit(1))
         .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), INDENT)));
     if (!lines.isEmpty()) {
-      lines.addAll(new DefinitionEdits(options.specDir()).describe(changes, plan.scope().selected()));
+      lines.addAll(edits.describe(decisions, plan.scope().selected()));
     }
     return lines;
   }

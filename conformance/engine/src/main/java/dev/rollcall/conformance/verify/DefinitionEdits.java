@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class DefinitionEdits {
   private static final String INDEX = ":0";
+  private static final Pattern UNCHANGED = Pattern.compile("(?:/\\\\\\s*|)\\bUNCHANGED\\b\\s*(?:<<[\\w\\s,]*>>|\\w+)");
 
   private final Path specDir;
   private final Map<List<String>, Optional<String>> gitOutputs = new HashMap<>();
@@ -39,11 +41,24 @@ final class DefinitionEdits {
         .flatMap(this::describe).toList();
   }
 
+  /** Returns whether an edit is known to have changed only what its definition lists as UNCHANGED. */
+  boolean changesOnlyUnchanged(Change change) {
+    return !change.isNew() && acceptedCode(change).map(DefinitionEdits::withoutUnchanged)
+        .filter(withoutUnchanged(currentCode(change))::equals).isPresent();
+  }
+
+  private static String withoutUnchanged(List<String> code) {
+    return UNCHANGED.matcher(String.join(" ", code)).replaceAll("").replaceAll("\\s", "");
+  }
+
+  private static List<String> currentCode(Change change) {
+    return code(ModuleFiles.definitions(change.module()), change.name());
+  }
+
   private Stream<String> describe(Change change) {
     Optional<List<String>> old = change.isNew() ? Optional.of(List.of()) : acceptedCode(change);
-    List<String> now = code(ModuleFiles.definitions(change.module()), change.name());
     String heading = change.text() + (old.isPresent() ? ":" : ", whose accepted text was not found in Git:");
-    return Stream.concat(Stream.of(heading), difference(old.orElse(List.of()), now));
+    return Stream.concat(Stream.of(heading), difference(old.orElse(List.of()), currentCode(change)));
   }
 
   /** Tries the index, and then the commit that last recorded the hashes, since the edit may have been committed. */

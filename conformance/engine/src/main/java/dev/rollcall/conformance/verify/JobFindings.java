@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
  */
 record JobFindings(
     List<Model> models, List<Explored> explorations, List<Witness> witnesses, List<Walk> walks, List<Mutant> mutants,
-    List<Proof> proofs, long compared, List<String> cached) {
+    List<Proof> proofs, List<Regression> regressions, long compared, List<String> cached) {
   /** The result of one job. It is cached as JSON. */
   interface Finding {
     List<Problem> problems();
@@ -70,8 +70,19 @@ record JobFindings(
       EffectCoverage effects, List<String> faulted, List<Problem> problems)
       implements Finding {}
 
-  /** The result of checking a model on an unpatched TLC, or a mutant's counterexample on the unmutated spec. */
+  /** The result of checking a model on an unpatched TLC. */
   record Recheck(List<Problem> problems) implements Finding {}
+
+  /**
+   * The result of a {@link TraceRegression}.
+   *
+   * @param renewed the witnesses whose traces it has written
+   * @param traces the hash of those files
+   * @param blocked for each witness that can no longer be followed, the action at which it ends
+   * @param isSpecError whether TLC could not parse or evaluate the spec
+   */
+  record Regression(List<String> renewed, String traces, Map<String, String> blocked, boolean isSpecError,
+      List<Problem> problems) implements Finding {}
 
   /** @param renewed the hash of the regenerated witness trace if the checked-in one is outdated; otherwise empty */
   record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
@@ -124,11 +135,11 @@ record JobFindings(
     return new JobFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
         explorations.stream().filter(e -> e.system().equals(system)).toList(), witnesses, walks, mutants, proofs,
-        compared, cached);
+        regressions, compared, cached);
   }
 
   boolean hasSpecError() {
-    return models.stream().anyMatch(Model::isSpecError);
+    return models.stream().anyMatch(Model::isSpecError) || regressions.stream().anyMatch(Regression::isSpecError);
   }
 
   /** Returns the warnings and the output, by the name of each model, walk and proof. */

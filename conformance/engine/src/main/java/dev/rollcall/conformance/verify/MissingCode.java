@@ -14,35 +14,37 @@ import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Tlc;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the actions that a spec edit adds and the implementation lacks, without exploring a state. Only a
+ * Finds the actions and variables that a spec edit adds and the implementation lacks, without exploring a state. Only a
  * {@link ClosedSystem} must know every action; for other systems, exploration finds the missing ones. Immutable.
  */
-final class MissingActions {
+final class MissingCode {
   static final String GUIDE = "docs/changing-the-specification.md";
 
   private final VerifyOptions options;
   private final Systems systems;
 
-  MissingActions(VerifyOptions options, Systems systems) {
+  MissingCode(VerifyOptions options, Systems systems) {
     this.options = options;
     this.systems = systems;
   }
 
-  /** Loads one model for each edited module, and reports the first whose implementation lacks an edited action. */
+  /** Loads one model for each edited module, and reports the first whose implementation lacks something. */
   Optional<Problem> find(Manifest manifest, List<Change> changes) throws IOException {
     List<String> edited = changes.stream().map(Change::name).toList();
     List<Manifest.Model> models = changes.stream().map(Change::module).distinct()
-        .flatMap(module -> firstUsing(module, manifest).stream()).distinct().toList();
+        .flatMap(module -> firstUsing(module, manifest).stream()).distinct()
+        .sorted(Comparator.comparingInt(manifest.models()::indexOf)).toList();
     for (Manifest.Model model : models) {
-      List<String> missing = missingIn(model, edited);
-      if (!missing.isEmpty()) {
-        return Optional.of(Problem.Kind.DIVERGED.of(model.name(), describe(missing)
+      Optional<String> missing = missingIn(model, edited);
+      if (missing.isPresent()) {
+        return Optional.of(Problem.Kind.DIVERGED.of(model.name(), missing.get()
             + "\nTo check only the specification: " + options.command() + " check " + model.name()));
       }
     }
@@ -59,17 +61,34 @@ final class MissingActions {
         .filter(model -> ModuleFiles.of(options.specDir(), model.module()).contains(module)).findFirst();
   }
 
-  private List<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
+  private Optional<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     try {
-      return VerificationJobs.read(options, model, factory.sets()).stream()
-          .flatMap(read -> read.actions().stream().distinct().filter(edited::contains)
-              .filter(action -> !factory.skips(action) && lacks(factory, read, action) && isNamed(model, action)))
-          .toList();
+      return VerificationJobs.read(options, model, factory.sets())
+          .flatMap(read -> missingActions(model, read, edited).or(() -> missingVariables(read, factory)));
     } catch (SpecErrorException | UnreplayableTraceException e) {
       // The model's own jobs report these errors, with more context.
-      return List.of();
+      return Optional.empty();
     }
+  }
+
+  private Optional<String> missingActions(Manifest.Model model, ClosedModel read, List<String> edited) {
+    ExplorableSystem.Factory factory = systems.of(model).factory();
+    List<String> missing = read.actions().stream().distinct().filter(edited::contains)
+        .filter(action -> !factory.skips(action) && lacks(factory, read, action) && isNamed(model, action)).toList();
+    return missing.isEmpty() ? Optional.empty() : Optional.of(describe(missing));
+  }
+
+  /** A port that lacks a variable has broken its contract, which its exploration reports as bad input. */
+  private static Optional<String> missingVariables(ClosedModel read, ExplorableSystem.Factory factory) {
+    if (factory instanceof Port) {
+      return Optional.empty();
+    }
+    List<String> missing = read.first().vars().keySet().stream()
+        .filter(name -> !factory.variables().contains(name) && !factory.unobserved().contains(name)).toList();
+    return missing.isEmpty() ? Optional.empty()
+        : Optional.of("it has no value for the " + (missing.size() == 1 ? "variable " : "variables ")
+            + String.join(", ", missing) + "\n" + factory.adviceOnVariables());
   }
 
   /** A step without a name goes by that of the next-state relation. It needs a definition, as the model check says. */

@@ -23,6 +23,12 @@ final class PortPlan extends Plan {
     return scope().selected().witnesses();
   }
 
+  /** Like proofs and mutants, these traces test the spec, and belong to the run of the system's own code. */
+  @Override
+  List<Manifest.Configured> regressionTraces() {
+    return List.of();
+  }
+
   /** The job has no cache key, because the files on which a port depends are unknown. */
   @Override
   ExplorationJob explorationOf(Manifest.Model model) {

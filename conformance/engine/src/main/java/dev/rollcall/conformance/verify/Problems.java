@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /**
  * Collects the problems of a run, and alone decides what still runs after them.
  *
- * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files never stop the
+ * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files do not stop the
  * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
  * counterexample. If an exploration diverges from an edited spec, the spec may be at fault, so the run waits for the
  * first proof. Thread-safe.
@@ -33,6 +33,7 @@ final class Problems {
   private boolean awaitsProof;
   private boolean areModelsChecked;
   private boolean isAborted;
+  private boolean isCutShort;
 
   /** @param listener receives each problem as soon as it is found */
   Problems(boolean failFast, Consumer<String> listener) {
@@ -68,6 +69,11 @@ final class Problems {
     isAborted = true;
   }
 
+  /** Ends a fail-fast run with the problems that it has, even if they are only missing evidence. */
+  synchronized void stopIfFailFast() {
+    isCutShort = failFast && !all.isEmpty();
+  }
+
   synchronized void awaitProof(boolean isPending) {
     awaitsProof = isPending;
   }
@@ -93,13 +99,13 @@ final class Problems {
    * never changes.
    */
   synchronized boolean shouldStop() {
-    return isAborted || (isFailingFast()
+    return isAborted || isCutShort || (isFailingFast()
         && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVABLE) ? areModelsChecked : !awaitsProof)));
   }
 
   /** Returns the verdict's note on a run that has stopped. */
   synchronized Verdict.NotRun whyStopped() {
-    return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action"
+    return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action and variable"
         : "the first problem ended the run; --no-fail-fast continues");
   }
 

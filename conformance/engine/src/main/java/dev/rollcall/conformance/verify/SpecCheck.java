@@ -4,7 +4,6 @@ import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
-import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessages;
@@ -77,8 +76,7 @@ final class SpecCheck {
 
   /** Returns one entry for each root module of the selected systems, in any set. */
   private Stream<Manifest.Configured> roots() {
-    Scope scope = plan.scope();
-    Manifest ofSystems = Scope.of(scope.selected().systems(), scope.whole(), options.specDir()).selected();
+    Manifest ofSystems = plan.scope().ofItsSystems(options.specDir());
     Map<String, Manifest.Configured> byModule = new LinkedHashMap<>();
     ofSystems.entries().forEach(entry -> byModule.putIfAbsent(entry.module(), entry));
     return byModule.values().stream();

@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +44,22 @@ final class SpecVariables {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the names of the definitions that the next-state action uses, directly or not. */
+  static Set<String> usedByActions(TlcRun run) {
+    Set<Symbol> used = new HashSet<>();
+    Expression.Spec spec = Tlc.read(run.withoutProperties());
+    Optional.ofNullable(spec.next()).ifPresent(used::add);
+    nextStateActions(spec).forEach(action -> addDefinitions(action, used));
+    return used.stream().map(Symbol::name).collect(Collectors.toSet());
+  }
+
+  private static void addDefinitions(Expression formula, Set<Symbol> used) {
+    if (formula instanceof Use use && use.symbol().body() != null && used.add(use.symbol())) {
+      addDefinitions(use.symbol().body(), used);
+    }
+    formula.parts().forEach(part -> addDefinitions(part, used));
+  }
+
   static boolean mentions(Expression formula, Symbol variable) {
     return new SpecVariables().mentioned(formula, ANYWHERE).contains(variable);
   }
@@ -58,17 +75,24 @@ final class SpecVariables {
   }
 
   private Stream<String> omissions(Expression.Spec spec) {
-    List<Expression> formulas = Stream.of(spec.behavior(), spec.init()).filter(Objects::nonNull)
-        .flatMap(formula -> conjuncts(formula.body())).toList();
-    List<Expression> initial = formulas.stream().filter(formula -> mentioned(formula, DETERMINED).isEmpty()).toList();
-    List<Expression> steps = spec.next() != null ? List.of(spec.next().body())
-        : formulas.stream().filter(formula -> is(formula, "[]")).flatMap(Expression::parts)
-            .filter(step -> is(step, "$SquareAct")).flatMap(step -> step.parts().limit(1)).toList();
+    List<Expression> initial = behaviour(spec).filter(formula -> mentioned(formula, DETERMINED).isEmpty()).toList();
+    List<Expression> steps = nextStateActions(spec);
     return spec.variables().stream().flatMap(variable -> Stream.concat(
         initial.stream().limit(1)
             .filter(any -> initial.stream().noneMatch(formula -> mentioned(formula, ANYWHERE).contains(variable)))
             .map(first -> first.at() + ": the initial state gives no value to " + variable),
         steps.stream().flatMap(step -> omitting(step, variable, "the next-state action"))));
+  }
+
+  private static Stream<Expression> behaviour(Expression.Spec spec) {
+    return Stream.of(spec.behavior(), spec.init()).filter(Objects::nonNull)
+        .flatMap(formula -> conjuncts(formula.body()));
+  }
+
+  private static List<Expression> nextStateActions(Expression.Spec spec) {
+    return spec.next() != null ? List.of(spec.next().body())
+        : behaviour(spec).filter(formula -> is(formula, "[]")).flatMap(Expression::parts)
+            .filter(step -> is(step, "$SquareAct")).flatMap(step -> step.parts().limit(1)).toList();
   }
 
   private static Stream<Expression> conjuncts(Expression formula) {

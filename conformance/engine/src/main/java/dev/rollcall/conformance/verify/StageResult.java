@@ -24,7 +24,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
   static StageResult of(JobScheduler.JobStage stage, JobFindings found) {
     List<JobFindings.Explored> explored = found.explorations();
     return switch (stage) {
-      case CHECK_EDITS -> throw new IllegalArgumentException("these jobs are reported with their own stages");
+      case CHECK_EDITS, FOLLOW_TRACES -> throw new IllegalArgumentException("only failures of these jobs are reported");
       case PROVE -> {
         List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
         yield new StageResult("proofs", count(run.size(), "specification") + ", by induction",

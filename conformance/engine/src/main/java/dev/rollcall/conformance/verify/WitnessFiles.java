@@ -40,10 +40,15 @@ public final class WitnessFiles {
    * Replays the checked-in witness trace in TLC. If it is missing, unreadable or outdated, TLC searches for a new one.
    */
   public Witnesses.Result find(Witnesses search, Manifest.Witness witness) {
+    return read(witness).map(trace -> search.follow(witness, trace)).orElseGet(() -> search.find(witness));
+  }
+
+  /** Returns the checked-in trace; empty if it is missing or unreadable. */
+  Optional<Trace> read(Manifest.Witness witness) {
     try {
-      return search.follow(witness, ItfReader.readAll(file(witness)));
+      return Optional.of(ItfReader.readAll(file(witness)));
     } catch (IOException | TraceFormatException e) {
-      return search.find(witness);
+      return Optional.empty();
     }
   }
 

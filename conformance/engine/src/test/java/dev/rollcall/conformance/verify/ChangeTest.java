@@ -144,7 +144,7 @@ class ChangeTest extends DoorVerification {
         .startsWith("The implementation differs: it has no class for the action Wait\n")
         .contains("#how-to-add-an-action", "Wait (new, Door.tla");
     assertThat(verification(CORRECT, ModelSet.QUICK, false).run().notRun())
-        .containsExactly(new Verdict.NotRun("the rest", "it needs an implementation of every action"));
+        .containsExactly(new Verdict.NotRun("the rest", "it needs an implementation of every action and variable"));
   }
 
   @Test

@@ -71,6 +71,22 @@ class DefinitionEditsTest {
   }
 
   @Test
+  void an_edit_of_unchanged_alone_is_told_from_a_decision() throws Exception {
+    commit();
+    door.replacing("Door.tla", "UNCHANGED uses", "UNCHANGED <<uses,\n    bell>>")
+        .replacing("Door.tla", "@ + 1]", "@ + 1]\n  /\\ UNCHANGED bell")
+        .replacing("Door.tla", "<<holder, uses>>", "<<holder, uses, bell>>");
+    assertThat(adaptations()).containsExactly("Acquire", "Release");
+    door.replacing("Door.tla", "holder' = {}\n  /\\ UNCHANGED", "UNCHANGED holder\n  /\\ UNCHANGED");
+    assertThat(adaptations()).containsExactly("Acquire");
+  }
+
+  private List<String> adaptations() throws IOException {
+    return Definitions.changed(door.directory()).stream()
+        .filter(new DefinitionEdits(door.directory())::changesOnlyUnchanged).map(Definitions.Change::name).toList();
+  }
+
+  @Test
   void outside_a_repository_only_the_new_text_is_shown() throws IOException {
     door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 3");
     assertThat(edits()).isEqualTo(ONLY_NEW_TEXT);

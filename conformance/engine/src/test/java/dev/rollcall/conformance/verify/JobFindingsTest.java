@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class JobFindingsTest {
   private static JobFindings found(JobFindings.Model... models) {
-    return new JobFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), 0,
+    return new JobFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0,
         List.of());
   }
 
@@ -40,7 +40,7 @@ class JobFindingsTest {
         new Verdict.ExplorationRow("M", true, 1, 0, 0, 0, 0, 0, 0, 0), "", Map.of(), Map.of(), Map.of(), ofOwnActions,
         List.of(), List.of());
     JobFindings found = new JobFindings(List.of(model("actors", Map.of("Place", 0L, "Join", 0L))), List.of(explored),
-        List.of(), List.of(), List.of(), List.of(), 0, List.of());
+        List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
 
     assertThat(found.neverTaken()).containsExactly("Place");
   }

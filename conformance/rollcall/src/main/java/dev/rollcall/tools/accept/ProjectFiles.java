@@ -3,7 +3,12 @@ package dev.rollcall.tools.accept;
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.report.MessageRow;
+import dev.rollcall.conformance.tlc.TlcMessage;
+import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.protocol.schema.KeyKind;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.tools.membership.FootprintTable;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.migration.MigrationFactory;
@@ -18,6 +23,7 @@ import java.util.Map;
 /** Lists and writes the generated files of Rollcall's source tree, except the engine's pins and traces. */
 public final class ProjectFiles {
   private static final String FOOTPRINTS = "src/test/resources/footprints";
+  private static final String KINDS = FOOTPRINTS + "/kinds.txt";
 
   private final Path specDir;
   private final WitnessFiles witnesses;
@@ -56,7 +62,24 @@ public final class ProjectFiles {
     if (scope.wholeSystems().contains("migration")) {
       texts.put(directory.resolve("actors.txt"), FootprintTable.of(new MigrationFactory(), traces(scope, "migration")));
     }
+    if (scope.isAll()) {
+      texts.put(specDir.resolveSibling(KINDS), String.join("\n", kinds()) + "\n");
+    }
     return texts;
+  }
+
+  private static List<String> kinds() {
+    return Kinds.all().stream().map(KeyKind::toString).sorted().toList();
+  }
+
+  /** Warns of each kind of stored key that was declared since a change was last accepted as a whole. */
+  public List<MessageRow> newKinds() throws IOException {
+    Path file = specDir.resolveSibling(KINDS);
+    List<String> accepted = Files.exists(file) ? TextFile.lines(file) : kinds();
+    return MessageRow.of(Map.of("Kinds", kinds().stream().filter(kind -> !accepted.contains(kind))
+        .map(kind -> TlcMessage.warning(
+            kind + " is a new kind of stored key; test it beside earlier releases with .ci/run released"))
+        .toList()));
   }
 
   private List<Path> traces(Scope scope, String system) {

@@ -45,6 +45,11 @@ final class LockAdapter extends SpecAdapter {
     }
 
     @Override
+    public String adviceOnVariables() {
+      return "Give each variable a name and a value in LockAdapter";
+    }
+
+    @Override
     public Optional<String> javaClassOf(String action) {
       return Optional.of(LockMachine.class.getName() + ", at " + action);
     }

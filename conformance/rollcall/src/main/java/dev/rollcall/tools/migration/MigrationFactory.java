@@ -38,6 +38,12 @@ public final class MigrationFactory extends MembershipFactory {
   }
 
   @Override
+  public String adviceOnVariables() {
+    return "Give each variable one row in ActorProjection, or in Projection if it belongs to membership: "
+        + "docs/changing-the-specification.md#how-to-add-a-variable";
+  }
+
+  @Override
   public Set<String> variables() {
     return ActorProjection.VARIABLES;
   }

@@ -30,6 +30,11 @@ public final class QueueImplementation {
     }
 
     @Override
+    public String adviceOnVariables() {
+      return "Give each variable a name and a value in QueueAdapter";
+    }
+
+    @Override
     public Optional<String> javaClassOf(String action) {
       return Optional.of(Wait.class.getName() + " or " + QueueVisit.class.getName());
     }

@@ -21,6 +21,11 @@ public final class TimingFactory implements ExplorableSystem.Factory {
   }
 
   @Override
+  public String adviceOnVariables() {
+    return "Give each variable a value in TimingProjection";
+  }
+
+  @Override
   public Set<String> variables() {
     return TimingProjection.VARIABLES;
   }

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -279,11 +280,13 @@ final class VerifyCommand implements Callable<Integer> {
     CompiledSources.ofThisProcess().ifPresent(sources -> verification.watching(sources::edited));
     // The simulator's module depends on this one, so its stage is loaded as a service.
     ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
-    return accept ? accept(verification) : verification.run();
+    ProjectFiles files = new ProjectFiles(workspace.specDir(), workspace.tracesDir());
+    List<MessageRow> newKinds = files.newKinds();
+    Verdict verdict = accept ? accept(verification, files) : verification.run();
+    return verdict.withMessages(Stream.concat(verdict.messages().stream(), newKinds.stream()).toList());
   }
 
-  private Verdict accept(Verification verification) throws IOException, InterruptedException {
-    ProjectFiles files = new ProjectFiles(workspace.specDir(), workspace.tracesDir());
+  private Verdict accept(Verification verification, ProjectFiles files) throws IOException, InterruptedException {
     if (workspace.isSpecGiven() || !files.exist()) {
       return verification.accept();
     }

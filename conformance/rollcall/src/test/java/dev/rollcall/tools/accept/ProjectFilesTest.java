@@ -55,6 +55,16 @@ class ProjectFilesTest {
   }
 
   @Test
+  void a_new_kind_of_key_is_named_until_the_whole_change_is_accepted() throws IOException {
+    Path kinds = edit("src/test/resources/footprints/kinds.txt", "eviction\n", "");
+    ProjectFiles files = new ProjectFiles(copy.resolve("tla"), Path.of("../traces"));
+    files.write(List.of("Quick"));
+    assertThat(files.newKinds()).singleElement().asString().contains("eviction is a new kind", ".ci/run released");
+    assertThat(files.write(List.of())).containsExactly(kinds);
+    assertThat(files.newKinds()).isEmpty();
+  }
+
+  @Test
   void omissions_in_handwritten_files_are_listed() throws IOException {
     try (Stream<Path> files = Files.walk(copy.resolve("src/main/java/dev/rollcall/runtime"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -71,12 +71,14 @@ class WatchTest {
       throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("tla"));
     Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
-    save("echo 'Model checking'", "echo 'VERIFIED (quick, only Small) in 3.2 s: within these bounds.'",
+    save("echo 'Model checking'", "echo '--   warning: Opens: it can no longer be followed'",
+        "echo 'VERIFIED (quick, only Small) in 3.2 s: within these bounds.'",
         "echo 'Left out: gate.'");
     Process process = watch();
     try (BufferedReader lines = process.inputReader()) {
       assertThat(lines.readLine()).endsWith("press Ctrl-C to stop.");
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick, only Small\\) in 3\\.2 s");
+      assertThat(lines.readLine()).isEqualTo("--   warning: Opens: it can no longer be followed");
       assertThat(lines.readLine()).isEqualTo("Left out: gate.");
       save("echo 'FAIL model Small: Safe is violated'", "echo '  0 Init'", "echo 'NOT VERIFIED (quick) in 1.0 s:'",
           "echo '  - model Small'", "exit 1");

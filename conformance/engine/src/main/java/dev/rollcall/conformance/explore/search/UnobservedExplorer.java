@@ -120,7 +120,7 @@ public final class UnobservedExplorer {
         throw new UnreplayableTraceException(name + " is declared as unobserved, but the adapter shows it");
       }
     }
-    StepCheck.checkVariables(shown, factory.variables());
+    StepCheck.checkVariables(shown, factory);
     if (spec.lacksStates()) {
       throw new UnreplayableTraceException(
           "variables cannot be left unobserved with SYMMETRY or a VIEW, under which TLC"

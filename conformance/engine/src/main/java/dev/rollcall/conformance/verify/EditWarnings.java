@@ -1,0 +1,76 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.report.MessageRow;
+import dev.rollcall.conformance.tlc.TlcMessage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Says what a run could not tell about a spec edit. None of it fails the run. Stateless. */
+final class EditWarnings {
+  private EditWarnings() {}
+
+  /** Names the witnesses whose committed steps TLC can no longer take, in one warning for each blocked action. */
+  static List<MessageRow> blockedWitnesses(List<JobFindings.Regression> regressions) {
+    Map<String, List<TlcMessage>> byWitness = new TreeMap<>();
+    regressions.forEach(each -> each.blocked().forEach((witness, action) -> byWitness.put(witness,
+        List.of(TlcMessage.warning("the committed trace can no longer be followed at " + action)))));
+    return MessageRow.of(byWitness);
+  }
+
+  /** Warns if an action was edited, and yet each model that uses the edit has its pinned state graph. */
+  static List<MessageRow> unseenEdit(Plan plan, JobFindings found) {
+    if (plan.edits().changes().isEmpty()) {
+      return List.of();
+    }
+    Path specDir = plan.options().specDir();
+    List<Manifest.Model> edited =
+        plan.models().stream().filter(model -> !model.isPinned() || model.isEdited(specDir)).toList();
+    if (!edited.stream().allMatch(model -> hasPinnedGraph(model, found))) {
+      return List.of();
+    }
+    Set<String> ofActions = definitionsOfActions(edited, specDir);
+    List<String> unseen =
+        plan.edits().changes().stream().map(Change::name).filter(ofActions::contains).distinct().toList();
+    if (unseen.isEmpty()) {
+      return List.of();
+    }
+    String text = "this run did not see the edit of " + Answers.joinFirst(unseen) + ": no state graph changed. "
+        + "If one should, " + widerCommand(plan).map(command -> "run " + command).orElse("add a model that reaches it");
+    return List.of(
+        new MessageRow(TlcMessage.Kind.WARNING.label(), text, edited.stream().map(Manifest.Model::name).toList()));
+  }
+
+  private static boolean hasPinnedGraph(Manifest.Model model, JobFindings found) {
+    return found.models().stream().anyMatch(checked -> checked.row().name().equals(model.name())
+        && checked.row().explored() && checked.pin().hasGraphOf(model));
+  }
+
+  /** Returns the names of the models' actions, and of all definitions that those use. */
+  private static Set<String> definitionsOfActions(List<Manifest.Model> models, Path specDir) {
+    Map<String, Manifest.Model> byModule = new TreeMap<>();
+    models.forEach(model -> byModule.putIfAbsent(model.module(), model));
+    return byModule.values().stream().flatMap(model -> SpecVariables.usedByActions(model.runIn(specDir)).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Widens a model to its system, and a system to the next set. */
+  private static Optional<String> widerCommand(Plan plan) {
+    Scope scope = plan.scope();
+    List<String> systems = scope.selected().systems();
+    boolean isWhole = scope.wholeSystems().containsAll(systems);
+    Optional<String> set = switch (plan.options().set()) {
+      case QUICK -> Optional.of(isWhole ? "" : " --quick");
+      case STANDARD -> Optional.of(isWhole ? " --full" : "");
+      case FULL, DEEP -> isWhole ? Optional.empty() : Optional.of(" --full");
+    };
+    return set.map(option -> plan.command("verify") + option + (scope.isAll() ? "" : " " + String.join(" ", systems)));
+  }
+}

@@ -1,0 +1,168 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.Pins;
+import dev.rollcall.conformance.report.MessageRow;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what a run finds before any search. Nobody enters in the model Empty, so it sees no edit of an action. */
+class SpecEditTest extends DoorVerification {
+  private static final String LIMIT = "  /\\ uses[c] < MaxUses";
+
+  @BeforeEach
+  void acceptTheSpec() throws IOException {
+    door.with("Empty.cfg", "SPECIFICATION Spec", "CONSTANTS Clients = {c1, c2} MaxUses = 2", "CONSTRAINT IsEmpty")
+        .replacing("Door.tla", "Next ==", "IsEmpty == holder = {}\n\nNext ==")
+        .replacing("Door.tla", "Init ==", "IsInside(c) == c \\in holder\n\nInit ==")
+        .replacing("Door.tla", "/\\ c \\in holder", "/\\ IsInside(c)")
+        .replacing("models.json", "\"models\": [", """
+            "models": [{"name": "Empty", "module": "Door", "set": "quick"},""")
+        .with("mutants/counterexamples.json", """
+            {"Acquire.limit": ["Acquire(c = c1)", "Release(c = c1)", "Acquire(c = c1)", "Release(c = c1)",
+              "Acquire(c = c1)"]}""");
+    Pins.write(door.directory(),
+        ModelCheck.run(door.directory(), door.manifest().model("Empty").orElseThrow(), any -> {}));
+    Definitions.write(door.directory());
+  }
+
+  private Verdict verifyOnly(String name, Door.Flaw... flaws) throws IOException, InterruptedException {
+    Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
+    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> Progress.NONE, problem -> {})
+        .limitedTo(List.of(name)).run();
+  }
+
+  private String answerBeforeAnyModel(String name) throws IOException, InterruptedException {
+    Verdict verdict = verifyOnly(name);
+    assertThat(verdict.models()).isEmpty();
+    return verdict.answer().text();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"door", "Empty"})
+  void the_counterexample_of_a_mutant_refutes_a_weakened_guard(String name) throws Exception {
+    door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
+    assertThat(answerBeforeAnyModel(name))
+        .startsWith("The specification is wrong: configuration Small.cfg: UsesAreLimited is violated after 5 steps")
+        .contains("Acquire.limit.UsesAreLimited.itf.json");
+  }
+
+  @Test
+  void the_properties_are_checked_on_a_step_that_leaves_a_witness() throws Exception {
+    door.without("mutants/counterexamples.json")
+        .replacing("Door.tla", "holder = {}\n" + LIMIT, "c \\notin holder\n" + LIMIT);
+    door.replacing("mutants/Acquire.free.mutant", "holder = {}", "c \\notin holder");
+    assertThat(answerBeforeAnyModel("Empty")).contains("MutualExclusion is violated after 2 steps");
+  }
+
+  @Test
+  void a_property_that_only_a_witness_lists_is_no_claim() throws Exception {
+    door.with("Never.cfg", Files.readString(door.file("Small.cfg")), "INVARIANT IsEmpty")
+        .replacing("models.json", "Small.cfg\", \"kind\": \"step\"", "Never.cfg\", \"kind\": \"step\"")
+        .replacing("Door.tla", "@ + 1", "1 + @");
+    assertThat(verifyOnly("Empty").problems()).isEmpty();
+  }
+
+  @Test
+  void an_error_on_a_trace_is_bad_input() throws Exception {
+    door.replacing("Door.tla", "UNCHANGED uses", "uses' = uses[7]");
+    Verdict verdict = verifyOnly("Empty");
+    assertThat(verdict.badInput()).isTrue();
+    assertOnlyProblem(verdict, "configuration Small.cfg: Door.tla, line ");
+  }
+
+  @Test
+  void the_implementation_must_follow_the_new_values_of_a_witness() throws Exception {
+    door.replacing("Door.tla", "UNCHANGED uses", "uses' = [uses EXCEPT ![c] = MaxUses]");
+    assertThat(answerBeforeAnyModel("Empty")).startsWith("The implementation differs").contains("Release(c = c1)");
+  }
+
+  @Test
+  void the_implementation_must_refuse_the_step_at_which_a_witness_now_ends() throws Exception {
+    door.replacing("Door.tla", LIMIT, LIMIT + "\n  /\\ \\A other \\in Clients \\ {c} : uses[other] = 0");
+    assertThat(answerBeforeAnyModel("Empty")).contains("try  Acquire(c = c2)\nBroken guard: ");
+  }
+
+  @Test
+  void of_several_outcomes_a_witness_keeps_the_committed_one() throws Exception {
+    door.replacing("Door.tla", "/\\ holder' = {}\n  /\\ UNCH", "/\\ holder' \\in {{}, holder}\n  /\\ UNCH");
+    Verdict verdict = verifyOnly("Empty");
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.suites()).extracting(Verdict.SuiteRow::steps).containsExactly(5L);
+  }
+
+  @Test
+  void a_witness_that_cannot_be_followed_is_named_and_is_no_violation_even_if_cached() throws Exception {
+    Path file = temp.resolve("traces/SomeoneComesOut.itf.json");
+    Files.writeString(file, Files.readString(file).replace("Release", "Leave"));
+    door.replacing("Door.tla", "Cardinality(holder) <= 1", "Cardinality(holder) < 2");
+    Verdict first = verifyOnly("Empty");
+    Verdict cached = verifyOnly("Empty");
+    assertThat(cached.kept()).contains("traces in Small.cfg");
+    assertThat(List.of(first, cached)).allSatisfy(verdict -> {
+      assertThat(verdict.problems()).isEmpty();
+      assertThat(verdict.messages()).map(MessageRow::toString)
+          .containsExactly("warning: SomeoneComesOut: the committed trace can no longer be followed at Leave");
+    });
+  }
+
+  @Test
+  void without_an_edit_no_trace_is_followed() throws Exception {
+    assertThat(verifyOnly("Empty").messages()).isEmpty();
+    assertThat(temp.resolve("out/work/followed")).doesNotExist();
+  }
+
+  @Test
+  void an_edit_that_changes_no_state_graph_gets_the_wider_command() throws Exception {
+    door.replacing("Door.tla", "== c \\in holder", "== TRUE");
+    Verdict verdict = verifyOnly("Empty", Door.Flaw.NO_HOLDER);
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.messages()).singleElement().asString()
+        .contains("Empty: this run did not see the edit of IsInside").endsWith("run rollcall verify --quick door");
+
+    door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "");
+    Verdict seen = verifyOnly("Empty", Door.Flaw.NO_HOLDER);
+    assertThat(seen.answer().kind()).isEqualTo("changed");
+    assertThat(seen.messages()).isEmpty();
+  }
+
+  @Test
+  void all_outdated_mutants_are_listed_before_any_model_is_checked() throws Exception {
+    door.replacing("Door.tla", "holder = {}\n" + LIMIT, "{} = holder\n  /\\ MaxUses > uses[c]");
+    assertThat(answerBeforeAnyModel("door")).doesNotContain("refuted")
+        .contains("Acquire.free does not fit the spec, and did not run", "Acquire.limit does not fit");
+  }
+
+  @Test
+  void a_variable_that_the_adapter_lacks_is_named_before_any_model_is_checked() throws Exception {
+    door.replacing("Door.tla", "  holder,\n", "  holder, bell,\n")
+        .replacing("Door.tla", "<<holder, uses>>", "<<holder, uses, bell>>")
+        .replacing("Door.tla", "|-> 0]", "|-> 0] /\\ bell = 0")
+        .replacing("Door.tla", "@ + 1]", "@ + 1] /\\ UNCHANGED bell")
+        .replacing("Door.tla", "UNCHANGED uses", "UNCHANGED <<uses, bell>>");
+    assertThat(answerBeforeAnyModel("door"))
+        .startsWith("The implementation differs: it has no value for the variable bell\n");
+  }
+
+  @Test
+  void the_verdict_has_each_exemption_with_its_reason() throws Exception {
+    door.replacing("models.json", "\"models\":", """
+        "actionsNeedEvidence": true, "exemptions": [
+          {"name": "Release", "system": "door", "from": "liveness", "reason": "Nobody must leave."}], "models":""");
+    assertThat(verifyOnly("Empty").notRun())
+        .containsExactly(new Verdict.NotRun("a check of liveness", "Release is exempt: Nobody must leave."));
+  }
+}
