@@ -5,7 +5,7 @@
  *
  * <p>Programs may rely on the types below and on their public nested types. The list includes every public type that
  * they permit or use in a signature. <b>Every other type is internal</b>, even if it is public, and may change or
- * disappear in any release.
+ * disappear in any release. A supported record gains no component.
  *
  * <ul>
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs

@@ -71,7 +71,10 @@ class CompatibilityTest {
   @Test
   void the_supported_engine_api_is_backward_compatible() throws Exception {
     Listing offered = new Listing();
-    supportedEngineTypes().forEach(type -> ClassListing.add(type, offered));
+    for (Class<?> type : supportedEngineTypes()) {
+      ClassListing.add(type, offered);
+      ClassListing.addComponents(type, offered);
+    }
     assertCompatible("rollcall-conformance.txt", offered, offered);
   }
 
