@@ -49,7 +49,7 @@ record Mutation(Path source, String what, String in, String line, String replace
     Map<String, String> fields = new HashMap<>();
     List<String> lines;
     try {
-      lines = TextFile.lines(file);
+      lines = TextFile.readLeniently(file).lines().toList();
     } catch (IOException e) {
       throw new BadManifestException(file, "cannot be read: " + e);
     }

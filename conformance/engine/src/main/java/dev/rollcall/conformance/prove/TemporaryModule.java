@@ -38,7 +38,7 @@ public final class TemporaryModule {
       if (run.overlayDir().isPresent()) {
         try (DirectoryStream<Path> modules = Files.newDirectoryStream(run.overlayDir().get(), "*.tla")) {
           for (Path module : modules) {
-            files.put(directory.resolve(String.valueOf(module.getFileName())), TextFile.read(module));
+            files.put(directory.resolve(String.valueOf(module.getFileName())), TextFile.readLeniently(module));
           }
         }
       }

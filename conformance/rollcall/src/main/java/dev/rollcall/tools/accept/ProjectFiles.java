@@ -96,7 +96,7 @@ public final class ProjectFiles {
     List<Path> written = new ArrayList<>();
     for (Map.Entry<Path, String> text : texts(Scope.of(names, Manifest.read(specDir), specDir)).entrySet()) {
       Path file = text.getKey();
-      if (!Files.exists(file) || !Files.readString(file).equals(text.getValue())) {
+      if (!Files.exists(file) || !TextFile.readLeniently(file).equals(text.getValue())) {
         written.add(Files.writeString(file, text.getValue()));
       }
     }

@@ -2,9 +2,9 @@ package dev.rollcall.tools.accept;
 
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.protocol.GuardedAction;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ public final class RemainingWork {
   private static Set<String> words(List<Path> files) throws IOException {
     Set<String> words = new HashSet<>();
     for (Path file : files) {
-      words.addAll(List.of(Files.readString(file).split("\\W+")));
+      words.addAll(List.of(TextFile.readLeniently(file).split("\\W+")));
     }
     return words;
   }

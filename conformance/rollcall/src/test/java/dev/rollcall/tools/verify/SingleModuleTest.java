@@ -6,8 +6,10 @@ import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Shell;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -248,5 +250,18 @@ class SingleModuleTest {
     String note = "choices that the program ignored: 1, such as Pick(k = 2)";
     expect(run("explore", "--exec", child), 0, note);
     expect(run("explore", "--exec", child, "--strict-choices"), 1, "FAIL Ring", note, "--strict-choices forbids");
+  }
+
+  @Test
+  void every_command_accepts_a_latin_1_comment() throws IOException {
+    Files.writeString(spec, RING.replace("Max ==", "\\* café\nMax =="), StandardCharsets.ISO_8859_1);
+    Files.writeString(write("spec/Ring.cfg", "\uFEFFSPECIFICATION Spec INVARIANT NotFive\n"), "\\* café\n",
+        StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+
+    expect(run("check"), 0, "ok   Ring");
+    expect(run("verify"), 0, "VERIFIED");
+    expect(run("prove"), 0, "Ring");
+    CommandRun diff = run("diff", spec);
+    assertThat(diff.exit()).as(diff.err()).isZero();
   }
 }

@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class SourceText {
 
   private List<String> read(String module) {
     try {
-      return Files.readAllLines(files.resolve(module, true).toPath()).stream().map(SourceText::withoutTabs).toList();
+      return TextFile.readLeniently(files.resolve(module, true).toPath()).lines().map(SourceText::withoutTabs).toList();
     } catch (IOException e) {
       return List.of();
     }
