@@ -51,7 +51,7 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
   /** Finds a model in a directory's manifest. A missing or invalid manifest must not hide the divergence. */
   public static Optional<TlcRun> listedModel(Path specDir, String name) {
     try {
-      return Manifest.read(specDir).entry(name).map(entry -> entry.runIn(specDir));
+      return Manifest.readIgnoringUnlisted(specDir).entry(name).map(entry -> entry.runIn(specDir));
     } catch (BadManifestException e) {
       return Optional.empty();
     }

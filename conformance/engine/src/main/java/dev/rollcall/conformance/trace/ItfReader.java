@@ -103,7 +103,8 @@ public final class ItfReader implements TraceStream {
           continue;
         }
         in.inside(key);
-        hasCounterexample |= key.equals(TlcDump.COUNTEREXAMPLE);
+        hasCounterexample |= key.equals(TlcDump.COUNTEREXAMPLE)
+            || (key.equals("action") && in.token() == JsonToken.START_ARRAY);
         switch (key) {
           case "#meta" -> readMeta();
           case "vars" -> vars = names(key);

@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * Parses a {@link TlcDump}: {@code {"counterexample": {"state": [S, ...], "action": [[S, A, S], ...]}}}, where each S
- * is {@code [number, variables]}. Both arrays are sets, so their order means nothing. Single-use.
+ * is {@code [number, variables]}. Both arrays are sets, so their order means nothing. Earlier builds of TLC 1.8.0 write
+ * the two arrays at the top level. Single-use.
  */
 final class TlcDumpReader {
   private static final String WRITE_AGAIN = "Write the file again with TLC's -dumpTrace json";
@@ -51,7 +52,15 @@ final class TlcDumpReader {
         return true;
       }
       hasCounterexample |= key.equals(TlcDump.COUNTEREXAMPLE);
-      skipValue();
+      if (in.next() == JsonToken.START_ARRAY && (key.equals("state") || key.equals("action"))) {
+        // Other files have such fields too, so require the tuples of a dump.
+        while (in.next() != JsonToken.END_ARRAY) {
+          hasCounterexample |= in.token() == JsonToken.START_ARRAY;
+          in.skip();
+        }
+      } else {
+        in.skip();
+      }
     }
     return false;
   }
@@ -64,7 +73,7 @@ final class TlcDumpReader {
       if (in.text().equals(TlcDump.COUNTEREXAMPLE)) {
         readCounterexample();
       } else {
-        skipValue();
+        readField();
       }
     }
     TlcDump dump = connect(name);
@@ -77,11 +86,15 @@ final class TlcDumpReader {
   private void readCounterexample() throws IOException {
     in.next(JsonToken.START_OBJECT, "the counterexample as an object");
     while (in.next() != JsonToken.END_OBJECT) {
-      switch (in.text()) {
-        case "state" -> readEach("the states", () -> listed.add(state().number()));
-        case "action" -> readEach("the steps", this::readStep);
-        default -> skipValue();
-      }
+      readField();
+    }
+  }
+
+  private void readField() throws IOException {
+    switch (in.text()) {
+      case "state" -> readEach("the states", () -> listed.add(state().number()));
+      case "action" -> readEach("the steps", this::readStep);
+      default -> skipValue();
     }
   }
 

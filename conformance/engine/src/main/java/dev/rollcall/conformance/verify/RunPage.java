@@ -69,7 +69,7 @@ public final class RunPage {
    */
   public RunPage(Path specDir, List<Track> tracks) throws IOException {
     this.specDir = specDir;
-    this.manifest = Manifest.read(specDir);
+    this.manifest = Manifest.readIgnoringUnlisted(specDir);
     this.own = Optional.empty();
     try (Stream<Path> files = Files.list(specDir)) {
       this.text = new SpecText(files.filter(file -> file.toString().endsWith(".tla")).sorted().toList());

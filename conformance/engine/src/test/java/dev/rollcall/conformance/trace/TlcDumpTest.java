@@ -42,6 +42,16 @@ class TlcDumpTest {
   }
 
   @Test
+  void an_earlier_dump_without_the_wrapper_is_the_same_dump() throws IOException {
+    TlcDump wrapped = read(DUMP);
+    String earlier = DUMP.substring(DUMP.indexOf("{\"action\""), DUMP.lastIndexOf('}'));
+
+    assertThat(read(earlier)).isEqualTo(wrapped);
+    assertThat(TlcDump.isDump(file())).isTrue();
+    assertThatThrownBy(() -> ItfReader.of("dump.json", earlier)).hasMessageContaining("-dumpTrace json");
+  }
+
+  @Test
   void a_step_from_the_last_state_to_itself_is_stuttering() throws IOException {
     TlcDump dump = read(DUMP.replace("\"Clear\"},[1,{\"x\":[]}]", "\"Add\"},[2,{\"x\":[\"é\"]}]"));
 
@@ -88,7 +98,8 @@ class TlcDumpTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "[]", "{\"seed\":1}", "{\"counterexample\":{},\"states\":[{\"x\":1}]}"})
+  @ValueSource(strings = {"", "[]", "{\"seed\":1}", "{\"counterexample\":{},\"states\":[{\"x\":1}]}",
+      "{\"action\":\"Add\",\"state\":[1]}"})
   void other_files_are_not_dumps(String text) throws IOException {
     assertThat(TlcDump.isDump(Files.writeString(file(), text))).isFalse();
   }

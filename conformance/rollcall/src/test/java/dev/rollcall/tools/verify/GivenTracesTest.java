@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code replay} and {@code report} with the files of TLC's {@code -dumpTrace json}. */
 class GivenTracesTest {
@@ -76,6 +78,35 @@ class GivenTracesTest {
 
     assertThat(run.out()).as(run.err()).contains("FAIL 1 trace", "NodeLeave(p = n1)", command);
     assertThat(run.exit()).isEqualTo(1);
+  }
+
+  @Test
+  void a_dump_in_a_directory_is_named_as_skipped_unless_it_is_also_given() throws IOException {
+    Path dump = membershipDump();
+    Files.copy(Path.of("../traces/SecondNodeJoins.itf.json"), folder.resolve("old.itf.json"));
+    Files.writeString(folder.resolve("other.json"), "{}");
+    String command = "replay --spec " + SPEC + " " + folder;
+
+    assertThat(CommandRun.into(folder, command).err()).contains("warning: skipped " + dump).doesNotContain("other");
+    CommandRun both = CommandRun.into(folder, command + " " + dump);
+    assertThat(both.out() + both.err()).contains("ok   2 traces").doesNotContain("skipped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replay --spec DIR/MCClusterMembership.tla --cfg DIR/Mine.cfg", "replay --spec DIR",
+      "report --spec DIR"})
+  void a_configuration_that_the_manifest_does_not_list_is_no_obstacle(String command) throws IOException {
+    Path copy = folder.resolve("tla");
+    try (Stream<Path> files = Files.walk(SPEC)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(SPEC.relativize(file)));
+      }
+    }
+    Files.copy(CONFIG, copy.resolve("Mine.cfg"));
+
+    CommandRun run = CommandRun.into(folder, command.replace("DIR", copy.toString()) + " " + membershipDump());
+
+    assertThat(run.exit()).as(run.err()).isZero();
   }
 
   @Test
