@@ -1,8 +1,12 @@
 package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Saves and formats TLC's counterexamples as replayable traces. Stateless. */
 public final class Counterexamples {
@@ -56,16 +61,34 @@ public final class Counterexamples {
         + counterexample.loopLabel().map(label -> " by " + label.step()).orElse("");
   }
 
-  /** Formats the steps of a trace, each with the variables that it changes. */
+  /** Formats the initial state of a trace, and each step with the variables that it changes. */
   public static String text(Trace trace) {
     List<String> lines = new ArrayList<>();
     Map<String, Value> before = Map.of();
     for (TraceState state : trace.states()) {
       lines.add(String.format(Locale.ROOT, "%4d  %s", state.index(), state.step()));
-      Difference.changes(before, state.vars()).forEach(change -> lines.add("        " + change));
+      List<String> details = state.index() == 0 ? values(state, any -> true) : Difference.changes(before, state.vars());
+      details.forEach(detail -> lines.add("        " + detail));
       before = state.vars();
     }
     return String.join("\n", lines);
+  }
+
+  /** Formats the variables that tell an initial state from the model's others. Empty if there is only one. */
+  public static List<String> initialChoices(TlcRun model, TraceState first) {
+    try {
+      return Tlc.evaluate(model.withoutProperties(), spec -> {
+        List<StateHandle> initial = spec.initialStates();
+        return values(first, name -> initial.stream().map(state -> state.values().get(name)).distinct().count() > 1);
+      });
+    } catch (SpecErrorException e) {
+      // TLC may have found the violation before it reached an initial state that it cannot evaluate.
+      return values(first, any -> true);
+    }
+  }
+
+  private static List<String> values(TraceState state, Predicate<String> isShown) {
+    return state.vars().keySet().stream().filter(isShown).map(name -> name + " = " + state.vars().get(name)).toList();
   }
 
   /** Returns the output file of {@link #write}. Sanitizes the property's name, which may be a source location. */

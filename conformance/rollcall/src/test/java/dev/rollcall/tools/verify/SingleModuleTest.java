@@ -86,7 +86,7 @@ class SingleModuleTest {
   void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation()
       throws IOException {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
-        "NotTwo is violated after 2 steps", "initial state: {x=0}", "x: 1 -> 2");
+        "NotTwo is violated after 2 steps", "0  Init\n             x = 0\n", "x: 1 -> 2");
     configure("PROPERTY Settles");
     expect(run("check"), 1, "Settles is violated", "then back to state 0 by ");
     write("spec/Ring.tla", RING.replace(" /\\ WF_x(Next)", ""));
@@ -263,5 +263,13 @@ class SingleModuleTest {
     expect(run("prove"), 0, "Ring");
     CommandRun diff = run("diff", spec);
     assertThat(diff.exit()).as(diff.err()).isZero();
+  }
+
+  @Test
+  void verify_shows_from_which_initial_state_a_counterexample_starts() throws IOException {
+    write("spec/Ring.tla", RING.replace("Init == x = 0", "Init == x \\in {0, 1}"));
+    configure("INVARIANT NotTwo");
+
+    assertThat(run("verify").out()).containsPattern("0  Init\\s+x = 1\n");
   }
 }
