@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.conformance.model.Claims;
+import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
@@ -182,8 +183,12 @@ final class Answers {
   }
 
   /** Formats each step as one line with the variables that it changes. Lines may be cut off, so some come first. */
-  private static List<String> steps(Trace trace, Set<String> first) {
+  private List<String> steps(Trace trace, Set<String> first) {
     List<String> lines = new ArrayList<>();
+    manifest.entry(trace.header().model())
+        .map(model -> Counterexamples.initialChoices(model.runIn(options.specDir()), trace.states().get(0)))
+        .filter(choices -> !choices.isEmpty()).ifPresent(choices -> lines.add(
+            cut(String.format(Locale.ROOT, "%5d  %-34s %s", 0, TraceState.INIT, String.join(", ", choices)))));
     for (TraceState state : trace.states().subList(1, trace.states().size())) {
       lines.add(cut(String.format(Locale.ROOT, "%5d  %-34s %s", state.index(), state.step(),
           Difference.changes(trace.states().get(state.index() - 1).vars(), state.vars()).stream()

@@ -111,6 +111,15 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_trace_shows_its_initial_state_only_if_there_are_several() throws Exception {
+    door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
+    assertThat(refused(CORRECT, true).text()).doesNotContain("0  Init");
+
+    door.replacing("Door.tla", "uses = [c \\in Clients |-> 0]", "uses \\in [Clients -> {0, MaxUses}]");
+    assertThat(refused(CORRECT, true).text()).containsPattern("0  Init +uses = ");
+  }
+
+  @Test
   void the_steps_of_a_trace_show_the_variables_of_the_broken_property_first() throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
     assertThat(refused(CORRECT, true).text()).containsPattern("1  Acquire\\(c = c1\\) +uses\\W.*holder");
