@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Replays many traces in parallel, and reports results in trace order. Thread-safe if the replayer is. */
 public final class ReplaySuite {
@@ -91,6 +92,11 @@ public final class ReplaySuite {
       Queue<Future<Replayed>> replays = new ArrayDeque<>();
       traces.forEach(trace -> replays.add(threads.submit(() -> replay(trace))));
       return summary(replays, progress);
+    } catch (StoreOutageException e) {
+      // The running replays must get the chance to delete their keys before the process exits.
+      threads.shutdownNow();
+      threads.awaitTermination(1, TimeUnit.MINUTES);
+      throw e;
     } finally {
       threads.shutdownNow();
     }

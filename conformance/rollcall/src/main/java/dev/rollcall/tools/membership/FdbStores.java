@@ -39,27 +39,14 @@ public final class FdbStores implements AutoCloseable {
   public static FdbStores connect(Path clusterFile) {
     FdbStores stores = new FdbStores(
         FdbOptions.DEFAULT.withClusterFile(clusterFile).withTimeout(Duration.ofSeconds(10)));
-    stores.requireReachable();
+    EmptiedStore.requireReachable(stores.connection);
     return stores;
   }
 
-  /**
-   * Waits until the cluster answers, and closes this object if it does not.
-   *
-   * @throws StoreUnavailableException if the cluster does not answer in time
-   */
-  public void requireReachable() {
-    EmptiedStore.requireReachable(connection);
-  }
-
-  /**
-   * Opens an empty, isolated store for one trace. Closing it deletes its keys.
-   *
-   * @throws StoreUnavailableException if the cluster is unreachable
-   */
+  /** Opens an empty, isolated store for one trace. Closing it deletes its keys, and an outage ends the replay. */
   public Store open() {
-    return new EmptiedStore(FdbStore.open(options.withPrefix(Bytes.utf8(PREFIX + UUID.randomUUID() + "/"))),
-        "they are left below " + PREFIX + ", where nothing reads them");
+    Store store = FdbStore.open(options.withPrefix(Bytes.utf8(PREFIX + UUID.randomUUID() + "/")));
+    return new OutageDetector(new EmptiedStore(store, "they are left below " + PREFIX + ", where nothing reads them"));
   }
 
   @Override

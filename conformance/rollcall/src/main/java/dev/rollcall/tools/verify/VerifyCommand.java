@@ -173,7 +173,7 @@ final class VerifyCommand implements Callable<Integer> {
     FileChannel lock = workspace.lockOutput();
     try {
       discardPreviousResult(subject);
-      return report(subject, store.run(stores -> check(subject, stores), Verdict::verified));
+      return report(subject, store.run(stores -> check(subject, stores)));
     } finally {
       lock.close();
     }
