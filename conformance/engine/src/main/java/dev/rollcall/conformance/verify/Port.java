@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.exec.ChildProcessException;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.model.Manifest;
@@ -8,14 +9,20 @@ import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.TraceStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -30,14 +37,17 @@ public final class Port implements ExplorableSystem.Factory {
   private final ChildProcess program;
   private final Contract contract;
   private final UnaryOperator<String> command;
+  private final List<Verdict.NotRun> skippedWitnesses = new CopyOnWriteArrayList<>();
 
   /**
    * What a port may leave out. Everything else is mandatory.
    *
    * @param environment the only actions that it need not refuse where they are disabled
+   * @param optionalWitnesses the witnesses that are left out if the program fails on their {@code reset}
    * @param assumptions see {@link ExplorableSystem.Factory#assumptions}; they are never checked on a port
    */
-  public record Contract(Set<String> environment, List<OptionalPart> optionalParts, Map<String, String> assumptions) {}
+  public record Contract(Set<String> environment, List<OptionalPart> optionalParts, Set<String> optionalWitnesses,
+      Map<String, String> assumptions) {}
 
   /**
    * A part of the specification that is checked only if the port declares it.
@@ -110,11 +120,11 @@ public final class Port implements ExplorableSystem.Factory {
 
   /**
    * Removes the entries that say nothing about the port: those that concern only the specification, and those that need
-   * an optional part that it lacks.
+   * an optional part that it lacks. Also removes the optional witnesses that it cannot start.
    *
    * @throws UnreplayableTraceException if that removes a model that was selected by name
    */
-  Scope narrow(Scope scope) {
+  Scope narrow(Scope scope, Path tracesDir) throws IOException {
     Manifest all = scope.selected();
     List<Manifest.Model> models = applicable(all.models()).stream().filter(Manifest.Model::conformance).toList();
     for (Manifest.Model model : all.models()) {
@@ -124,8 +134,30 @@ public final class Port implements ExplorableSystem.Factory {
             : " checks only the specification, so it cannot verify a port"));
       }
     }
-    return new Scope(scope.names(), scope.whole(), new Manifest(models, applicable(all.walks()),
-        applicable(all.witnesses()), List.of(), List.of(), all.theoremsNeedEvidence()));
+    List<Manifest.Witness> witnesses = new ArrayList<>();
+    for (Manifest.Witness witness : applicable(all.witnesses())) {
+      Path file = new WitnessFiles(tracesDir).file(witness);
+      Optional<String> reason = Files.exists(file) ? whyNotRun(witness, TraceSource.file(file)) : Optional.empty();
+      reason.ifPresentOrElse(why -> skippedWitnesses.add(new Verdict.NotRun("witness " + witness.name(), why)),
+          () -> witnesses.add(witness));
+    }
+    return new Scope(scope.names(), scope.whole(),
+        new Manifest(models, applicable(all.walks()), witnesses, List.of(), List.of(), all.theoremsNeedEvidence()));
+  }
+
+  /** Returns why the contract exempts this port from a trace of the entry; empty if the port must follow it. */
+  public Optional<String> whyNotRun(Manifest.Configured entry, TraceSource trace) throws IOException {
+    List<String> lacking = lackingFor(entry);
+    if (!lacking.isEmpty()) {
+      return Optional.of("the port does not declare " + String.join(", ", lacking));
+    } else if (contract.optionalWitnesses().contains(entry.name())) {
+      try (TraceStream stream = trace.open()) {
+        start(stream.header(), stream.next()).close();
+      } catch (ChildProcessException e) {
+        return Optional.of("the port fails on its reset; to see why: " + command("replay") + " " + trace.name());
+      }
+    }
+    return Optional.empty();
   }
 
   private <T extends Manifest.Configured> List<T> applicable(List<T> entries) {
@@ -142,7 +174,7 @@ public final class Port implements ExplorableSystem.Factory {
 
   /** Lists what the port's verdict leaves out. */
   List<Verdict.NotRun> notRun(List<Manifest.Model> explored, Path specDir) {
-    List<Verdict.NotRun> rows = new ArrayList<>();
+    List<Verdict.NotRun> rows = new ArrayList<>(skippedWitnesses);
     lacking().forEach(part -> rows.add(new Verdict.NotRun(part.name(), "optional, and not declared by the port")));
     if (impossibleChecks().containsKey(Check.HIDDEN_STATE)) {
       rows.add(new Verdict.NotRun("the check of hidden state", "the port has no snapshots"));

@@ -25,6 +25,8 @@ final class MembershipPort implements AutoCloseable {
   private static final String SYSTEM = "membership";
   private static final Set<String> ENVIRONMENT = Set.of("NodeCrash", "CloneProcess", "CutStore", "HealStore",
       "CreatePartition", "HealPartition", "LeaseEnds", "FindSilent");
+  /** All other traces name their nodes n1, n2 and so on, and existing ports rely on that. */
+  private static final String LONG_IDS = "LongIdsAreDistinct";
 
   private final ExecOptions exec;
   private final Workspace workspace;
@@ -76,7 +78,7 @@ final class MembershipPort implements AutoCloseable {
         new OptionalPart("twins", uses("MCTwins.tla", specDir)),
         new OptionalPart("clones", uses("ClonedMachines.tla", specDir)),
         new OptionalPart("mixed-clusters", uses("MCSettings.tla", specDir))),
-        new MembershipFactory().assumptions());
+        Set.of(LONG_IDS), new MembershipFactory().assumptions());
   }
 
   private static Predicate<Manifest.Configured> uses(String module, Path specDir) {

@@ -1,0 +1,49 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the port is a shell script")
+@Tag("slow")
+class PortTest extends DoorVerification {
+  private static final String OPTIONAL = "EachWasInside";
+  private static final String ANSWER = "echo '{\"state\":{},\"snapshots\":true}'";
+
+  private Plan plan(String script) throws IOException {
+    ChildProcess.Options model =
+        ChildProcess.Options.forModel(door.small().runIn(door.directory())).withTimeout(Duration.ofMinutes(2));
+    try (ChildProcess program = ChildProcess.factory(List.of("sh", "-c", script), model)) {
+      Port.Contract contract = new Port.Contract(Set.of(), List.of(), Set.of(OPTIONAL), Map.of());
+      Implementation port = new Implementation(new Port("port", program, contract, command -> command), List.of());
+      return Plan.choose(options("out", 1), new Systems(Map.of("door", port)), List.of("door"));
+    }
+  }
+
+  @Test
+  void only_an_optional_witness_is_reported_as_not_run_if_the_port_fails_on_its_reset() throws IOException {
+    Plan plan = plan("read r; " + ANSWER);
+
+    assertThat(plan.scope().selected().witnesses()).map(Manifest.Witness::name).containsExactly("SomeoneComesOut");
+    assertThat(plan.notPlanned()).map(Verdict.NotRun::name).contains("witness " + OPTIONAL);
+  }
+
+  @Test
+  void an_optional_witness_runs_if_the_port_answers_its_reset() throws IOException {
+    Plan plan = plan("while read r; do " + ANSWER + "; done");
+
+    assertThat(plan.scope().selected().witnesses()).map(Manifest.Witness::name).contains(OPTIONAL);
+    assertThat(plan.notPlanned()).map(Verdict.NotRun::name).doesNotContain("witness " + OPTIONAL);
+  }
+}
