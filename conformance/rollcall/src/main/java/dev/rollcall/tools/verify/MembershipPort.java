@@ -4,6 +4,7 @@ import dev.rollcall.conformance.exec.ChildProcess;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.Port;
 import dev.rollcall.conformance.verify.Port.OptionalPart;
@@ -13,16 +14,19 @@ import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The program of {@code verify membership --exec}, and what it may leave out. Closing this ends the program. */
+/** The {@code --exec} program as a port of membership, and what it may leave out. Closing this ends the program. */
 final class MembershipPort implements AutoCloseable {
-  private static final String SYSTEM = "membership";
+  static final String SYSTEM = "membership";
   private static final Set<String> ENVIRONMENT = Set.of("NodeCrash", "CloneProcess", "CutStore", "HealStore",
       "CreatePartition", "HealPartition", "LeaseEnds", "FindSilent");
   /** All other traces name their nodes n1, n2 and so on, and existing ports rely on that. */
@@ -31,6 +35,7 @@ final class MembershipPort implements AutoCloseable {
   private final ExecOptions exec;
   private final Workspace workspace;
   private final OwnSpec own;
+  private final Manifest manifest;
   private final ChildProcess program;
 
   /** Starts the program, with the constants of the first witness. */
@@ -38,7 +43,7 @@ final class MembershipPort implements AutoCloseable {
     this.exec = exec;
     this.workspace = workspace;
     this.own = own;
-    Manifest manifest = Manifest.read(workspace.specDir());
+    this.manifest = Manifest.readIgnoringUnlisted(workspace.specDir());
     List<TraceSource> witnesses = manifest.witnesses().stream()
         .filter(witness -> witness.system().equals(SYSTEM)).map(new WitnessFiles(workspace.tracesDir())::file)
         .filter(Files::isRegularFile).map(TraceSource::file).toList();
@@ -67,9 +72,28 @@ final class MembershipPort implements AutoCloseable {
   }
 
   Systems systems() {
-    Port port = new Port(exec.program(), program, contract(workspace.specDir()),
+    return new Systems(Map.of(SYSTEM, new Implementation(port(), List.of())));
+  }
+
+  /** Returns the traces of membership that the port must follow, and prints why it need not follow the others. */
+  List<TraceSource> applicable(List<TraceSource> traces) throws IOException {
+    Port port = port();
+    List<TraceSource> applicable = new ArrayList<>();
+    for (TraceSource trace : traces) {
+      Optional<Manifest.Configured> entry;
+      try (TraceStream stream = trace.open()) {
+        entry = manifest.entry(stream.header().model());
+      }
+      Optional<String> reason = entry.isPresent() ? port.whyNotRun(entry.get(), trace) : Optional.empty();
+      reason.ifPresentOrElse(why -> System.out.println("--   " + trace.name() + " not run: " + why),
+          () -> applicable.add(trace));
+    }
+    return applicable;
+  }
+
+  private Port port() {
+    return new Port(exec.program(), program, contract(workspace.specDir()),
         subcommand -> own.command(subcommand, workspace) + exec.asArguments());
-    return new Systems(Map.of(SYSTEM, new Implementation(port, List.of())));
   }
 
   /** Each optional part is a module that extends ClusterMembership. */

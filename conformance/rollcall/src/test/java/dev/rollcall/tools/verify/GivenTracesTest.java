@@ -135,6 +135,8 @@ class GivenTracesTest {
       replay SHAPES.json --spec ../../tla  | was read with MCClusterMembership.tla
       replay SHAPES.json --spec src        | give the module that TLC checked
       replay SHAPES.json --action-from x   | omit --action-from
+      replay ../traces --exec unused       | system with --system NAME
+      replay ../traces --system members    | selects no trace; these are of
       report SHAPES.cfg --spec SHAPES.tla  | Shapes.cfg is not a trace
       """)
   void options_that_do_not_fit_the_files_are_bad_input(String line, String message) {

@@ -83,6 +83,32 @@ class MembershipPortTest {
   }
 
   @Test
+  void a_replay_of_membership_names_the_optional_traces_that_it_leaves_out() throws IOException {
+    assertThat(replay(0, edited(ON_RESET, ON_RESET + "; [int(node[1:]) for node in constants['Nodes']]")))
+        .contains("ok   1 trace,", "CloneReplacesOriginal.itf.json not run: the port does not declare",
+            "LongIdsAreDistinct.itf.json not run: the port fails on its reset");
+  }
+
+  @Test
+  void a_wrong_step_or_a_crash_after_the_reset_to_long_ids_fails() throws IOException {
+    String guard = "require(self.doomed(t)";
+
+    assertThat(replay(1, edited(guard, guard + " and len(t) < 9"))).contains("FAIL 2 traces", "MarkNodeFailed");
+    assertThat(replay(2, edited(guard, guard + " and int(t[1:])"))).contains("ValueError");
+  }
+
+  private String replay(int exit, String source) throws IOException {
+    Path program = Files.writeString(temp.resolve("port.py"), source);
+    Stream<String> options = Stream.of("replay", "--system", "membership", "--spec", SPEC.toString(), "--traces",
+        TRACES.toString(), "--out", temp.toString(), "--exec", "python3 '" + program + "'", "--exec-timeout", "5m");
+    Stream<String> traces = Stream.of("ActivationGivesUp", "CloneReplacesOriginal", "LongIdsAreDistinct",
+        "SecondNodeJoins").map(name -> TRACES.resolve(name + ".itf.json").toString());
+    CommandRun run = CommandRun.of(Stream.concat(options, traces).toArray(String[]::new));
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(exit);
+    return run.out() + run.err();
+  }
+
+  @Test
   void an_optional_part_is_checked_if_the_port_declares_it() throws IOException {
     String source = edited(SNAPSHOTS, SNAPSHOTS + ",\"optional\":[\"mixed-clusters\"]");
 
