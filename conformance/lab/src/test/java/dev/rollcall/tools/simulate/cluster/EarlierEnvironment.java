@@ -28,7 +28,8 @@ public record EarlierEnvironment(
     PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
     Runnable wake, Runnable wakeTimer, Optional<ActorFactory> actorFactory, Executor closingExecutor,
     Executor lossExecutor, Executor placementExecutor, Supervisor supervisor, List<ActorId> requiredActors,
-    Optional<Duration> startTimeout, Function<Enum<?>, Executor> executors) {
+    Optional<Duration> startTimeout, Function<Enum<?>, Executor> executors, boolean strictHandlerOrder,
+    boolean joinAwaitsProbes) {
   EarlierEnvironment(MemberEnvironment all) {
     this(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
         all.actorExecutor().or(() -> all.actorFactory().map(any -> all.executors().apply(Purpose.OPEN))),
@@ -37,6 +38,7 @@ public record EarlierEnvironment(
         all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(),
         all.actorExecutor().orElseGet(() -> all.executors().apply(Purpose.CLOSE)), all.executors().apply(Purpose.LOST),
         all.executors().apply(Purpose.PLACEMENT), all.supervisor(), all.requiredActors(), all.startTimeout(),
-        purpose -> all.executors().apply(Purpose.valueOf(purpose.name())));
+        purpose -> all.executors().apply(Purpose.valueOf(purpose.name())), all.strictHandlerOrder(),
+        all.joinAwaitsProbes());
   }
 }

@@ -62,7 +62,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     return backlog(false, 4_000, i -> i == 3_000 ? Duration.ofMillis(15) : Duration.ofNanos(20_000));
   }
 
-  /** 40 handlers of 5 ms rely on their order. Earlier releases ignore the option for that. */
+  /** 40 handlers of 5 ms rely on their order. Releases before preview 7 ignore the option for that. */
   public String orderedBacklog() {
     return backlog(true, 40, i -> Duration.ofMillis(5));
   }
