@@ -37,7 +37,7 @@ public interface MemberMetrics {
   default void step(String action, String result, Duration took) {}
 
   /**
-   * Invoked for each listener event, on any of the member's threads.
+   * Invoked for each listener event, on any of the member's threads, and possibly after the listener.
    *
    * @param name the name of the listener method
    */

@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
+import dev.rollcall.MemberMetrics;
 import dev.rollcall.runtime.dispatch.Purpose;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,13 @@ public final class Environments {
         all.actorExecutor(), workers, all.executors(), all.spare(), all.triesAgain(), all.probes(), all.placement(),
         all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(), all.supervisor(),
         all.requiredActors(), all.startTimeout(), all.strictHandlerOrder(), all.joinAwaitsProbes());
+  }
+
+  static MemberEnvironment withMetrics(MemberEnvironment all, MemberMetrics metrics) {
+    return new MemberEnvironment(all.listener(), all.actorListener(), metrics, all.callbackExecutor(),
+        all.actorExecutor(), all.workers(), all.executors(), all.spare(), all.triesAgain(), all.probes(),
+        all.placement(), all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(),
+        all.supervisor(), all.requiredActors(), all.startTimeout(), all.strictHandlerOrder(), all.joinAwaitsProbes());
   }
 
   private static MemberEnvironment copy(MemberEnvironment all, Optional<ActorFactory> factory,

@@ -11,8 +11,18 @@ import org.slf4j.helpers.MessageFormatter;
 /** Records the formatted messages of level INFO and above, without their exceptions. Thread-safe. */
 public final class RecordingLogger extends LegacyAbstractLogger {
   private final transient Queue<Line> lines = new ConcurrentLinkedQueue<>();
+  private final transient Runnable onLine;
 
   private record Line(Level level, String message) {}
+
+  public RecordingLogger() {
+    this(() -> {});
+  }
+
+  /** @param onLine runs inside each call that logs */
+  RecordingLogger(Runnable onLine) {
+    this.onLine = onLine;
+  }
 
   /** Returns all messages so far, each preceded by its level, as in {@code WARN lease lost}. */
   public List<String> lines() {
@@ -28,6 +38,7 @@ public final class RecordingLogger extends LegacyAbstractLogger {
   @Override
   protected void handleNormalizedLoggingCall(
       Level level, Marker marker, String pattern, Object[] arguments, Throwable thrown) {
+    onLine.run();
     lines.add(new Line(level, MessageFormatter.basicArrayFormat(pattern, arguments)));
   }
 

@@ -20,10 +20,12 @@ public class MemberBasics {
   public final Logger log;
   public final FailureLog failures;
   public final MemberMetrics metrics;
+  public final Diagnostics diagnostics;
   public final Supervisor supervisor;
   /** Wakes the member's event loop, so that its tasks run soon. */
   public final Runnable wake;
   private final String logId;
+  private final boolean hasMetrics;
 
   public MemberBasics(NodeContext node, MemberSettings settings, MemberMetrics metrics, DoubleSupplier random,
       Runnable wake, Supervisor supervisor, Logger log) {
@@ -33,8 +35,10 @@ public class MemberBasics {
     this.clock = new MemberClock(node.clock(), config.longestBackoff(), random);
     this.log = log;
     this.logId = logId(node.keys(), self);
-    this.failures = new FailureLog(log, logId);
+    this.diagnostics = supervisor.diagnostics;
+    this.failures = new FailureLog(log, logId, diagnostics);
     this.metrics = new GuardedMetrics(metrics, failures, supervisor);
+    this.hasMetrics = metrics != MemberMetrics.NONE;
     this.supervisor = supervisor;
     this.wake = wake;
   }
@@ -46,8 +50,10 @@ public class MemberBasics {
     this.clock = other.clock;
     this.log = other.log;
     this.logId = other.logId;
+    this.diagnostics = other.diagnostics;
     this.failures = other.failures;
     this.metrics = other.metrics;
+    this.hasMetrics = other.hasMetrics;
     this.supervisor = other.supervisor;
     this.wake = other.wake;
   }
@@ -55,6 +61,13 @@ public class MemberBasics {
   /** Returns the cluster name and node id, as they appear after the event name in each of the member's log lines. */
   public final String logId() {
     return logId;
+  }
+
+  /** Counts a callback without waiting for the metrics. */
+  public final void countEvent(String name) {
+    if (hasMetrics) {
+      diagnostics.execute(() -> metrics.event(name));
+    }
   }
 
   public static String logId(Keys keys, NodeId node) {

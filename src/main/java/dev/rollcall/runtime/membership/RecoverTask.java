@@ -112,16 +112,16 @@ public final class RecoverTask extends MemberTask {
       return;
     }
     member.changeLifecycle(Lifecycle::recovered);
+    if (superseded) {
+      member.events.publish("superseded", MembershipListener::superseded);
+    } else {
+      member.events.publish("failed", listener -> listener.failed(member.self, view));
+    }
     log.warn("expelled {} incarnation={} reason={}", member.logId(), incarnation,
         superseded ? "superseded" : own.isLost ? "lost-commits" : "failed");
     if (own.isLost) {
       log.error("commits lost {} because=\"{}\"", member.logId(), LOSS);
       lossReported.in(member.config.failureTimeout().multipliedBy(TIMEOUTS_OF_REPORT));
-    }
-    if (superseded) {
-      member.events.publish("superseded", MembershipListener::superseded);
-    } else {
-      member.events.publish("failed", listener -> listener.failed(member.self, view));
     }
     if (!member.wantsMembership()) {
       return;

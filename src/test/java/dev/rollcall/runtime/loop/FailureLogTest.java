@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FailureLogTest {
   private final RecordingLogger logger = new RecordingLogger();
   private long nowNanos = Long.MAX_VALUE - 1;
-  private final FailureLog log = new FailureLog(logger, "cluster=orders node=n1", () -> nowNanos);
+  private final FailureLog log = new FailureLog(logger, "cluster=orders node=n1", Runnable::run, () -> nowNanos);
 
   private static IllegalStateException thrownHere() {
     return new IllegalStateException("at " + System.nanoTime());
