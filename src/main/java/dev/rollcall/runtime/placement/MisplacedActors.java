@@ -53,7 +53,7 @@ final class MisplacedActors {
   private final Set<ActorHost> hosts = new HashSet<>();
   private final Set<Move> made = new HashSet<>();
   private final Set<Move> unconfirmed = new HashSet<>();
-  /** How often each actor was sent away for an overload, since the strategy last chose this node for it. */
+  /** How often each actor was sent away for an overload, since the strategy changed or chose this node for it. */
   private final Map<ActorId, Integer> timesShed = new HashMap<>();
 
   /**
@@ -126,6 +126,8 @@ final class MisplacedActors {
       } else if (count < CONFIRMATIONS) {
         repeatSample(sample, count + 1, then);
       } else {
+        // Also for the actors that are elsewhere now. They may next return just before this node is drained again.
+        timesShed.clear();
         overload = null;
         then.run();
       }

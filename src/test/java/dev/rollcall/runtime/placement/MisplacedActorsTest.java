@@ -139,6 +139,20 @@ class MisplacedActorsTest {
   }
 
   @Test
+  void a_strategy_that_drains_the_hosts_in_turn_empties_each() {
+    twoHostsWith(24);
+
+    for (int i = 0; i < 16; i++) {
+      ManualMember drained = cluster.members.get(i % 2);
+      NodeId other = i % 2 == 0 ? N2 : N1;
+      strategy = each((candidate, nodes) -> other);
+      cluster.until(() -> count(drained) == 0);
+      strategy = new LeastLoaded();
+      cluster.pass(LEASE.multipliedBy(12));
+    }
+  }
+
+  @Test
   void a_single_actor_follows_a_change_of_the_strategy_without_a_change_of_the_membership() {
     twoHostsWith(600);
     assertThat(movesWithin(10)).isZero();
