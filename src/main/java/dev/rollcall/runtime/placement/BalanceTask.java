@@ -204,6 +204,7 @@ public final class BalanceTask extends MemberTask {
     if (trial(plan).isPresent() || away * OVERLOAD_DIVISOR >= plan.batch().candidates().size()) {
       placer.passEnded();
       Map<ActorId, NodeId> moves = scheduleRound(plan, misplaced::mayShed);
+      // Only a search resets the counts when actors come and go, so they would stop a built-in strategy for good.
       if (context.hasCustomStrategy()) {
         misplaced.sheds(moves.keySet(), plan.batch(), loads);
       }

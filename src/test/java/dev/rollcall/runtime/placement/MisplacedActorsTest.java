@@ -60,7 +60,11 @@ class MisplacedActorsTest {
   }
 
   private void twoHostsWith(int actors) {
-    cluster.strategy = (candidates, loads) -> strategy.choose(candidates, loads);
+    twoHostsWith(actors, (candidates, loads) -> strategy.choose(candidates, loads));
+  }
+
+  private void twoHostsWith(int actors, PlacementStrategy ofBoth) {
+    cluster.strategy = ofBoth;
     cluster.join("n1");
     place(cluster.join("n2"), "shard", actors);
     cluster.until(() -> cluster.running() == actors);
@@ -225,9 +229,10 @@ class MisplacedActorsTest {
     assertThat(movesWithin(30)).isZero();
   }
 
-  @Test
-  void actors_make_room_each_time_that_others_arrive() {
-    twoHostsWith(8);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void actors_make_room_each_time_that_others_arrive(boolean isCustom) {
+    twoHostsWith(8, isCustom ? strategy::choose : strategy);
 
     for (int i = 0; i < 10; i++) {
       Actors crowded = cluster.members.get(i % 2).driver().actors();
