@@ -57,7 +57,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            - name: ADDRESS
+            - name: ADDRESS # If you add peer probes, advertise status.podIP instead, because peers cache names.
               value: $(NODE).orders:8080
             - name: FDB_CLUSTER_FILE
               value: /foundationdb/fdb.cluster

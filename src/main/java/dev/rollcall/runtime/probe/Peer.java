@@ -9,6 +9,7 @@ final class Peer {
   private final String address;
   private volatile Optional<Boolean> reached = Optional.empty();
   private volatile Optional<Result> latest = Optional.empty();
+  private volatile boolean hasLookupFailed;
 
   enum Result {
     /** The peer answered and reported no connectivity problem. */
@@ -39,6 +40,15 @@ final class Peer {
   /** Returns whether the latest probe got no answer at all; false before the first result. */
   boolean isUnanswered() {
     return latest.equals(Optional.of(Result.UNANSWERED));
+  }
+
+  /** Returns whether the host name did not resolve, and the peer does not answer at an earlier address either. */
+  boolean isUnresolved() {
+    return hasLookupFailed && isUnanswered();
+  }
+
+  void recordLookup(boolean isFound) {
+    hasLookupFailed = !isFound;
   }
 
   /**

@@ -104,6 +104,7 @@ final class Prober {
       // The lookup runs on a resolver thread, which posts its result back to the selector thread.
       address.beginLookup().ifPresent(host -> resolver.lookUp(host, found -> loop.post(() -> {
         address.found(found);
+        peer.recordLookup(found.isPresent());
         if (inFlight && connection == null) {
           connect();
         }

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +75,25 @@ class NamesTest {
   }
 
   @Test
+  void a_name_is_reported_until_it_resolves() throws IOException {
+    AtomicBoolean isKnown = new AtomicBoolean();
+    String address = named("b.example", members.joined(B));
+    TcpProbes a = withResolver(host -> {
+      if (!isKnown.get()) {
+        throw new UnknownHostException(host);
+      }
+      return InetAddress.getLoopbackAddress();
+    });
+    a.probe(Map.of(B, address));
+    Await.until("a health issue is reported", () -> a.complaint().isPresent());
+    assertThat(a.complaint())
+        .contains("the address " + address + " of b does not resolve. Check DNS, or advertise IP addresses");
+    isKnown.set(true);
+    awaitAnswer(a, B, true);
+    assertThat(a.complaint()).isEmpty();
+  }
+
+  @Test
   void a_slow_dns_lookup_times_out_without_delaying_other_peers() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
@@ -111,6 +131,9 @@ class NamesTest {
         () -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
             .isPresent());
     ended.countDown();
+    Await.until("all lookups have failed",
+        () -> a.complaint().filter(text -> text.contains("slow-0 (and 49 more) does not resolve")).isPresent());
+    a.probe(Map.of(C, c.address()));
     Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
   }
 
@@ -152,6 +175,7 @@ class NamesTest {
     awaitAnswer(a, B, false);
     b.become(1);
     awaitAnswer(a, B, true);
+    Await.until("a peer that answers is no health issue", () -> a.complaint().isEmpty());
   }
 
   private static long unanswered(TcpProbes probes) {
