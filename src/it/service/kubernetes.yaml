@@ -51,7 +51,8 @@ spec:
         - name: orders
           image: registry.example.com/orders:1
           # No shell, so Java itself gets the SIGTERM. fdb-java loads a native library.
-          command: [java, --enable-native-access=ALL-UNNAMED, -cp, /opt/orders/lib/*, example.Service]
+          command:
+            [java, "-XX:+ExitOnOutOfMemoryError", --enable-native-access=ALL-UNNAMED, -cp, /opt/orders/lib/*, example.Service]
           env:
             - name: NODE
               valueFrom:

@@ -43,6 +43,13 @@ class FoundationDbSetupTest {
         .containsPattern("test -s (\\S+) \\|\\| cp \\S+ \\1");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "orders.service", "kubernetes.yaml"})
+  void the_sample_service_exits_on_a_full_heap(String file) throws IOException {
+    assertThat(matches("src/it/service/" + file, ".* example\\.Service.*")).singleElement().asString()
+        .contains("-XX:+ExitOnOutOfMemoryError");
+  }
+
   private static List<String> matches(String file, String regex) throws IOException {
     return Pattern.compile(regex).matcher(Files.readString(Path.of("..", file))).results().map(MatchResult::group)
         .toList();
