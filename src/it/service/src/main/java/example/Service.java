@@ -1,6 +1,7 @@
 package example;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -70,14 +71,25 @@ public final class Service implements AutoCloseable {
     serve("/ready", () -> member.health().isReady(), () -> "");
     serve("/status", () -> true, this::status);
     serve("/metrics", () -> true, registry::scrape);
-    Shard.ALL.forEach(shard -> server.createContext("/shards/" + shard, exchange -> serveShard(exchange, shard)));
+    Shard.ALL.forEach(shard -> route("/shards/" + shard, exchange -> serveShard(exchange, shard)));
     server.start(); // Its thread keeps the process running.
     member.join(); // Does not wait: /ready shows when the member has joined, and /status why it has not.
   }
 
   /** Adds an endpoint that responds with 200 if the condition holds, and otherwise with 503. */
   private void serve(String path, BooleanSupplier condition, Supplier<String> text) {
-    server.createContext(path, exchange -> respond(exchange, condition.getAsBoolean() ? 200 : 503, text.get()));
+    route(path, exchange -> respond(exchange, condition.getAsBoolean() ? 200 : 503, text.get()));
+  }
+
+  /** Handles exactly this path. The server matches prefixes, so it would send shard-12 to shard-1. */
+  private void route(String path, HttpHandler handler) {
+    server.createContext(path, exchange -> {
+      if (exchange.getRequestURI().getPath().equals(path)) {
+        handler.handle(exchange);
+      } else {
+        respond(exchange, 404, "not found\n");
+      }
+    });
   }
 
   /**

@@ -59,6 +59,15 @@ class ServiceTest {
     members.values().forEach(Service::close);
   }
 
+  @Test
+  void an_unknown_shard_is_not_served_by_one_whose_name_is_its_prefix() throws Exception {
+    try (Service service = new Service(new MemoryStore(), Map.of("NODE", "n1", "PORT", "0"))) {
+      awaitLeader(Set.of(service.port()));
+      String answer = get(service.port(), "/shards/shard-12");
+      assertTrue(answer.startsWith("/shards/shard-12: 404"), answer);
+    }
+  }
+
   private static String report(Store store) {
     Bytes report = store.call(transaction -> transaction.get(Bytes.utf8("orders/report")));
     return report == null ? "0 rounds, says leader 0" : report.toUtf8();
