@@ -111,6 +111,8 @@ final class SelectorLoop implements AutoCloseable {
 
   /** Recovers from the previous failure, if any, and runs one loop iteration. Returns what was thrown, or null. */
   private @Nullable Throwable iterate(@Nullable Throwable before) {
+    // Only close() stops this thread. A pending interrupt would end every wait at once.
+    Thread.interrupted();
     try {
       if (before != null) {
         LockSupport.parkNanos(RECOVERY_DELAY_NANOS);

@@ -9,13 +9,17 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ClusterMember;
+import dev.rollcall.runtime.loop.FailureLog;
 import dev.rollcall.store.Seeds;
+import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.helpers.NOPLogger;
 
 /** Tests how {@link TcpProbes} starts, shuts down and recovers from a failure of its thread. */
 @Tag("realtime")
@@ -88,6 +93,29 @@ class ClosingTest {
     a.close();
     assertThat(Thread.interrupted()).isTrue();
     assertThat(hasThread("rollcall-orders-a-probes")).isFalse();
+  }
+
+  @Test
+  void an_interrupt_does_not_make_the_probe_thread_spin() throws IOException {
+    FailureLog failures = new FailureLog(NOPLogger.NOP_LOGGER, "node=a");
+    try (SelectorLoop loop = new SelectorLoop("interrupted", System::nanoTime, () -> {}, failures)) {
+      loop.start();
+      Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop::post).join();
+      thread.interrupt();
+      Await.until("the interrupt is cleared", () -> !thread.isInterrupted());
+      assertThat(thread.isAlive()).isTrue();
+    }
+  }
+
+  @Test
+  void a_member_that_fails_to_start_releases_the_port_of_its_probes() throws IOException {
+    try (Members members = new Members(); MemoryStore store = new MemoryStore()) {
+      TcpProbes a = members.joined(A);
+      ClusterMember.Builder inconsistent = ClusterMember.builder(Members.CLUSTER, A, store).probes(a)
+          .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
+      assertThatThrownBy(inconsistent::start).isInstanceOf(IllegalStateException.class);
+      assertThat(members.joined(A, at("127.0.0.1", port(a))).address()).isEqualTo(a.address());
+    }
   }
 
   @Test
