@@ -189,6 +189,24 @@ class BlockedDiagnosticsTest {
   }
 
   @Test
+  void a_log_that_throws_reaches_no_handler_of_the_application() throws Exception {
+    List<Thread> threads = new CopyOnWriteArrayList<>();
+    Diagnostics diagnostics = new Diagnostics();
+    diagnostics.useThread(work -> {
+      Thread thread = new Thread(work);
+      thread.setUncaughtExceptionHandler((ended, failure) -> timeline.add("uncaught"));
+      threads.add(thread);
+      return thread;
+    }, 1);
+
+    diagnostics.execute(() -> stopAndThrow("line"));
+
+    Await.result(diagnostics.flush());
+    threads.get(0).join();
+    assertThat(timeline).containsExactly("line");
+  }
+
+  @Test
   void a_member_on_threads_stops_its_work_and_then_close_waits_for_the_metrics() throws Exception {
     RecordingListener listener = new RecordingListener();
     MemberMetrics blocking = new MemberMetrics() {

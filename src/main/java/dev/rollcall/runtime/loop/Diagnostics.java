@@ -22,7 +22,12 @@ public final class Diagnostics implements Executor {
   /** Writes on one thread from now on, which starts on demand and ends when it has been idle for the given time. */
   public void useThread(ThreadFactory factory, long idleSeconds) {
     ThreadPoolExecutor single =
-        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_PENDING), factory);
+        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_PENDING), work -> {
+          Thread thread = factory.newThread(work);
+          // A failure of the log cannot be logged, and the application's default handler may end the process.
+          thread.setUncaughtExceptionHandler((ended, failure) -> {});
+          return thread;
+        });
     single.allowCoreThreadTimeOut(true);
     writer = single;
   }
