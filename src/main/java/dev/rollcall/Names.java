@@ -1,5 +1,7 @@
 package dev.rollcall;
 
+import dev.rollcall.text.ControlCharacters;
+
 /** Validates names. They become part of store keys, so the character set is restricted. */
 final class Names {
   private static final int MAX_LENGTH = 128;
@@ -17,7 +19,7 @@ final class Names {
     if (value.isEmpty() || value.length() > MAX_LENGTH || !isAllowed(value)) {
       String shown = value.length() > MAX_LENGTH ? value.substring(0, MAX_LENGTH) + "..." : value;
       throw new IllegalArgumentException(
-          what + " '" + shown + "' is not 1 to 128 letters, digits, '.', '_', ':' or '-'");
+          what + " '" + ControlCharacters.escape(shown) + "' is not 1 to 128 letters, digits, '.', '_', ':' or '-'");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.text.ControlCharacters;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -18,7 +19,7 @@ public final class Damage {
    * @param problem what is wrong with the value, without its key and without advice
    */
   public static DamagedValueException of(Bytes key, String problem) {
-    return new DamagedValueException(key, KeyTuple.describe(key), problem);
+    return new DamagedValueException(key, KeyTuple.describe(key), ControlCharacters.escape(problem));
   }
 
   /** Returns the exception for a journal event with a change that this release does not know. */

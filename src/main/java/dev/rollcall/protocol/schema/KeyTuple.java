@@ -1,6 +1,7 @@
 package dev.rollcall.protocol.schema;
 
 import dev.rollcall.store.Bytes;
+import dev.rollcall.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -125,7 +126,7 @@ final class KeyTuple {
   static String describe(Bytes key) {
     List<Object> elements = new ArrayList<>();
     int end = read(key, elements);
-    String path = elements.stream().map(Object::toString).collect(Collectors.joining("/"));
+    String path = ControlCharacters.escape(elements.stream().map(Object::toString).collect(Collectors.joining("/")));
     if (elements.isEmpty() || end < key.length() && key.get(end) != VERSIONSTAMP.get(0)) {
       return key.toString();
     }

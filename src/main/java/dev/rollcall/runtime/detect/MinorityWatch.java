@@ -7,6 +7,7 @@ import dev.rollcall.PrimaryInfo;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.text.ControlCharacters;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class MinorityWatch extends MemberTask {
     } else if (deadline.isDue()) {
       complaint = Optional.of(new Complaint(Code.PEERS_UNREACHABLE, "probes between this node and "
           + ProbedReachability.names(otherSide) + " have failed for over a lease, so it seems cut off from the "
-          + "cluster. Check its advertised address \"" + member.node.address()
+          + "cluster. Check its advertised address \"" + ControlCharacters.escape(member.node.address())
           + "\", their addresses, and the network"));
     }
     return deadline.isAhead() ? deadline.left() : Deadline.NEVER;

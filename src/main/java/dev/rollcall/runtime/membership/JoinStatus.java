@@ -9,6 +9,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.detect.ProbedReachability;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.text.ControlCharacters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -81,7 +82,7 @@ final class JoinStatus {
 
   private void waitsForProbe(String details) {
     waits(Kind.QUORUM, details, "a quorum: no peer's probe has arrived at its advertised address \""
-        + member.node.address() + "\" yet. " + details);
+        + ControlCharacters.escape(member.node.address()) + "\" yet. " + details);
   }
 
   /**
@@ -118,7 +119,8 @@ final class JoinStatus {
 
   private String describe(NodeRecord other, String sign) {
     return "another process of " + member.self + sign + "incarnation " + other.incarnation() + ", "
-        + other.state().specName() + (other.address().isEmpty() ? "" : ", address " + other.address());
+        + other.state().specName()
+        + (other.address().isEmpty() ? "" : ", address " + ControlCharacters.escape(other.address()));
   }
 
   private void waits(Kind kind, String details, String text) {
