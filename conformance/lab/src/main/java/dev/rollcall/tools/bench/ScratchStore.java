@@ -25,6 +25,7 @@ record ScratchStore(String name, EmptiedStore store) implements AutoCloseable {
     try (StoreDiagnosis diagnosis = options.diagnosis()) {
       return diagnosis.explaining("", () -> {
         try (ScratchStore scratch = options.clusterFile().map(ScratchStore::fdb).orElseGet(ScratchStore::embedded)) {
+          diagnosis.storeAnswered();
           return body.run(scratch);
         }
       });

@@ -19,17 +19,20 @@ final class ClientStatus {
   private static final String NO_CLUSTER_ID = "0".repeat(32);
 
   private final JsonNode status;
+  private final boolean isKnownConfigured;
 
-  private ClientStatus(JsonNode status) {
+  private ClientStatus(JsonNode status, boolean isKnownConfigured) {
     this.status = status;
+    this.isKnownConfigured = isKnownConfigured;
   }
 
   /** Returns lines with what the report shows and its possible causes; none if the report is not understood. */
-  static List<String> explain(String json) {
+  static List<String> explain(String json, boolean isKnownConfigured) {
     try {
       JsonNode report = new ObjectMapper().readTree(json);
       // The multi-version client wraps the report of the library that it uses.
-      return new ClientStatus(report.has("DatabaseStatus") ? report.get("DatabaseStatus") : report).explain();
+      return new ClientStatus(report.has("DatabaseStatus") ? report.get("DatabaseStatus") : report, isKnownConfigured)
+          .explain();
     } catch (JsonProcessingException e) {
       return List.of();
     }
@@ -73,7 +76,7 @@ final class ClientStatus {
       return List.of("A server answers, but the coordinators name no running database.",
           "The cluster file may differ from the servers' own, or too few servers may be running.");
     }
-    if (status.path("ClusterID").asText().equals(NO_CLUSTER_ID)) {
+    if (!isKnownConfigured && status.path("ClusterID").asText().equals(NO_CLUSTER_ID)) {
       return List.of("The cluster answers, but its database is not configured, or not yet available.",
           "After a restart, wait. Only a new cluster needs a command in fdbcli, such as 'configure new single ssd'.");
     }

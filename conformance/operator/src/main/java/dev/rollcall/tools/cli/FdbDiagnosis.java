@@ -15,6 +15,8 @@ final class FdbDiagnosis implements StoreDiagnosis {
   /** Keeps the shared connection open, so that its status outlives a store that has closed or failed to open. */
   private final FdbStore connection;
 
+  private boolean hasAnswered;
+
   /** Throws like {@link FdbStore#open(FdbOptions)}, but does not wait for the database. */
   FdbDiagnosis(FdbOptions options) {
     clusterFile = options.findClusterFile();
@@ -22,12 +24,18 @@ final class FdbDiagnosis implements StoreDiagnosis {
   }
 
   @Override
-  public List<String> findings() {
-    return findings(connection.clientStatus(), clusterFile);
+  public void storeAnswered() {
+    hasAnswered = true;
   }
 
-  static List<String> findings(Optional<String> clientStatus, Optional<Path> clusterFile) {
-    List<String> lines = new ArrayList<>(clientStatus.map(ClientStatus::explain).orElse(List.of()));
+  @Override
+  public List<String> findings() {
+    return findings(connection.clientStatus(), clusterFile, hasAnswered);
+  }
+
+  static List<String> findings(Optional<String> clientStatus, Optional<Path> clusterFile, boolean hasAnswered) {
+    List<String> lines =
+        new ArrayList<>(clientStatus.map(json -> ClientStatus.explain(json, hasAnswered)).orElse(List.of()));
     lines.add("For the state of the database, run: fdbcli"
         + clusterFile.map(file -> Shell.option("-C", file)).orElse("") + " --exec status");
     return lines;

@@ -19,6 +19,9 @@ public interface StoreDiagnosis extends AutoCloseable {
   /** Returns lines that say what is known about the store now, and what to do next. Never throws. */
   List<String> findings();
 
+  /** Records that the store has worked, so that no later finding advises creating a database. */
+  default void storeAnswered() {}
+
   /** Returns the message for an outage, given the operation that failed. */
   default String describe(String failure) {
     return Stream.concat(Stream.of("the store cannot be reached: " + failure), findings().stream())

@@ -56,10 +56,12 @@ final class JournalCommand implements Callable<Integer> {
 
   private int export(Store store, Versionstamp start) {
     if (snapshot) {
+      cluster.warnIfUnknown(store);
       System.out.println(JournalLines.line(JournalSnapshot.read(store, cluster.keys())));
     } else if (new JournalReader(store, cluster.keys()).read(start, limit,
         entry -> Rollcall.print(JournalLines.line(entry))) == 0) {
-      System.err.println("no events; check the cluster name, and that the nodes have the journal enabled");
+      cluster.warnIfUnknown(store);
+      System.err.println("no events; check that the nodes have the journal enabled");
     }
     return Rollcall.VERIFIED;
   }

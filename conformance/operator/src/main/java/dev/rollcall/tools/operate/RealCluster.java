@@ -9,6 +9,7 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandClock;
@@ -146,11 +147,24 @@ public final class RealCluster {
 
   private int run(FdbOptions options, Function<Store, Integer> body) {
     try (Store store = environment().stores().open(options)) {
+      if (location.prefix == null) {
+        diagnosis.storeAnswered(); // Opening a directory reads the database.
+      }
       return body.apply(store);
     } catch (DamagedValueException e) {
       throw new BadInputException(e.getMessage() + "; scripts/rollcall doctor lists all defects");
     } catch (UnsupportedFormatException | SettingsMismatchException e) {
       throw new BadInputException(e.getMessage());
+    }
+  }
+
+  /** Warns if the store has no key of this cluster, for a command to which that is no error. */
+  public void warnIfUnknown(Store store) {
+    try (Transaction transaction = store.begin()) {
+      if (transaction.snapshot().getRange(keys().all(), 1, false).isEmpty()) {
+        System.err.println("warning: no node has ever joined a cluster " + name + " in this store; check --cluster, "
+            + "--cluster-file, --directory and --prefix");
+      }
     }
   }
 

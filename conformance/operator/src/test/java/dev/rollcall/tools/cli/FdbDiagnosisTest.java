@@ -21,9 +21,13 @@ class FdbDiagnosisTest {
   private static final String FDBCLI = "For the state of the database, run: fdbcli --exec status";
 
   private static List<String> findings(String state) throws IOException {
+    return findings(state, false);
+  }
+
+  private static List<String> findings(String state, boolean hasAnswered) throws IOException {
     try (InputStream report = FdbDiagnosisTest.class.getResourceAsStream("/client-status/" + state + ".json")) {
       String json = new String(report.readAllBytes(), StandardCharsets.UTF_8);
-      return FdbDiagnosis.findings(Optional.of(json), Optional.empty());
+      return FdbDiagnosis.findings(Optional.of(json), Optional.empty(), hasAnswered);
     }
   }
 
@@ -57,12 +61,18 @@ class FdbDiagnosisTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "{", "[]", "null", "{\"InitializationError\":2104}", "{\"DatabaseStatus\":null}"})
   void a_report_that_is_not_understood_gives_no_cause(String json) {
-    assertThat(FdbDiagnosis.findings(Optional.of(json), Optional.empty())).containsExactly(FDBCLI);
+    assertThat(FdbDiagnosis.findings(Optional.of(json), Optional.empty(), false)).containsExactly(FDBCLI);
   }
 
   @Test
   void a_client_without_a_report_points_to_fdbcli_with_the_quoted_cluster_file() {
-    assertThat(FdbDiagnosis.findings(Optional.empty(), Optional.of(Path.of("my trial.cluster")))).singleElement()
+    assertThat(FdbDiagnosis.findings(Optional.empty(), Optional.of(Path.of("my trial.cluster")), false)).singleElement()
         .asString().endsWith("fdbcli -C " + Shell.quote("my trial.cluster") + " --exec status");
+  }
+
+  @Test
+  void creating_a_database_is_not_advised_once_the_store_has_answered() throws IOException {
+    assertThat(findings("unconfigured", false)).anyMatch(line -> line.contains("configure new"));
+    assertThat(findings("unconfigured", true)).isEqualTo(findings("saturated"));
   }
 }

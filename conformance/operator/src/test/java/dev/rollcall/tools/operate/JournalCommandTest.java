@@ -171,4 +171,16 @@ class JournalCommandTest {
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: ").containsAnyOf("no-such-file", "libfdb_c").doesNotContain("\tat ");
   }
+
+  @Test
+  void a_misspelt_cluster_gets_a_warning() {
+    CommandFixture fixture = new CommandFixture();
+    fixture.join("n1");
+    for (String option : List.of("--snapshot", "--limit=1")) {
+      CommandRun run = fixture.run("journal", "--cluster", "odrers", option);
+      assertThat(run.exit()).isZero();
+      assertThat(run.err()).startsWith("warning: no node has ever joined a cluster odrers ");
+      assertThat(fixture.run("journal", "--cluster", "orders", option).err()).doesNotContain("warning");
+    }
+  }
 }
