@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -26,11 +27,12 @@ import org.HdrHistogram.Histogram;
 final class ActorHosts implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(10);
 
-  /** The timeout of every wait. It is so long that it expires only if an actor never starts. */
+  /** The timeout of a wait for actors or a lock. It is so long that it expires only if one never arrives. */
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final StoreTraffic traffic = new StoreTraffic();
   private final Store store;
+  private final OutageCheck outageCheck;
   private final MembershipConfig config;
   private final int actors;
   private final Consumer<String> progress;
@@ -49,6 +51,7 @@ final class ActorHosts implements AutoCloseable {
 
   ActorHosts(Store store, MembershipConfig config, int actors, Consumer<String> progress) {
     this.store = traffic.on(store);
+    this.outageCheck = new OutageCheck(store);
     this.config = config;
     this.actors = actors;
     this.progress = progress;
@@ -101,22 +104,22 @@ final class ActorHosts implements AutoCloseable {
   private void start(NodeId node, ActorListener listener) {
     ClusterMember member = ClusterMember.builder("actors", node, store).config(config).actorListener(listener).start();
     members.put(node, member);
-    member.join().join();
+    await(member.join());
   }
 
   /** Makes one request per actor, round-robin over the members, and waits for all requests to complete. */
   void requestAll(BiFunction<Actors, ActorId, CompletableFuture<?>> request) {
     List<ClusterMember> hosts = members();
-    CompletableFuture.allOf(IntStream.range(0, actors)
+    await(CompletableFuture.allOf(IntStream.range(0, actors)
         .mapToObj(i -> request.apply(hosts.get(i % hosts.size()).actors(), ActorId.of("actor-" + i)))
-        .toArray(CompletableFuture<?>[]::new)).join();
+        .toArray(CompletableFuture<?>[]::new)));
   }
 
   /** Performs a rolling restart. After each member, waits until all actors are running again. */
   void restart(List<NodeId> nodes) {
     for (NodeId node : nodes) {
       ClusterMember member = Objects.requireNonNull(members.get(node));
-      member.leave().join();
+      await(member.leave());
       member.close();
       start(node);
       await("restart " + node);
@@ -150,12 +153,21 @@ final class ActorHosts implements AutoCloseable {
         .mapToInt(member -> member.getValue().actors().count()).sum();
   }
 
+  /** Waits for a request to the members, for as long as the store is available. */
+  void await(CompletableFuture<?> request) {
+    CompletableFuture<Boolean> done = request.thenApply(result -> true);
+    while (!done.copy().completeOnTimeout(false, OutageCheck.INTERVAL.toNanos(), TimeUnit.NANOSECONDS).join()) {
+      outageCheck.run();
+    }
+  }
+
   private void await(String phase) {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (running() < actors) {
       if (System.nanoTime() - end > 0) {
         throw new IllegalStateException("some actors are still not running after " + TIMEOUT + ": " + phase);
       }
+      outageCheck.run();
       IdleMembers.sleep(TICK);
     }
   }

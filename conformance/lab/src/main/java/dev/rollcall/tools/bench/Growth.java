@@ -128,10 +128,10 @@ public final class Growth {
     int count = contenders.size();
     ExecutorService threads = Executors.newFixedThreadPool(count);
     try {
-      CompletableFuture.allOf(IntStream.range(0, count)
+      hosts.await(CompletableFuture.allOf(IntStream.range(0, count)
           .mapToObj(i -> CompletableFuture.runAsync(() -> take(contenders.get(i), (actors + count - 1 - i) / count),
               threads))
-          .toArray(CompletableFuture<?>[]::new)).join();
+          .toArray(CompletableFuture<?>[]::new)));
     } finally {
       threads.shutdownNow();
     }
