@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "failover",
@@ -51,9 +53,13 @@ public final class FailoverCommand extends MeasuringCommand {
   private Duration lease;
 
   @Option(names = "--failure-timeout", paramLabel = "TIME", defaultValue = "1500ms",
-      description = "Time without a heartbeat after which a member is considered dead (default: ${DEFAULT-VALUE}).")
+      description = "Time without a heartbeat after which a member is considered dead (default: 1.5 leases, and at "
+          + "least ${DEFAULT-VALUE}).")
   @Range(Range.FAILURE_TIMEOUT)
   private Duration failureTimeout;
+
+  @Spec
+  private CommandSpec command;
 
   @Mixin
   private Options.Votes votes;
@@ -87,8 +93,9 @@ public final class FailoverCommand extends MeasuringCommand {
 
   private Failover.Options options() {
     return BadInputException.parsed(reason -> reason + "; see --lease, --failure-timeout and --votes", () -> {
-      MembershipConfig config = MembershipConfig.builder().leaseDuration(lease).failureTimeout(failureTimeout)
-          .votes(votes.votes).build();
+      MembershipConfig.Builder builder = MembershipConfig.builder().leaseDuration(lease).votes(votes.votes);
+      MembershipConfig config =
+          builder.failureTimeout(Options.failureTimeout(command, failureTimeout, builder)).build();
       return new Failover.Options(config, MemberSettings.of(config), nodes, rounds, random.seed);
     });
   }

@@ -111,7 +111,7 @@ public final class RecoverCommand extends MeasuringCommand {
         + "lease %,d ms, failure timeout %,d ms, a poll each %,d ms, slots of %,d ms, seed %d%n",
         count(histories, "history"),
         join(nodes), probes.name().toLowerCase(Locale.ROOT), join(votes), times.lease.toMillis(),
-        times.failureTimeout.toMillis(), options.settings().pollInterval().toMillis(),
+        times.failureTimeout().toMillis(), options.settings().pollInterval().toMillis(),
         options.settings().electionSlot().toMillis(), random.seed);
     return report(options, measure(options));
   }
@@ -129,7 +129,7 @@ public final class RecoverCommand extends MeasuringCommand {
       case BOTH -> List.of(true, false);
     };
     RecoveryOptions options = new RecoveryOptions(
-        times.lease, times.failureTimeout, sizes, probing, votes, histories, random.seed);
+        times.lease, times.failureTimeout(), sizes, probing, votes, histories, random.seed);
     return BadInputException.parsed(reason -> reason + "; see --lease, --failure-timeout and --votes", () -> {
       votes.forEach(options::config);
       return options;
@@ -184,7 +184,7 @@ public final class RecoverCommand extends MeasuringCommand {
     printf("%s %,d of %,d took longer than the %s; %,d were not safe%n",
         verdict(failed.isEmpty()), above, results.size(), limit == null ? "bound" : "limit", unsafe);
     return finish("recover.json", new Report(histories, random.seed, times.lease.toMillis(),
-        times.failureTimeout.toMillis(), above, unsafe, rows, failures), failed.isEmpty());
+        times.failureTimeout().toMillis(), above, unsafe, rows, failures), failed.isEmpty());
   }
 
   private static void add(TextTable table, RecoveryRow row) {

@@ -44,4 +44,10 @@ class FailoverCommandTest {
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: failureTimeout is PT1S").hasLineCount(1);
   }
+
+  @Test
+  void a_longer_lease_extends_the_default_failure_timeout() {
+    assertThat(CommandRun.into(temp, "failover --virtual --rounds 1 --lease 20s").out())
+        .contains("failure timeout 30,000 ms");
+  }
 }

@@ -66,4 +66,10 @@ class RecoverCommandTest {
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(done.err()).startsWith("error: ").contains(message).doesNotContain("\tat ");
   }
+
+  @Test
+  void a_longer_lease_extends_the_default_failure_timeout() {
+    assertThat(CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes off --votes 1 --lease 20s").out())
+        .contains("failure timeout 30,000 ms");
+  }
 }

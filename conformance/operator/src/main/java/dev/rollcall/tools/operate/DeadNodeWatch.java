@@ -6,6 +6,7 @@ import dev.rollcall.protocol.DeadNodeRemoval.Observation;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.status.HeartbeatStatus;
 import dev.rollcall.status.NodeStatus;
+import dev.rollcall.text.ControlCharacters;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Rollcall;
@@ -47,7 +48,7 @@ final class DeadNodeWatch {
       }
       Optional<ObservedCluster> seen = others.poll();
       boolean dead = observation.isDead();
-      boolean othersHadTime = environment.clock().nanos() - begun >= config.failureTimeout().toNanos();
+      boolean othersHadTime = seen.isPresent() && environment.clock().nanos() - begun >= seen.get().sample().toNanos();
       if (dead && seen.isPresent() && (othersHadTime || seen.get().allSentHeartbeatExcept(node.node()))) {
         endLine();
         return seen;
@@ -108,9 +109,8 @@ final class DeadNodeWatch {
     }
     long incarnation = observation.record().get().incarnation();
     System.err.println("refused: " + (incarnation == node.incarnation()
-        ? node.node() + " sends heartbeats, so its process is alive; its address is " + node.address()
-            + ". Make it leave, or stop "
-            + "it first"
+        ? node.node() + " sends heartbeats, so its process is alive; its address is "
+            + ControlCharacters.escape(node.address()) + ". Make it leave, or stop it first"
         : "a new process of " + node.node() + " has joined meanwhile, in incarnation " + incarnation)
         + ". It was not removed.");
     return Rollcall.VIOLATION;

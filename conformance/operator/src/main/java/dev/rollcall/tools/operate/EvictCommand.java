@@ -11,7 +11,9 @@ import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.RecordedSettings;
 import dev.rollcall.tools.cli.Rollcall;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,16 +21,18 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "evict",
     description = {
         "Asks a live node to drain and leave the cluster.",
         "",
-        "The node reads the request within its refresh interval (10 s by default) and leaves gracefully: it stops "
-            + "its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
+        "The node reads the request within its refresh interval (one lease by default) and leaves gracefully: it "
+            + "stops its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
             + "command waits until the node has left. If a Joining or Leaving node disappears after a lease without "
             + "heartbeats, that counts as a failure.",
         "",
@@ -44,12 +48,15 @@ final class EvictCommand implements Callable<Integer> {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
+  @Spec
+  private CommandSpec command;
+
   @Mixin
   private RealCluster cluster;
 
   @Option(names = "--wait", paramLabel = "TIME", defaultValue = "90s",
-      description = "How long to wait for the node to leave (default: ${DEFAULT-VALUE}, which exceeds the default "
-          + "drain time).")
+      description = "How long to wait for the node to leave (default: nine of its leases, and at least "
+          + "${DEFAULT-VALUE}, which exceeds the default drain time).")
   @Range("0s..24h")
   private Duration wait;
 
@@ -92,6 +99,8 @@ final class EvictCommand implements Callable<Integer> {
   }
 
   private int await(Store store, NodeId node, NodeRecord asked, Optional<Heartbeat> heartbeat, DepartureWatch watch) {
+    Duration lease = asked.leaseDuration().orElse(MembershipConfig.DEFAULT.leaseDuration());
+    Duration limit = Options.given(command, "--wait") ? wait : RecordedSettings.extended(wait, lease);
     long begun = cluster.clock().nanos();
     long lastLine = begun;
     while (true) {
@@ -107,10 +116,10 @@ final class EvictCommand implements Callable<Integer> {
       } else if (now == null || isBack) {
         System.out.println(node + " has left, " + when + ".");
         return Rollcall.VERIFIED;
-      } else if (passed.compareTo(wait) >= 0) {
+      } else if (passed.compareTo(limit) >= 0) {
         boolean beats = !heartbeat.equals(read(store, registry -> registry.heartbeat(node)));
-        System.err.println(node + " is still " + now.state().specName() + " after " + Seconds.text(wait) + ". "
-            + reason(beats, now));
+        System.err.println(node + " is still " + now.state().specName() + " after " + Seconds.text(limit) + ". "
+            + reason(beats, limit.compareTo(lease) > 0));
         return Rollcall.VIOLATION;
       }
       if (cluster.clock().nanos() - lastLine >= PROGRESS_INTERVAL.toNanos()) {
@@ -123,8 +132,7 @@ final class EvictCommand implements Callable<Integer> {
     }
   }
 
-  private String reason(boolean beats, NodeRecord node) {
-    boolean longEnough = wait.compareTo(node.leaseDuration().orElse(MembershipConfig.DEFAULT.leaseDuration())) > 0;
+  private static String reason(boolean beats, boolean longEnough) {
     if (!beats && longEnough) {
       return "Its heartbeat has not changed since, so its process is dead or cannot reach the store: scripts/rollcall "
           + "forget removes a dead node";

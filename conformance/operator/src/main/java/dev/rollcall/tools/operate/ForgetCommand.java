@@ -6,11 +6,13 @@ import dev.rollcall.protocol.DeadNodeRemoval;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.RecordedSettings;
 import dev.rollcall.tools.cli.Rollcall;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +32,9 @@ import picocli.CommandLine.Parameters;
             + "except that it does not join: it watches the heartbeat for the failure timeout, takes over the "
             + "record, and recovers. It refuses if the node sends a heartbeat, and the old process is fenced if it "
             + "resumes. A Failed node is removed without the wait, because other nodes have already watched it.",
+        "",
+        "The wait follows from the lease and maxDrift in the node's record, or else from the longest lease and the "
+            + "maxDrift of the other nodes. No option makes it shorter than the lease in the node's record.",
         "",
         "Before it removes a node that counts towards the quorum, it shows the effect on the quorum. It asks for "
             + "confirmation if the quorum shrinks, or if it saw no heartbeat from other such nodes either. Remove "
@@ -56,21 +61,24 @@ final class ForgetCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeId node = cluster.node(id);
-    MembershipConfig config = settings.config();
+    settings.config(Optional.empty()); // Validates the options before opening the store.
     return cluster.withStore("; the node may have been removed or not: see scripts/rollcall status",
-        store -> forget(store, node, config));
+        store -> forget(store, node));
   }
 
-  private int forget(Store store, NodeId node, MembershipConfig config) {
+  private int forget(Store store, NodeId node) {
     Keys keys = cluster.keys();
     StatusReader reader = settings.votes.reader(store, keys.cluster());
     ClusterStatus status = reader.read().orElseThrow(() -> cluster.unknown(reader));
     NodeStatus found = status.node(node).orElseThrow(() -> cluster.unknown(node, status));
+    Duration longestLease = RecordedSettings.longestLease(status);
+    Optional<SharedSettings> shared = RecordedSettings.shared(store, keys);
+    MembershipConfig config = settings.toWatch(shared, found.leaseDuration().orElse(longestLease));
     DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, found.address(), keys, store,
         cluster.clock()::nanos, cluster.clock()::now, peer -> false, config, UUID::randomUUID,
         Journal.keptIn(store, keys)));
     DeadNodeWatch watch = new DeadNodeWatch(cluster.environment(), removal, found, config);
-    Sampler others = new Sampler(reader, cluster.clock(), config.failureTimeout());
+    Sampler others = new Sampler(reader, cluster.clock(), settings.toWatch(shared, longestLease).failureTimeout());
 
     Optional<ObservedCluster> seen = watch.awaitDead(others);
     if (seen.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.rollcall.Electorate;
 import dev.rollcall.NodeId;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
+import dev.rollcall.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -54,7 +55,7 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("Removing " + node.node() + ", " + node.state().specName() + " in incarnation " + node.incarnation()
-        + ", address " + node.address());
+        + ", address " + ControlCharacters.escape(node.address()));
     if (!countsTowardsQuorum()) {
       lines.add("  it does not count towards the quorum, which stays " + quorum(status.electorate()));
     } else {

@@ -7,6 +7,7 @@ import dev.rollcall.tools.cli.CommandClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Polls a cluster repeatedly to measure the age of its heartbeats. Not thread-safe. */
 public final class Sampler {
@@ -15,11 +16,16 @@ public final class Sampler {
 
   private final StatusReader reader;
   private final CommandClock clock;
-  private final Duration sample;
+  private final Function<ClusterStatus, Duration> sample;
   private HeartbeatAges ages = HeartbeatAges.NONE;
 
   /** @param sample how long to poll, or zero to poll once; also the maximum age of a recent heartbeat */
   public Sampler(StatusReader reader, CommandClock clock, Duration sample) {
+    this(reader, clock, status -> sample);
+  }
+
+  /** @param sample derives that time from the latest status */
+  Sampler(StatusReader reader, CommandClock clock, Function<ClusterStatus, Duration> sample) {
     this.reader = reader;
     this.clock = clock;
     this.sample = sample;
@@ -31,15 +37,15 @@ public final class Sampler {
     Optional<ClusterStatus> status = reader.read();
     long ended = clock.nanos();
     ages = ages.poll(began, ended, status.map(ClusterStatus::heartbeats).orElse(Map.of()));
-    return status.map(found -> new ObservedCluster(found, ages, sample, clock.now()));
+    return status.map(found -> new ObservedCluster(found, ages, sample.apply(found), clock.now()));
   }
 
   /** Polls until every node has sent a heartbeat, the sample time has passed, or the command is interrupted. */
   public Optional<ObservedCluster> sample() {
     long begun = clock.nanos();
     Optional<ObservedCluster> seen = poll();
-    while (seen.isPresent() && !seen.get().allSentHeartbeat() && remaining(begun, sample).toNanos() > 0
-        && clock.pause(shorter(POLL_INTERVAL, remaining(begun, sample)))) {
+    while (seen.isPresent() && !seen.get().allSentHeartbeat() && remaining(begun, seen.get().sample()).toNanos() > 0
+        && clock.pause(shorter(POLL_INTERVAL, remaining(begun, seen.get().sample())))) {
       seen = poll();
     }
     return seen;

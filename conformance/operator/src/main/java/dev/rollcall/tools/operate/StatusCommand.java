@@ -5,6 +5,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.RecordedSettings;
 import dev.rollcall.tools.cli.Rollcall;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "status",
@@ -43,7 +46,7 @@ final class StatusCommand implements Callable<Integer> {
   static final String JSON_FIELDS = """
       Fields of --json (later releases may add more):
         cluster, format, time, sampleSeconds
-            The name, the format version, the time of the latest poll, and --sample.
+            The name, the format version, the latest poll's time, and the sample time.
         view.number, view.members
             The current view.
         primary.term
@@ -54,6 +57,8 @@ final class StatusCommand implements Callable<Integer> {
             The nodes in each condition.
         electorate.living, electorate.quorum
             The number of living nodes, and how many form a quorum.
+        electorate.votes
+            The votes setting: --votes, or else the recorded value.
         nodes[].node, nodes[].state, nodes[].incarnation, nodes[].address,
         nodes[].leaseSeconds, nodes[].tags
             Each node that is not Left. A version 1 record states no lease.
@@ -85,12 +90,15 @@ final class StatusCommand implements Callable<Integer> {
 
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
+  @Spec
+  private CommandSpec command;
+
   @Mixin
   private RealCluster cluster;
 
   @Option(names = "--sample", paramLabel = "TIME", defaultValue = "4s",
-      description = "Maximum time for which to sample heartbeats, or 0s for a single poll (default: "
-          + "${DEFAULT-VALUE}).")
+      description = "Maximum time for which to sample heartbeats, or 0s for a single poll (default: 0.4 of the "
+          + "longest recorded lease, and at least ${DEFAULT-VALUE}).")
   @Range("0s..24h")
   private Duration sample;
 
@@ -116,11 +124,13 @@ final class StatusCommand implements Callable<Integer> {
 
   private int show(Store store) {
     StatusReader reader = votes.reader(store, cluster.keys().cluster());
-    Sampler sampler = new Sampler(reader, cluster.clock(), sample);
+    Sampler sampler = new Sampler(reader, cluster.clock(), status -> Options.given(command, "--sample") ? sample
+        : RecordedSettings.extended(sample, RecordedSettings.longestLease(status)));
     if (watch) {
       cluster.environment().signals().interruptThisThread();
     }
     print(sampler.sample().orElseThrow(() -> cluster.unknown(reader)));
+    cluster.diagnosis().storeAnswered();
     while (watch && refresh(sampler)) {
       // Each iteration waits for the interval and prints the status.
     }

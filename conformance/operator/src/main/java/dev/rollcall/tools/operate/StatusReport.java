@@ -10,6 +10,7 @@ import dev.rollcall.status.HostStatus;
 import dev.rollcall.status.LeaderStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.SuspicionStatus;
+import dev.rollcall.text.ControlCharacters;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +42,8 @@ public final class StatusReport {
             + observed.at().truncatedTo(ChronoUnit.SECONDS),
         "Primary  " + primary(status),
         "View     " + view(status.view()),
-        "Quorum   " + quorum(observed));
+        "Quorum   " + quorum(observed),
+        "Votes    " + status.electorate().votes() + " to mark a node as failed");
   }
 
   private static String primary(ClusterStatus status) {
@@ -78,8 +80,9 @@ public final class StatusReport {
     rows.add(List.of("node", "state", "incarnation", "heartbeat", "lease", "address", "tags"));
     observed.status().nodes().forEach(node -> rows.add(List.of(node.node().toString(), node.state().specName(),
         Long.toString(node.incarnation()), age(observed, node),
-        node.leaseDuration().map(Seconds::text).orElse("not stated"), node.address(),
-        node.tags().values().entrySet().stream().map(tag -> tag.getKey() + "=" + tag.getValue())
+        node.leaseDuration().map(Seconds::text).orElse("not stated"), ControlCharacters.escape(node.address()),
+        node.tags().values().entrySet().stream()
+            .map(tag -> ControlCharacters.escape(tag.getKey() + "=" + tag.getValue()))
             .collect(Collectors.joining(" ")))));
     return Stream.concat(Stream.of(""), aligned(rows)).toList();
   }
@@ -189,7 +192,7 @@ public final class StatusReport {
             "electedAt", status.primary().map(holder -> holder.electedAt().toString())),
         "electorate", JsonLine.object("active", names(electorate.active()), "joining", names(electorate.joining()),
             "doomed", names(electorate.doomed()), "failed", names(status.failed()),
-            "living", electorate.living().size(), "quorum", electorate.quorumSize()),
+            "living", electorate.living().size(), "quorum", electorate.quorumSize(), "votes", electorate.votes()),
         "nodes", status.nodes().stream().map(node -> node(observed, node)).toList(),
         "suspicions", status.suspicions().stream().map(StatusReport::suspicion).toList(),
         // canBeMoved is false if there is no primary, because only the primary moves actors.

@@ -49,13 +49,11 @@ import java.util.UUID;
 
 /**
  * A fixture for commands: the cluster {@code orders} on an embedded store, a virtual clock and a scripted user. Time
- * advances while a command waits, and live nodes send a heartbeat every three seconds.
+ * advances while a command waits, and live nodes send a heartbeat every 0.3 leases.
  */
 public final class CommandFixture implements CommandClock, Operator {
   public static final Keys KEYS = new Keys("orders");
-  private static final Tags TAGS = Tags.of(Map.of("zone", "z1", "rack", "r7"));
   private static final Instant BEGIN = Instant.parse("2026-01-02T03:04:05Z");
-  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(3);
 
   public final MemoryStore store = new MemoryStore();
   final List<FdbOptions> opened = new ArrayList<>();
@@ -64,7 +62,12 @@ public final class CommandFixture implements CommandClock, Operator {
   String answer;
   Runnable onPrompt = () -> {};
   public Journal journal = Journal.OFF;
+  /** The settings, tags and address of the nodes that join from now on. */
+  public MembershipConfig config = MembershipConfig.DEFAULT;
+  Tags tags = Tags.of(Map.of("zone", "z1", "rack", "r7"));
+  String addressPrefix = "host-of-";
   private final Map<String, ProcessState> processes = new HashMap<>();
+  private final Map<String, MembershipConfig> configs = new HashMap<>();
   private final Set<String> alive = new HashSet<>();
   private final Map<String, Long> lastBeat = new HashMap<>();
   private final TreeMap<Long, Runnable> events = new TreeMap<>();
@@ -95,7 +98,8 @@ public final class CommandFixture implements CommandClock, Operator {
     while (!events.isEmpty() && events.firstKey() <= nanos) {
       events.pollFirstEntry().getValue().run();
     }
-    alive.stream().sorted().filter(node -> nanos - lastBeat.get(node) >= HEARTBEAT_INTERVAL.toNanos())
+    alive.stream().sorted()
+        .filter(node -> nanos - lastBeat.get(node) >= configs.get(node).leaseDuration().toNanos() * 3 / 10)
         .forEach(this::sendHeartbeat);
   }
 
@@ -131,6 +135,7 @@ public final class CommandFixture implements CommandClock, Operator {
   }
 
   void beginJoin(String node) {
+    configs.put(node, config);
     processes.put(node, ProcessState.NEW);
     perform(new NodeJoin(), node, null);
     alive.add(node);
@@ -221,8 +226,8 @@ public final class CommandFixture implements CommandClock, Operator {
   }
 
   private NodeContext context(String node) {
-    return new NodeContext(NodeId.of(node), "host-of-" + node, TAGS, KEYS, store, this::nanos, this::now, peer -> true,
-        MembershipConfig.DEFAULT, UUID::randomUUID, journal);
+    return new NodeContext(NodeId.of(node), addressPrefix + node, tags, KEYS, store, this::nanos, this::now,
+        peer -> true, configs.getOrDefault(node, config), UUID::randomUUID, journal);
   }
 
   Registry registry() {

@@ -60,6 +60,7 @@ class ForgetCommandTest {
         Primary  n1, incarnation 2, term 1, elected 2026-01-02T03:04:05Z
         View     number 4, members 2: n1 n2
         Quorum   2 of the 2 living (doomed 0, Joining 0, Failed 0)
+        Votes    1 to mark a node as failed
         """);
     assertThat(run.err()).contains("  n3 has been silent for 5.0 s of 15.0 s\n");
     assertThat(run.exit()).isZero();
@@ -358,5 +359,14 @@ class ForgetCommandTest {
     CommandRun run = forget("n/1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: NODE: node id 'n/1'");
+  }
+
+  @Test
+  void control_characters_in_the_address_are_escaped() {
+    world.addressPrefix = "\n";
+    world.join("n1");
+    assertThat(forget("n1").err()).contains("its address is \\x0an1.");
+    world.die("n1");
+    assertThat(forget("--yes", "n1").out()).contains("address \\x0an1\n");
   }
 }

@@ -228,10 +228,7 @@ class NodeCommandTest {
   @Test
   void a_node_listens_for_probes_on_its_published_port() throws Exception {
     Path secret = Files.write(temp.resolve("secret"), new byte[32]);
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = freePort();
     CompletableFuture<CommandRun> run =
         start(" --probe-port " + port + " --probe-secret-file " + secret);
     await(() -> state() == NodeState.ACTIVE);
@@ -265,7 +262,8 @@ class NodeCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--address host", "--address host:99999", "--id a/b", "--votes 2 --successors 1",
-      "--probe-port 7001", "--probe-secret-file nowhere", "--actors a//,b", "--lease 20s", "--no-actors --actors a"})
+      "--probe-port 7001", "--probe-secret-file nowhere", "--actors a//,b", "--lease 20s --failure-timeout 15s",
+      "--no-actors --actors a", "--join-awaits-probes"})
   void the_error_for_an_invalid_option_names_the_option(String options) throws IOException {
     String rest = options.startsWith("--id") ? "--address host:1 " : options.startsWith("--address") ? "--id n1 "
         : "--id n1 --address host:1 ";
@@ -273,5 +271,59 @@ class NodeCommandTest {
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: ").contains(options.split(" ")[0]).doesNotContain("\tat ");
     assertThat(state()).isEqualTo(NodeState.LEFT);
+  }
+
+  private ClusterMember peer(MembershipConfig.Builder config) {
+    ClusterMember peer = ClusterMember.builder("orders", NodeId.of("n2"), shared)
+        .config(config.leaseDuration(Duration.ofMinutes(1)).build()).start();
+    peer.join().join();
+    return peer;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_adopts_the_recorded_settings_but_keeps_its_own_lease(boolean startsInAnOutage) throws Exception {
+    try (ClusterMember peer = peer(MembershipConfig.builder().votes(5).maxDrift(0.8))) {
+      if (startsInAnOutage) {
+        network.cutOff();
+      }
+      CompletableFuture<CommandRun> run = CompletableFuture.supplyAsync(() -> run("--id n1 --address host:1"));
+      awaitOutput("event=started");
+      network.heal();
+      await(() -> run.isDone() || state() == NodeState.ACTIVE);
+      Registry registry = new Registry(shared.snapshot(), KEYS);
+      signal.get().run();
+      assertThat(run.get().exit()).as(run.get().err()).isZero();
+      assertThat(registry.record(N1).settings()).isEqualTo(registry.record(peer.node()).settings());
+      assertThat(registry.record(N1).leaseDuration()).contains(MembershipConfig.DEFAULT.leaseDuration());
+    }
+  }
+
+  @Test
+  void a_given_setting_overrides_the_recorded_one_even_if_it_is_the_default() {
+    try (ClusterMember peer = peer(MembershipConfig.builder().votes(2))) {
+      CommandRun run = run("--id n1 --address host:1 --votes 1 --lease 20s");
+      assertThat(run.exit()).isEqualTo(2);
+      assertThat(run.err()).contains("votes 1", "votes 2", peer.node().value());
+    }
+  }
+
+  @Test
+  void a_node_that_awaits_probes_does_not_join_a_peer_that_sends_none() throws Exception {
+    Path secret = Files.write(temp.resolve("secret"), new byte[32]);
+    try (ClusterMember peer = peer(MembershipConfig.builder())) {
+      CompletableFuture<CommandRun> run =
+          start(" --join-awaits-probes --probe-port " + freePort() + " --probe-secret-file " + secret);
+      await(() -> state() == NodeState.ACTIVE || output.toString(StandardCharsets.UTF_8).contains("'host:"));
+      signal.get().run();
+      assertThat(run.get().out()).contains("state=Joining").doesNotContain("event=joined");
+      assertThat(peer.view().contains(N1)).isFalse();
+    }
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0)) {
+      return free.getLocalPort();
+    }
   }
 }

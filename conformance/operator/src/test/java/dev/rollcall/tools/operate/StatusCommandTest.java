@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.DetectFailure;
 import dev.rollcall.protocol.MarkNodeFailed;
 import dev.rollcall.protocol.NodeLeave;
@@ -61,6 +62,7 @@ class StatusCommandTest {
         Primary  n1, incarnation 2, term 1, elected 2026-01-02T03:04:05Z
         View     number 3, members 3: n1 n2 n3
         Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 0); living with a recent heartbeat: 3
+        Votes    1 to mark a node as failed
 
         node  state   incarnation  heartbeat          lease   address     tags
         n1    Active  2            seen within 0.3 s  10.0 s  host-of-n1  rack=r7 zone=z1
@@ -76,6 +78,7 @@ class StatusCommandTest {
     assertThat(run.out()).contains("""
         View     number 5, members 3: n1 n3 n4
         Quorum   2 of the 2 living (doomed 1, Joining 0, Failed 1); living with a recent heartbeat: 2
+        Votes    1 to mark a node as failed
 
         node  state   incarnation  heartbeat          lease   address     tags
         """).contains("n2    Failed  3            none               10.0 s  host-of-n2  rack=r7 zone=z1\n",
@@ -227,7 +230,7 @@ class StatusCommandTest {
         "{\"term\":1,\"node\":\"n1\",\"incarnation\":2,\"electedAt\":\"2026-01-02T03:04:05Z\"}");
     assertThat(json.get("electorate")).hasToString(
         "{\"active\":[\"n1\",\"n3\",\"n4\"],\"joining\":[],\"doomed\":[\"n3\"],\"failed\":[\"n2\"],\"living\":2,"
-            + "\"quorum\":2}");
+            + "\"quorum\":2,\"votes\":1}");
     assertThat(json.at("/nodes/1")).hasToString(
         "{\"node\":\"n2\",\"state\":\"Failed\",\"incarnation\":3,\"address\":\"host-of-n2\",\"leaseSeconds\":10.0,"
             + "\"tags\":{\"rack\":\"r7\",\"zone\":\"z1\"}}");
@@ -355,5 +358,15 @@ class StatusCommandTest {
     CommandRun run = CommandRun.of("status", "--help");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("heartbeat counters, not timestamps", "--watch", "Exit codes: 0 shown");
+  }
+
+  @Test
+  void control_characters_in_tags_and_addresses_are_escaped() throws IOException {
+    world.tags = Tags.NONE.with("version", "1.4\n");
+    world.addressPrefix = "\u001b[2J";
+    world.join("n1");
+    assertThat(status().out()).endsWith("  \\x1b[2Jn1  version=1.4\\x0a\n");
+    assertThat(new ObjectMapper().readTree(status("--json").out()).at("/nodes/0/tags/version").asText())
+        .isEqualTo("1.4\n");
   }
 }

@@ -1,0 +1,17 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnusedClusterFileTest {
+  @ParameterizedTest
+  @CsvSource({"--cluster-file missing, true", "--cluster-file missing --store memory, true",
+      "--cluster-file missing --store fdb, false", "--store memory, false"})
+  void a_cluster_file_for_another_store_gets_a_warning(String options, boolean warns) {
+    String err = CommandRun.of(("replay missing.itf.json " + options).split(" ")).err();
+    assertThat(err.startsWith("warning: --cluster-file is ignored")).as(err).isEqualTo(warns);
+  }
+}
