@@ -9,6 +9,7 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
+import dev.rollcall.text.ControlCharacters;
 import dev.rollcall.tools.cli.CommandClock;
 import dev.rollcall.tools.operate.NodeRun.Reason;
 import java.io.PrintStream;
@@ -40,7 +41,7 @@ final class EventLines implements MembershipListener, ActorListener {
     StringBuilder line = new StringBuilder(clock.now().truncatedTo(ChronoUnit.MILLIS).toString())
         .append(" event=").append(event).append(" node=").append(self);
     for (int i = 0; i < fields.length; i += 2) {
-      String value = fields[i + 1].toString();
+      String value = ControlCharacters.escape(fields[i + 1].toString());
       boolean quoted = value.isEmpty() || value.contains(" ") || value.contains("\"");
       line.append(' ').append(fields[i]).append('=').append(quoted ? '"' + value.replace("\"", "'") + '"' : value);
     }

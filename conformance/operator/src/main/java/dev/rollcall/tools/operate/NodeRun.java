@@ -14,6 +14,7 @@ import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.text.ControlCharacters;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.cli.StoreDiagnosis;
@@ -65,6 +66,7 @@ final class NodeRun {
       earlier.ifPresent(this::requireDead);
     }
     requireJoined(joined);
+    diagnosis.storeAnswered();
     actors.forEach(actor -> member.actors().activate(actor)
         .whenComplete((epoch, failure) -> reportRefusal(actor, failure)));
     Optional<Reason> reason = Optional.empty();
@@ -100,7 +102,7 @@ final class NodeRun {
     if (member.state() == NodeState.LEFT && record().filter(now -> now.incarnation() == earlier.incarnation())
         .filter(now -> counter(now) > counter(earlier)).isPresent()) {
       throw new BadInputException("another live process is node " + member.node() + " of cluster " + member.cluster()
-          + ": incarnation " + earlier.incarnation() + ", address " + earlier.address()
+          + ": incarnation " + earlier.incarnation() + ", address " + ControlCharacters.escape(earlier.address())
           + ". Make it leave, or stop it, or give this one another --id");
     }
   }
@@ -132,18 +134,34 @@ final class NodeRun {
       return Rollcall.VIOLATION;
     }
     events.print("leaving");
-    member.leave().whenComplete((nothing, failure) -> shutdown.add(Reason.LEFT));
-    Optional<Reason> outcome = shutdown.await(leaveTimeout);
-    if (outcome.equals(Optional.of(Reason.LEFT))) {
-      events.print("gone");
-      return Rollcall.VERIFIED;
-    }
-    events.print("ended-without-leaving", "reason",
-        outcome.isPresent() ? "asked a second time" : "leaving took longer than " + leaveTimeout.toSeconds() + " s");
-    return Rollcall.VIOLATION;
+    Optional<String> failure = leave(reason == Reason.SIGNAL);
+    failure.ifPresentOrElse(why -> events.print("ended-without-leaving", "reason", why), () -> events.print("gone"));
+    return Rollcall.exitCode(failure.isEmpty());
   }
 
-  enum Reason { SIGNAL, SUPERSEDED, EVICTED, LEFT }
+  /** Leaves the cluster, or returns why the node has not left. Neither an eviction nor a first signal ends the wait. */
+  private Optional<String> leave(boolean wasSignalled) {
+    CompletableFuture<Optional<String>> outcome =
+        member.leave().handle((nothing, failure) -> Optional.ofNullable(failure).map(e -> "leaving failed: " + e));
+    outcome.thenRun(() -> shutdown.add(Reason.LEAVE_ENDED));
+    long end = System.nanoTime() + leaveTimeout.toNanos();
+    int signals = wasSignalled ? 1 : 0;
+    while (signals < 2) {
+      Optional<Reason> next = shutdown.await(Duration.ofNanos(end - System.nanoTime()));
+      if (next.isEmpty()) {
+        return Optional.of("leaving took longer than " + leaveTimeout.toSeconds() + " s");
+      } else if (next.get() == Reason.LEAVE_ENDED) {
+        return outcome.join();
+      } else if (next.get() == Reason.SUPERSEDED) {
+        return Optional.of("another process took over its id");
+      } else if (next.get() == Reason.SIGNAL) {
+        signals++;
+      }
+    }
+    return Optional.of("asked a second time");
+  }
+
+  enum Reason { SIGNAL, SUPERSEDED, EVICTED, LEAVE_ENDED }
 
   /** A FIFO queue of the events that shut the node down. Thread-safe. */
   static final class ShutdownReasons {
