@@ -4,7 +4,9 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.protocol.journal.JournalEntry;
+import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.operate.JournalLines;
 import dev.rollcall.tools.operate.JournalSnapshot;
@@ -24,6 +26,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Merges exported files into one journal. The files may overlap and be given in any order; each event is returned once,
@@ -78,19 +81,35 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
         && pending.element().event.incarnation() == ActorHost.RELEASED + 1;
   }
 
-  /** The nodes that act in a journal, and its number of events. */
-  public record Contents(Set<NodeId> nodes, int events) {}
+  /**
+   * The nodes that act in a journal, and its number of events.
+   *
+   * @param votes the votes setting in its node records; the lowest, if the cluster was restarted with another
+   */
+  public record Contents(Set<NodeId> nodes, int events, Optional<Integer> votes) {}
 
-  /** Scans the files to collect the acting nodes and count the events. */
+  /** Scans the files to collect the acting nodes and their votes setting, and to count the events. */
   public static Contents contents(List<Path> paths, long maxLine) throws IOException {
     Set<NodeId> nodes = new TreeSet<>();
+    Set<Integer> votes = new TreeSet<>();
     int events = 0;
     try (JournalFiles journal = new JournalFiles(paths, maxLine)) {
+      recordedVotes(journal.start().changes()).ifPresent(votes::add);
       for (; journal.hasNext(); events++) {
-        nodes.add(journal.next().node());
+        JournalEvent event = journal.next();
+        nodes.add(event.node());
+        recordedVotes(event.changes()).ifPresent(votes::add);
       }
     }
-    return new Contents(nodes, events);
+    return new Contents(nodes, events, votes.stream().findFirst());
+  }
+
+  /** Returns the votes setting that these changes record for a live node, if any. */
+  static Optional<Integer> recordedVotes(List<Change> changes) {
+    return changes.stream()
+        .flatMap(change -> change instanceof Change.OfRecord of ? of.record().stream() : Stream.empty())
+        .filter(record -> record.state().isAlive()).flatMap(record -> record.settings().stream())
+        .map(SharedSettings::votes).findFirst();
   }
 
   /**

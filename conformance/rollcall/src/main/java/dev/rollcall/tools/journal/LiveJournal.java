@@ -10,6 +10,7 @@ import dev.rollcall.tools.operate.JournalLines;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
@@ -50,6 +51,11 @@ public final class LiveJournal implements Iterator<JournalEvent> {
       }
     }
     return true;
+  }
+
+  /** Waits for the next event, and returns it without consuming it. */
+  Optional<JournalEvent> peek() {
+    return hasNext() ? Optional.of(read.element().event()) : Optional.empty();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfLimits;
+import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.cli.BadInputException;
@@ -153,12 +154,13 @@ public final class ValidateCommand implements Callable<Integer> {
   private int read(List<Path> from, long maxLine) throws IOException {
     try (JournalFiles journal = new JournalFiles(from, maxLine)) {
       Contents contents = JournalFiles.contents(from, maxLine);
+      int usedVotes = votes.or(contents.votes());
       Result found;
       try (Progress progress = Workspace.progress("validate", contents.events())) {
-        found = JournalValidator.validate(specDir, contents.nodes(), votes.votes, journal.start(),
+        found = JournalValidator.validate(specDir, contents.nodes(), usedVotes, journal.start(),
             Stream.generate(journal::next).limit(contents.events()).peek(event -> progress.done("")).iterator());
       }
-      return printResult(found, journal.latest());
+      return printResult(found, usedVotes, journal.latest());
     } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
       throw new BadInputException(e.getMessage());
     }
@@ -167,7 +169,10 @@ public final class ValidateCommand implements Callable<Integer> {
   private int follow() {
     RealCluster followed = new RealCluster(command, cluster, location);
     Keys keys = followed.keys();
-    return followed.withStore("; run the command again to resume from that time", store -> follow(store, keys));
+    return followed.withStore("; run the command again to resume from that time", store -> {
+      followed.warnIfUnknown(store);
+      return follow(store, keys);
+    });
   }
 
   private int follow(Store store, Keys keys) {
@@ -177,22 +182,25 @@ public final class ValidateCommand implements Callable<Integer> {
         () -> Rollcall.environment(command).clock().nanos() < end && Rollcall.environment(command).clock().pause(POLL));
     System.err.println("Following " + cluster + " for " + time + "; Ctrl-C ends it.");
     Rollcall.environment(command).signals().interruptThisThread();
-    return printResult(JournalValidator.validate(specDir, Set.of(), votes.votes, start, journal), journal.latest());
+    // In a cluster without live nodes, the first join records the setting.
+    int usedVotes = votes.or(JournalFiles.recordedVotes(start.changes())
+        .or(() -> journal.peek().map(JournalEvent::changes).flatMap(JournalFiles::recordedVotes)));
+    Result found = JournalValidator.validate(specDir, Set.of(), usedVotes, start, journal);
+    return printResult(found, usedVotes, journal.latest());
   }
 
-  private int printResult(Result found, String latest) {
+  private static int printResult(Result found, int usedVotes, String latest) {
     if (!found.isAccepted()) {
       System.out.print(found.rejection().orElseThrow());
       System.out.println("\n" + latest);
-      System.out
-          .println("\nThis is for --votes " + votes.votes + "; the cluster must have run with the same number.");
+      System.out.println("\nThis is for --votes " + usedVotes + "; the cluster must have run with the same number.");
       return Rollcall.VIOLATION;
     } else if (found.accepted() == 0) {
       throw new BadInputException("there are no events; check that the nodes have the journal enabled");
     }
     String filled = OwnLogs.formatCounts(found.unlogged());
     System.out.printf(Locale.ROOT, "VERIFIED  %,d %s a behaviour of the specification with --votes %d%s%n",
-        found.accepted(), found.accepted() == 1 ? "event is" : "events are", votes.votes,
+        found.accepted(), found.accepted() == 1 ? "event is" : "events are", usedVotes,
         filled.isEmpty() ? "" : ", with these steps that leave no event: " + filled);
     return Rollcall.VERIFIED;
   }

@@ -208,10 +208,12 @@ final class ReportCommand implements Callable<Integer> {
     List<Path> from = List.of(file);
     long max = Long.MAX_VALUE; // This command has no option to raise a limit.
     try (JournalFiles validated = new JournalFiles(from, max); JournalFiles shown = new JournalFiles(from, max)) {
+      JournalFiles.Contents contents = JournalFiles.contents(from, max);
+      int usedVotes = votes.or(contents.votes());
       Trace trace = JournalTrace.of(shown.start(), shown, JournalValidator.validate(
-          workspace.specDir(), JournalFiles.contents(from, max).nodes(), votes.votes, validated.start(), validated));
+          workspace.specDir(), contents.nodes(), usedVotes, validated.start(), validated));
       return new Trace(trace.header().withNote("command",
-          Rollcall.COMMAND + " validate " + file + " --votes " + votes.votes), trace.states());
+          Rollcall.COMMAND + " validate " + file + " --votes " + usedVotes), trace.states());
     } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
       throw new BadInputException(e.getMessage());
     }
