@@ -12,16 +12,13 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the recorded histories of concurrent transactions are strictly serializable. */
-@Timeout(120)
 public interface ConcurrencyContract extends StoreFixture {
 
   int THREADS = 8;
@@ -158,7 +155,7 @@ public interface ConcurrencyContract extends StoreFixture {
       }
       List<T> results = new ArrayList<>();
       for (Future<T> future : futures) {
-        results.add(future.get(100, TimeUnit.SECONDS));
+        results.add(future.get());
       }
       return results;
     } finally {

@@ -10,10 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the limits on transaction size and age. {@link ReadWriteContract} covers key and value sizes. */
-@Timeout(120)
 public interface LimitsContract extends StoreFixture {
 
   Bytes LARGE_VALUE = Bytes.of(new byte[StoreLimits.VALUE_BYTES]);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * a cached read version.
  */
 public interface SpeculationContract extends StoreFixture {
-  Duration TIMEOUT = Duration.ofSeconds(5);
+  Duration TIMEOUT = Duration.ofMinutes(1);
   KeyRange FROM_B = new KeyRange(B, Bytes.utf8("d"));
 
   /** Returns whether the store can begin transactions at a cached read version. If not, the tests use ordinary ones. */

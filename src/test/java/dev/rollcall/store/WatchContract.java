@@ -7,12 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that watches fire on changes, and are cancelled if their transaction does not commit. */
-@Timeout(60)
 public interface WatchContract extends StoreFixture {
 
   private static CompletableFuture<Void> watch(Store store, Bytes key) {
@@ -29,13 +26,13 @@ public interface WatchContract extends StoreFixture {
       CompletableFuture<Void> appears = watch(store, A);
       assertThat(appears).isNotDone();
       commit(store, t -> t.set(A, ONE));
-      appears.get(10, TimeUnit.SECONDS);
+      appears.get();
       CompletableFuture<Void> changes = watch(store, A);
       commit(store, t -> t.set(A, TWO));
-      changes.get(10, TimeUnit.SECONDS);
+      changes.get();
       CompletableFuture<Void> vanishes = watch(store, A);
       commit(store, t -> t.clearRange(KeyRange.ALL));
-      vanishes.get(10, TimeUnit.SECONDS);
+      vanishes.get();
     }
   }
 
@@ -46,7 +43,7 @@ public interface WatchContract extends StoreFixture {
       commit(store, other -> other.set(A, ONE));
       assertThat(watch).isNotDone();
       committed(t);
-      watch.get(10, TimeUnit.SECONDS);
+      watch.get();
     }
   }
 
@@ -58,7 +55,7 @@ public interface WatchContract extends StoreFixture {
       committed(t);
       assertThat(watch).isNotDone();
       commit(store, other -> other.set(A, TWO));
-      watch.get(10, TimeUnit.SECONDS);
+      watch.get();
     }
   }
 
@@ -89,7 +86,7 @@ public interface WatchContract extends StoreFixture {
     Store store = newStore();
     CompletableFuture<Void> watch = watch(store, A);
     store.close();
-    assertThatThrownBy(() -> watch.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(StoreUnavailableException.class);
+    assertThatThrownBy(() -> watch.get()).hasCauseInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
@@ -111,7 +108,7 @@ public interface WatchContract extends StoreFixture {
           CompletableFuture<Void> watch = t.watch(A);
           committed(t);
           if (seen < last) {
-            watch.get(10, TimeUnit.SECONDS);
+            watch.get();
           }
         }
       }

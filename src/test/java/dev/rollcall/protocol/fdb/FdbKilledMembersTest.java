@@ -28,16 +28,18 @@ import org.junit.jupiter.api.Test;
 @Tag("realtime")
 class FdbKilledMembersTest {
   private static final int KILLS = 20;
+  private static final int MAX_KILLS = 200;
   private static final int MIN_LIFE_MILLIS = 200;
   private static final int MAX_LIFE_MILLIS = 1_200;
-  private static final Duration COMMIT_WAIT = Duration.ofMillis(500);
-  private static final Duration RECOVERY = Duration.ofSeconds(60);
+  /** Only ends a wait for something that never happens. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Keys keys = new Keys("test");
   private final PrimaryIntervals claims = new PrimaryIntervals();
   private final RegistryHistory history = new RegistryHistory(keys);
   private final Map<String, ChildJvm> children = new LinkedHashMap<>();
   private final Map<String, Long> incarnations = new HashMap<>();
+  private int killed;
   private int joins;
   private int betweenCommitAndOutcome;
 
@@ -49,14 +51,20 @@ class FdbKilledMembersTest {
     Bytes prefix = FdbCluster.freshPrefix();
     try (Store store = FdbStore.open(FdbCluster.at(prefix))) {
       ProtocolLoop.NODES.forEach(node -> starts(node, prefix, random));
-      for (int i = 0; i < KILLS; i++) {
+      // A reply can overtake a kill, so continue until some kill has come first.
+      while (killed < KILLS || (betweenCommitAndOutcome == 0 && killed < MAX_KILLS)) {
         observeFor(MIN_LIFE_MILLIS + random.nextInt(MAX_LIFE_MILLIS - MIN_LIFE_MILLIS), store);
         String node = ProtocolLoop.NODES.get(random.nextInt(ProtocolLoop.NODES.size()));
-        if (random.nextBoolean()) {
+        // Every other kill waits for progress. The rest may also hit a process that is starting or taking over.
+        if (killed % 2 == 0) {
+          awaitJoin(children.get(node), store);
           waitForACommit(children.get(node));
         }
         kills(node);
         starts(node, prefix, random);
+      }
+      for (ChildJvm child : children.values()) {
+        awaitJoin(child, store);
       }
       awaitRecovery(store);
       for (String node : ProtocolLoop.NODES) {
@@ -67,7 +75,7 @@ class FdbKilledMembersTest {
     }
     System.out.printf(
         "killedMembers: %d kills, %d between commit and outcome, %d joins, %d terms, %d claims, %d samples%n",
-        KILLS + ProtocolLoop.NODES.size(), betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
+        killed, betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
         history.observed());
     claims.assertOneAtATime();
     assertThat(betweenCommitAndOutcome).as("kills between a commit and its outcome; %s", repeat).isPositive();
@@ -78,13 +86,18 @@ class FdbKilledMembersTest {
     children.put(node, ChildJvm.start(MemberRun.class, prefix.toUtf8(), node, Long.toString(random.nextLong())));
   }
 
-  /**
-   * Waits until the child JVM has a commit in flight. Gives up soon, because a restarted child may still be waiting for
-   * its previous incarnation to time out.
-   */
+  private void awaitJoin(ChildJvm child, Store store) throws InterruptedException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    while (child.isAlive() && child.output().stream().noneMatch(line -> line.startsWith("joined "))) {
+      assertThat(System.nanoTime() - end).as("a process joins within %s", TIMEOUT).isNegative();
+      observeFor(20, store);
+    }
+  }
+
+  /** Waits until the child JVM has a commit in flight. */
   private static void waitForACommit(ChildJvm child) {
-    long end = System.nanoTime() + COMMIT_WAIT.toNanos();
-    while (!child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    while (child.isAlive() && !child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {
       Thread.onSpinWait();
     }
   }
@@ -93,6 +106,7 @@ class FdbKilledMembersTest {
     ChildJvm child = children.get(node);
     assertThat(child.isAlive()).as("%s lives, but ended with '%s'", node, child.lastLine()).isTrue();
     List<String> output = new ArrayList<>(child.kill());
+    killed++;
     claims.addAll(output);
     for (String line : output) {
       if (line.startsWith("joined ")) {
@@ -120,9 +134,9 @@ class FdbKilledMembersTest {
    * rejoining.
    */
   private void awaitRecovery(Store store) throws InterruptedException {
-    long end = System.nanoTime() + RECOVERY.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!hasRecovered(store)) {
-      assertThat(System.nanoTime() - end).as("all are members again within %s", RECOVERY).isNegative();
+      assertThat(System.nanoTime() - end).as("all are members again within %s", TIMEOUT).isNegative();
       observeFor(20, store);
     }
   }

@@ -9,7 +9,6 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreContract;
 import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.Transaction;
-import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +17,14 @@ import org.junit.jupiter.api.Test;
 @FdbCluster.Needed
 @Tag("slow")
 class FdbStoreContractTest extends StoreContract {
+  /** On a busy machine, a large commit can exceed the default timeout. */
+  private static FdbOptions freshPlace() {
+    return FdbCluster.freshPlace().withTimeout(LONG);
+  }
 
   @Override
   public Store newStore() {
-    return FdbCluster.freshStore();
+    return FdbStore.open(freshPlace());
   }
 
   @Override
@@ -31,7 +34,7 @@ class FdbStoreContractTest extends StoreContract {
 
   @Override
   public void withTwoClients(BiConsumer<Store, Store> test) {
-    FdbOptions place = FdbCluster.freshPlace();
+    FdbOptions place = freshPlace();
     try (Store store = FdbStore.open(place); Store other = FdbStore.open(place)) {
       test.accept(store, other);
     }
@@ -43,7 +46,7 @@ class FdbStoreContractTest extends StoreContract {
       store.run(transaction -> transaction.set(A, ONE));
       Thread.sleep(StoreLimits.TRANSACTION_AGE.plusSeconds(2).toMillis());
 
-      try (Transaction transaction = store.beginSpeculative(Duration.ofSeconds(5)).orElseThrow()) {
+      try (Transaction transaction = store.beginSpeculative(LONG).orElseThrow()) {
         assertThat(transaction.get(A)).isEqualTo(ONE);
         transaction.clear(A);
         assertThat(transaction.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);

@@ -10,6 +10,8 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.NodeJoinComplete;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
@@ -21,7 +23,6 @@ import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -29,20 +30,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs operator commands on the embedded store and on FoundationDB, in real time with short timeouts. */
+/** Runs operator commands on the embedded store and on FoundationDB, with a virtual clock. */
 @FdbCluster.OrEmbedded
-@Tag("realtime")
+@Tag("slow")
 class OperatorCommandsOnAnyStoreTest {
-  private static final MembershipConfig SHORT_TIMEOUTS = MembershipConfig.builder()
-      .leaseDuration(Duration.ofMillis(200)).failureTimeout(Duration.ofMillis(300)).build();
+  /** Transactions still time out in real time, after a third of the lease. */
+  private static final MembershipConfig LONG_LEASE =
+      MembershipConfig.builder().leaseDuration(Duration.ofSeconds(30)).build();
 
+  private final CommandFixture world = new CommandFixture();
   private final String prefix;
   private final Store store;
   private final CommandEnvironment.StoreOpener stores;
 
   OperatorCommandsOnAnyStoreTest(FdbCluster.Place place) {
     if (place == FdbCluster.Place.EMBEDDED) {
-      CommandFixture world = new CommandFixture();
       prefix = "00";
       store = world.store;
       stores = world::open;
@@ -58,11 +60,18 @@ class OperatorCommandsOnAnyStoreTest {
   void addTwoDeadNodes() {
     for (String node : new String[] {"n1", "n2"}) {
       NodeContext context = new NodeContext(NodeId.of(node), "host-of-" + node, new Keys("orders"), store,
-          System::nanoTime, InstantSource.system(), peer -> true, SHORT_TIMEOUTS, UUID::randomUUID,
-          Journal.OFF);
-      ProcessState joined = new NodeJoin().perform(context, ProcessState.NEW, null).process();
-      new NodeJoinComplete().perform(context, joined, null);
+          world::nanos, world::now, peer -> true, LONG_LEASE, UUID::randomUUID, Journal.OFF);
+      ProcessState joined = perform(new NodeJoin(), context, ProcessState.NEW);
+      if (!joined.view().contains(context.self())) {
+        perform(new NodeJoinComplete(), context, joined);
+      }
     }
+  }
+
+  private static ProcessState perform(ProtocolAction action, NodeContext context, ProcessState process) {
+    StepOutcome outcome = action.perform(context, process, null);
+    assertThat(outcome).as("%s by %s", action.name(), context.self()).isInstanceOf(StepOutcome.Performed.class);
+    return outcome.process();
   }
 
   @AfterEach
@@ -72,7 +81,7 @@ class OperatorCommandsOnAnyStoreTest {
 
   private JsonNode status() throws IOException {
     CommandRun run =
-        CommandRun.of(stores, "status", "--cluster", "orders", "--prefix", prefix, "--sample", "300ms", "--json");
+        world.run(stores, "status", "--cluster", "orders", "--prefix", prefix, "--sample", "300ms", "--json");
     assertThat(run.exit()).as(run.err()).isZero();
     return new ObjectMapper().readTree(run.out());
   }
@@ -81,8 +90,7 @@ class OperatorCommandsOnAnyStoreTest {
   void the_status_command_shows_dead_nodes_and_the_forget_command_removes_them() throws IOException {
     assertThat(status().at("/nodes/1/heartbeat/stillSeconds").asDouble()).isPositive();
     for (String node : new String[] {"n1", "n2"}) {
-      CommandRun run = CommandRun.of(stores, "forget", "--cluster", "orders", "--prefix", prefix, "--lease", "200ms",
-          "--failure-timeout", "300ms", "--yes", node);
+      CommandRun run = world.run(stores, "forget", "--cluster", "orders", "--prefix", prefix, "--yes", node);
       assertThat(run.exit()).as(run.err()).isZero();
     }
     assertThat(status().get("nodes")).isEmpty();
@@ -93,15 +101,15 @@ class OperatorCommandsOnAnyStoreTest {
   @Test
   void doctor_finds_and_removes_an_orphaned_key() {
     String[] doctor = {"doctor", "--cluster", "orders", "--prefix", prefix, "--remove", "--yes"};
-    CommandRun sound = CommandRun.of(stores, doctor);
+    CommandRun sound = world.run(stores, doctor);
     assertThat(sound.exit()).as(sound.out() + sound.err()).isZero();
     try (Transaction transaction = store.begin()) {
       transaction.set(new Keys("orders").heartbeat(NodeId.of("n9")), Bytes.EMPTY);
-      transaction.tryCommit();
+      transaction.commit();
     }
-    CommandRun removed = CommandRun.of(stores, doctor);
+    CommandRun removed = world.run(stores, doctor);
     assertThat(removed.out()).contains("Removed cluster/orders/heartbeats/n9.");
     assertThat(removed.exit()).isZero();
-    assertThat(CommandRun.of(stores, doctor).out()).contains("no defects");
+    assertThat(world.run(stores, doctor).out()).contains("no defects");
   }
 }
