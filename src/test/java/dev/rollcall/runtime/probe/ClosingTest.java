@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ClusterMember;
+import dev.rollcall.MemberMetrics;
 import dev.rollcall.runtime.loop.FailureLog;
 import dev.rollcall.store.Seeds;
 import dev.rollcall.store.memory.MemoryStore;
@@ -108,13 +109,29 @@ class ClosingTest {
   }
 
   @Test
-  void a_member_that_fails_to_start_releases_the_port_of_its_probes() throws IOException {
+  void a_member_with_inconsistent_settings_releases_the_port_of_its_probes() throws IOException {
     try (Members members = new Members(); MemoryStore store = new MemoryStore()) {
       TcpProbes a = members.joined(A);
       ClusterMember.Builder inconsistent = ClusterMember.builder(Members.CLUSTER, A, store).probes(a)
           .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
       assertThatThrownBy(inconsistent::start).isInstanceOf(IllegalStateException.class);
       assertThat(members.joined(A, at("127.0.0.1", port(a))).address()).isEqualTo(a.address());
+    }
+  }
+
+  @Test
+  void probes_stay_open_for_a_retry_if_the_metrics_fail_to_start() throws IOException {
+    MemberMetrics failing = new MemberMetrics() {
+      @Override
+      public void started(ClusterMember member) {
+        throw new IllegalStateException("no registry");
+      }
+    };
+    try (Members members = new Members(); MemoryStore store = new MemoryStore()) {
+      TcpProbes a = members.joined(A);
+      assertThatThrownBy(ClusterMember.builder(Members.CLUSTER, A, store).probes(a).metrics(failing)::start)
+          .hasMessage("no registry");
+      assertThatThrownBy(() -> members.joined(A, at("127.0.0.1", port(a)))).hasMessageContaining("cannot listen");
     }
   }
 
