@@ -1,6 +1,7 @@
 package dev.rollcall.tools.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ActionInstance;
@@ -9,6 +10,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Conforms;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.Value;
@@ -45,6 +47,12 @@ class MembershipSystemTest {
 
   private static Map<String, Value> process(String name) {
     return Map.of("p", Value.of(name));
+  }
+
+  @Test
+  void a_variable_without_a_row_gets_advice_on_the_projection() {
+    assertThatThrownBy(() -> StepCheck.checkVariables(Set.of("successor"), new MembershipFactory()))
+        .hasMessageContaining("one row in Projection").hasMessageNotContaining("@SpecVariable");
   }
 
   @Test
