@@ -19,7 +19,7 @@ class NodeIdTest {
   @ValueSource(strings = {"", "a/b", "a b", "a\n", "ä", "a\u0000", "n1/"})
   void an_empty_id_or_one_with_illegal_characters_is_rejected(String value) {
     assertThatThrownBy(() -> NodeId.of(value)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("'" + value + "'");
+        .hasMessageContaining("'" + value.replace("\n", "\\x0a").replace("\0", "\\x00") + "'");
   }
 
   @Test

@@ -232,7 +232,8 @@ class MisplacedActorsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void actors_make_room_each_time_that_others_arrive(boolean isCustom) {
-    twoHostsWith(8, isCustom ? strategy::choose : strategy);
+    PlacementStrategy builtIn = strategy;
+    twoHostsWith(8, isCustom ? (candidates, loads) -> builtIn.choose(candidates, loads) : builtIn);
 
     for (int i = 0; i < 10; i++) {
       Actors crowded = cluster.members.get(i % 2).driver().actors();

@@ -2,7 +2,6 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.Pins;
@@ -39,8 +38,8 @@ class SpecEditTest extends DoorVerification {
     Definitions.write(door.directory());
   }
 
-  private Verdict verifyOnly(String name, Door.Flaw... flaws) throws IOException, InterruptedException {
-    Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
+  private Verdict verifyOnly(String name) throws IOException, InterruptedException {
+    Systems systems = new Systems(Map.of("door", CORRECT));
     return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> Progress.NONE, problem -> {})
         .limitedTo(List.of(name)).run();
   }
@@ -127,14 +126,14 @@ class SpecEditTest extends DoorVerification {
 
   @Test
   void an_edit_that_changes_no_state_graph_gets_the_wider_command() throws Exception {
-    door.replacing("Door.tla", "== c \\in holder", "== TRUE");
-    Verdict verdict = verifyOnly("Empty", Door.Flaw.NO_HOLDER);
+    door.replacing("Door.tla", "== c \\in holder", "== holder = {c}");
+    Verdict verdict = verifyOnly("Empty");
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.messages()).singleElement().asString()
         .contains("Empty: this run did not see the edit of IsInside").endsWith("run rollcall verify --quick door");
 
     door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "");
-    Verdict seen = verifyOnly("Empty", Door.Flaw.NO_HOLDER);
+    Verdict seen = verifyOnly("Empty");
     assertThat(seen.answer().kind()).isEqualTo("changed");
     assertThat(seen.messages()).isEmpty();
   }
