@@ -86,7 +86,7 @@ class SingleModuleTest {
   void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation()
       throws IOException {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
-        "NotTwo is violated after 2 steps", "0  Init\n             x = 0\n", "x: 1 -> 2");
+        "NotTwo is violated after 2 steps", "initial state: {x=0}", "0  Init\n             x = 0\n", "x: 1 -> 2");
     configure("PROPERTY Settles");
     expect(run("check"), 1, "Settles is violated", "then back to state 0 by ");
     write("spec/Ring.tla", RING.replace(" /\\ WF_x(Next)", ""));
