@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -57,6 +58,17 @@ class ArchitectureTest {
       slices().matching("dev.rollcall.(**)").should().beFreeOfCycles()
           .ignoreDependency(belongToAnyOf(Explorer.class, ClosedExplorer.class), resideInAnyPackage("..explore.*"))
           .because("only the entry points of exploration may call subpackages that use their package");
+
+  @ArchTest
+  static final ArchRule each_part_of_a_verification_depends_only_on_earlier_ones =
+      layeredArchitecture().consideringOnlyDependenciesInLayers()
+          .layer("plan").definedBy("..verify.plan")
+          .layer("jobs").definedBy("..verify.jobs")
+          .layer("evidence").definedBy("..verify.evidence")
+          .layer("answer").definedBy("..verify.answer")
+          .whereLayer("plan").mayNotAccessAnyLayer()
+          .whereLayer("jobs").mayOnlyAccessLayers("plan")
+          .whereLayer("evidence").mayOnlyAccessLayers("plan", "jobs");
 
   private static DescribedPredicate<JavaAccess<?>> ofZ3(String methods) {
     return DescribedPredicate.describe("the target is a method of Z3's Context that matches " + methods,

@@ -13,6 +13,13 @@ import java.util.stream.Stream;
 public sealed interface Expression {
   Place at();
 
+  /** Returns the symbols that this expression uses, directly or through definitions. */
+  default Set<Symbol> usedSymbols() {
+    Set<Symbol> used = new HashSet<>();
+    Spec.add(this, used);
+    return used;
+  }
+
   /** Returns the direct subexpressions, without following references to definitions. */
   default Stream<Expression> parts() {
     if (this instanceof Use use) {

@@ -17,6 +17,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.verify.plan.SetPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class CodeMutants {
 
   /** Returns the checks of a quick run, without those that can kill none of the mutants. */
   private static ExploreOptions checksFor(List<Variant> mutants, Manifest.Model model) {
-    ExploreOptions quick = VerificationJobs.SetPolicy.of(ModelSet.QUICK).checksOf(model);
+    ExploreOptions quick = SetPolicy.of(ModelSet.QUICK).checksOf(model);
     Set<Check> needed = EnumSet.copyOf(ClosedExplorer.CHECKS);
     mutants.forEach(mutant -> needed.addAll(mutant.checks()));
     needed.retainAll(quick.checks());

@@ -12,6 +12,8 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionE
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.plan.Port;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -64,7 +66,7 @@ final class MissingCode {
   private Optional<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     try {
-      return VerificationJobs.read(options, model, factory.sets())
+      return Explorations.read(options, model, factory.sets())
           .flatMap(read -> missingActions(model, read, edited).or(() -> missingVariables(read, factory)));
     } catch (SpecErrorException | UnreplayableTraceException e) {
       // The model's own jobs report these errors, with more context.

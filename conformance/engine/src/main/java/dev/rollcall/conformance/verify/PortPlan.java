@@ -4,6 +4,8 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.plan.Port;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ final class PortPlan extends Plan {
   private final Port port;
 
   PortPlan(VerifyOptions options, Systems systems, Scope scope, Port port) throws IOException {
-    super(options, systems, scope, SpecEdits.in(scope, options));
+    super(options, systems, scope);
     this.port = port;
   }
 

@@ -29,6 +29,10 @@ import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.verify.answer.PropertyComments;
+import dev.rollcall.conformance.verify.jobs.CacheKeys;
+import dev.rollcall.conformance.verify.jobs.ResultCache;
+import dev.rollcall.conformance.verify.plan.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +101,7 @@ public final class RunPage {
    * @param outDir the run's output directory
    */
   public void addRun(Path tracesDir, Path outDir) throws IOException {
+    RunFiles files = new RunFiles(specDir, tracesDir, outDir);
     Path file = outDir.resolve("verdict.json");
     JsonNode verdict = new ObjectMapper().readTree(file.toFile());
     Instant ended = Files.getLastModifiedTime(file).toInstant();
@@ -106,16 +111,16 @@ public final class RunPage {
     List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {
-      addGraphs(selected, outDir);
+      addGraphs(selected, new ResultCache(files.cacheDir(), false));
     } else {
       // Ignore failure traces that earlier runs left behind.
       Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));
-      addFailures(outDir.resolve("failures"), begun);
-      addFailures(outDir.resolve("counterexamples"), begun);
+      addFailures(files.failuresDir(), begun);
+      addFailures(files.counterexamplesDir(), begun);
       addViolated(verdict, selected);
     }
     for (Manifest.Witness witness : selected.witnesses()) {
-      Path trace = new WitnessFiles(tracesDir).file(witness);
+      Path trace = files.witnesses().file(witness);
       if (Files.isRegularFile(trace)) {
         add(witness.name(), read(trace), "Witnesses of " + witness.system());
       }
@@ -167,11 +172,10 @@ public final class RunPage {
     page.put("text", Map.of("heading", heading, "text", text));
   }
 
-  private void addGraphs(Manifest selected, Path outDir) throws IOException {
+  private void addGraphs(Manifest selected, ResultCache cache) throws IOException {
     // Draw the state graphs of the small models. Include the model of the first witness, which is usually small.
     Stream<Manifest.Configured> small = Stream.concat(selected.witnesses().stream().limit(1),
         selected.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
-    ResultCache cache = new ResultCache(outDir.resolve("kept"));
     CacheKeys keys = new CacheKeys(specDir);
     for (Manifest.Configured model : small.toList()) {
       String hash = keys.of(model, "state graph");

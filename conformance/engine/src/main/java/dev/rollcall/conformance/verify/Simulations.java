@@ -7,7 +7,13 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.report.Verdict.SimulationRow;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
-import dev.rollcall.conformance.verify.Problems.Activity;
+import dev.rollcall.conformance.verify.answer.VerdictBuilder;
+import dev.rollcall.conformance.verify.evidence.MissedWitnesses;
+import dev.rollcall.conformance.verify.jobs.CacheKeys;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.jobs.Problems;
+import dev.rollcall.conformance.verify.jobs.Problems.Activity;
+import dev.rollcall.conformance.verify.jobs.ResultCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,11 +63,11 @@ final class Simulations {
   }
 
   private void simulate(SimulationStage stage, List<Path> witnesses, VerdictBuilder verdict) throws IOException {
-    ResultCache cache = new ResultCache(options.keptDir());
+    ResultCache cache = options.cache();
     Supplier<String> key = () -> new CacheKeys(options.specDir())
         .withCodeAndSpec(stage.name(), options.set(), scope.wholeSystems(), Hash.of(witnesses.toArray()));
     String before = key.get();
-    Optional<PassedStage> cached = options.fresh() ? Optional.empty() : cache.find(before, PassedStage.class);
+    Optional<PassedStage> cached = cache.find(before, PassedStage.class);
     SimulationStage.Result result = cached.isPresent()
         ? new SimulationStage.Result(cached.get().row(), Optional.empty(), cached.get().missed(), cached.get().taken())
         : stage.run(options, witnesses, jobs -> progress.apply(stage.name(), jobs));

@@ -4,11 +4,14 @@ import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.SpecVariables;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.WalkOptions;
+import dev.rollcall.conformance.verify.jobs.CacheKeys;
+import dev.rollcall.conformance.verify.jobs.ResultCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,11 +58,11 @@ final class SpecCheck {
       return;
     }
     List<Manifest.Configured> edited = roots().filter(entry -> plan.edits().mayAffect(entry.module())).toList();
-    ResultCache cache = new ResultCache(options.keptDir());
+    ResultCache cache = options.cache();
     CacheKeys keys = new CacheKeys(options.specDir());
     String key = Hash.of("no omissions", keys.ofAllModules(), edited.stream().map(keys::of).toList(),
         simulations.stream().map(SimulationStage::name).toList());
-    if (options.fresh() || cache.find(key, Boolean.class).isEmpty()) {
+    if (cache.find(key, Boolean.class).isEmpty()) {
       requireNoOmissionsIn(edited);
       cache.put(key, true);
     }

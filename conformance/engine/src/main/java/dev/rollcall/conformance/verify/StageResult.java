@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextLayout.sum;
 
+import dev.rollcall.conformance.verify.jobs.JobFindings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

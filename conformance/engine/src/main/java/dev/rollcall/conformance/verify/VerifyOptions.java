@@ -1,6 +1,8 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.verify.jobs.ResultCache;
+import dev.rollcall.conformance.verify.plan.RunFiles;
 import java.nio.file.Path;
 
 /**
@@ -33,31 +35,35 @@ public record VerifyOptions(
   }
 
   public Path workDir() {
-    return outDir.resolve("work");
+    return files().workDir();
   }
 
   /** Returns the directory of the result cache. */
   public Path keptDir() {
-    return outDir.resolve("kept");
-  }
-
-  Path exportDir() {
-    return outDir.resolve("traces");
+    return files().cacheDir();
   }
 
   public Path walksDir(String model) {
-    return exportDir().resolve("walks-" + model);
+    return files().walksDir(model);
   }
 
   public Path coveringDir(String model) {
-    return exportDir().resolve("covering-" + model);
+    return files().coveringDir(model);
   }
 
   public Path counterexamplesDir() {
-    return outDir.resolve("counterexamples");
+    return files().counterexamplesDir();
   }
 
   public Path failuresDir() {
-    return outDir.resolve("failures");
+    return files().failuresDir();
+  }
+
+  RunFiles files() {
+    return new RunFiles(specDir, tracesDir, outDir);
+  }
+
+  ResultCache cache() {
+    return new ResultCache(keptDir(), fresh);
   }
 }

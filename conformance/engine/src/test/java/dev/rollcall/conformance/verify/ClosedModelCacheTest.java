@@ -19,7 +19,7 @@ class ClosedModelCacheTest {
   private Optional<ClosedModel> read(DoorSpec door) throws IOException {
     VerifyOptions options =
         new VerifyOptions(door.directory(), temp, temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, false);
-    return VerificationJobs.read(options, door.small(), Set.of("1..MaxUses"));
+    return Explorations.read(options, door.small(), Set.of("1..MaxUses"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.verify.jobs.JobFindings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,7 @@ class ExplorationWorkersTest {
     VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1,
         threads, "rollcall", false, false);
     Systems systems = new Systems(Map.of("door", new Implementation(factory, List.of())));
-    return new VerificationJobs(Plan.choose(options, systems, List.of())).explore(door.small(), Optional.of(digest),
+    return new Explorations(Plan.choose(options, systems, List.of())).explore(door.small(), Optional.of(digest),
         ExploreOptions.ALL.withChecks(ClosedExplorer.CHECKS), false, shown -> {});
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.SpecVariables;
 import dev.rollcall.conformance.report.Progress;
 import java.io.IOException;
 import java.util.List;

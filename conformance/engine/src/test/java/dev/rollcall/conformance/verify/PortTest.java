@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.exec.ChildProcess;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.plan.Port;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

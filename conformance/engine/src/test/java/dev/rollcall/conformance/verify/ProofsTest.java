@@ -11,6 +11,11 @@ import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
 import dev.rollcall.conformance.verify.JobScheduler.JobStage;
+import dev.rollcall.conformance.verify.jobs.JobFindings;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.jobs.Problems;
+import dev.rollcall.conformance.verify.jobs.ProofJob;
+import dev.rollcall.conformance.verify.plan.SetPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -276,7 +281,7 @@ class ProofsTest {
     Manifest.Proof entry = Manifest.read(options.specDir()).proofs().get(0);
     Thread.currentThread().interrupt();
     try {
-      assertThatThrownBy(() -> new ProofJob(options).run(entry, 2, shown -> {}))
+      assertThatThrownBy(() -> proofJob(options).run(entry, 2, shown -> {}))
           .isInstanceOf(IllegalStateException.class);
     } finally {
       Thread.interrupted();
@@ -298,7 +303,7 @@ class ProofsTest {
   void a_problem_is_reported_if_a_spec_mutant_unexpectedly_breaks_a_proof() {
     VerifyOptions options = options(temp, false);
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
-    Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(
+    Function<String, List<String>> run = unproved -> proofJob(options).run(proofs, List.of(new Manifest.Mutant(
         "Enter.free", "holder = None", null, null, "Room", "Room.cfg", ModelSet.QUICK, "HolderIsInside", unproved)),
         shown -> {}).problems().stream().map(Problem::text).toList();
     assertThat(run.apply("")).isEmpty();
@@ -375,5 +380,9 @@ class ProofsTest {
         throw new ClassNotFoundException(name, e);
       }
     }
+  }
+
+  private static ProofJob proofJob(VerifyOptions options) {
+    return new ProofJob(options.files(), SetPolicy.of(options.set()), options.command());
   }
 }

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.jobs.Problems;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

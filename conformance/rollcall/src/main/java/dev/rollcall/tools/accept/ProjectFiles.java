@@ -6,7 +6,7 @@ import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.trace.TextFile;
-import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.tools.membership.FootprintTable;

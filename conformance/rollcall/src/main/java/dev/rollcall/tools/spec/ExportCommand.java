@@ -17,7 +17,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
-import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.OwnSpec;

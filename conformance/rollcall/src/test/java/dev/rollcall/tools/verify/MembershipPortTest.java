@@ -13,7 +13,7 @@ import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
-import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;

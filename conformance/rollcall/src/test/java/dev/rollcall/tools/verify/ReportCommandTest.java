@@ -7,7 +7,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.verify.RunPage;
-import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;

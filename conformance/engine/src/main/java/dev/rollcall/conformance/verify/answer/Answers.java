@@ -1,0 +1,317 @@
+package dev.rollcall.conformance.verify.answer;
+
+import static dev.rollcall.conformance.report.TextLayout.count;
+
+import dev.rollcall.conformance.model.Claims;
+import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.DivergenceCause;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Pin;
+import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.model.SpecVariables;
+import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.Verdict.Answer;
+import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.verify.evidence.MissedWitnesses;
+import dev.rollcall.conformance.verify.jobs.JobFindings;
+import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.jobs.Problem.Kind;
+import dev.rollcall.conformance.verify.plan.SpecEdits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Not thread-safe. */
+public final class Answers {
+  private static final int MAX_LINES = 25;
+  /**
+   * The summary of a failed proof may be longer than other summaries, because no stage results are printed above it.
+   */
+  private static final int MAX_LINES_OF_PROOF = 30;
+  private static final int MIN_STEPS = 7;
+  private static final int MAX_NAMES = 6;
+  private static final String INDENT = "    ";
+  public static final int WIDTH = 120;
+
+  private final Path specDir;
+  private final Manifest manifest;
+  private final Manifest selected;
+  private final DefinitionEdits edits;
+  /** The edits that only adapt UNCHANGED, as a new variable requires of most actions. */
+  private final List<Change> adaptations;
+  private final List<Change> decisions;
+  private final String acceptCommand;
+  private final BiFunction<String, String, Optional<String>> whereToEdit;
+
+  /** @param whereToEdit returns the Java class, if it is known, given a system and one of its actions */
+  public Answers(Scope scope, SpecEdits edited, String acceptCommand,
+      BiFunction<String, String, Optional<String>> whereToEdit) {
+    this.specDir = edited.specDir();
+    this.manifest = scope.whole();
+    this.selected = scope.selected();
+    this.edits = new DefinitionEdits(specDir);
+    this.adaptations = edited.changes().stream().filter(edits::changesOnlyUnchanged).toList();
+    this.decisions = edited.changes().stream().filter(change -> !adaptations.contains(change)).toList();
+    this.acceptCommand = acceptCommand;
+    this.whereToEdit = whereToEdit;
+  }
+
+  /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
+  public Answer of(List<Problem> problems, JobFindings found) throws IOException {
+    Kind kind = problems.get(0).kind();
+    if (kind == Kind.OUTDATED) {
+      List<String> lines = new ArrayList<>(List.of(problems.stream().map(Problem::subject).anyMatch(Claims.FILE::equals)
+          ? "Everything holds, but what is claimed changed." : "Everything holds, and the behaviour changed."));
+      lines.addAll(behaviour(problems, found));
+      lines.addAll(conformance(found));
+      lines.add("To accept it: " + acceptCommand);
+      return new Answer("changed", String.join("\n", lines), "");
+    } else if (kind.isMissingEvidence()) {
+      return new Answer(kind == Kind.UNTESTED ? "implementation" : "specification",
+          String.join("\n", missingEvidence(problems, found)), "");
+    }
+    Problem cause = problems.get(0);
+    Optional<Trace> trace = Optional.empty();
+    for (Problem problem : problems) {
+      if (problem.kind() == kind && !problem.trace().isEmpty()) {
+        Trace other = ItfReader.readAll(Path.of(problem.trace()));
+        if (trace.isEmpty() || other.steps() < trace.get().steps()) {
+          cause = problem;
+          trace = Optional.of(other);
+        }
+      }
+    }
+    boolean isCode = kind == Kind.DIVERGED;
+    String verdict = kind == Kind.INCONSISTENT ? ""
+        : isCode ? "The implementation differs: " : "The specification is wrong: ";
+    List<String> text = cause.text().lines().toList();
+    List<String> head = new ArrayList<>();
+    List<String> body = text.subList(1, text.size());
+    List<String> tail = new ArrayList<>();
+    if (trace.isPresent() && kind != Kind.UNPROVED) {
+      head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
+      DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(),
+          manifest.entry(trace.get().header().model()).map(model -> model.runIn(specDir)));
+      body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
+      head.addAll(changedDefinitions());
+      // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
+      text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
+      int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
+      tail.addAll(isCode ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
+      tail.add("Trace: " + cause.trace());
+    } else {
+      head.addAll(wrapped(verdict + text.get(0)));
+      tail.addAll(changedDefinitions());
+    }
+    String subject = cause.subject();
+    List<Problem> failures = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).toList();
+    List<String> others = failures.stream().map(Problem::subject)
+        .filter(name -> !name.isEmpty() && !name.equals(subject)).distinct().toList();
+    if (failures.size() > 1) {
+      tail.add(cut("--details lists " + (failures.size() - 1) + " more"
+          + (others.isEmpty() ? "." : "; also failing: " + joinFirst(others))));
+    }
+    head.addAll(abridged(body,
+        Math.max(3, (kind == Kind.UNPROVED ? MAX_LINES_OF_PROOF : MAX_LINES) - head.size() - tail.size())));
+    head.addAll(tail);
+    return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
+        String.join("\n", head), cause.trace());
+  }
+
+  private static String headline(Trace trace, String otherwise) {
+    Map<String, String> notes = trace.header().notes();
+    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(notes.get("kind"))
+        ? notes.get("violations").split(":", 2)[0] + " is violated, although all variables match the spec"
+        : notes.getOrDefault("divergence", otherwise);
+  }
+
+  /**
+   * Lists all missing evidence, however much, because each omission would cost another run. Groups it by the first line
+   * of its remedy. Later lines may differ, as entries to paste do, and each is shown once.
+   */
+  private List<String> missingEvidence(List<Problem> problems, JobFindings found) {
+    Map<List<String>, List<List<String>>> byRemedy = new LinkedHashMap<>();
+    for (Problem problem : problems) {
+      if (problem.kind().isMissingEvidence()) {
+        List<String> text = problem.text().lines().toList();
+        byRemedy.computeIfAbsent(text.stream().skip(1).limit(1).toList(), any -> new ArrayList<>()).add(text);
+      }
+    }
+    List<String> lines = new ArrayList<>(List.of("Evidence is missing:"));
+    for (List<List<String>> texts : byRemedy.values()) {
+      texts.forEach(text -> lines.addAll(TextLayout.wrap("- " + text.get(0), WIDTH, "  ")));
+      texts.stream().flatMap(text -> text.stream().skip(1)).distinct()
+          .flatMap(line -> TextLayout.wrap(line, WIDTH - INDENT.length()).stream())
+          .forEach(line -> lines.add(INDENT + line));
+    }
+    lines.addAll(changedDefinitions());
+    lines.addAll(conformance(found));
+    return lines;
+  }
+
+  /** Names the models in which the implementation was explored and conforms, if there are any. */
+  private static List<String> conformance(JobFindings found) {
+    List<String> models = found.explorations().stream().filter(explored -> explored.row().passed())
+        .map(explored -> explored.row().name()).toList();
+    return models.isEmpty() ? List.of() : wrapped("The implementation conforms in " + joinFirst(models) + ".");
+  }
+
+  /** Names each decision. Leaves out their places if there are many. */
+  private List<String> changedDefinitions() {
+    List<String> lines = new ArrayList<>();
+    if (!decisions.isEmpty()) {
+      lines.addAll(wrapped("Changed definitions: " + decisions.stream()
+          .map(decisions.size() <= MAX_NAMES ? Change::text : Change::name).collect(Collectors.joining(", "))));
+    }
+    if (!adaptations.isEmpty()) {
+      lines.add(cut("Changed only in UNCHANGED: "
+          + TextLayout.joinFirst(adaptations.stream().map(Change::name).toList(), 3)));
+    }
+    return lines;
+  }
+
+  private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
+    String property = trace.header().notes().get("violates");
+    return manifest.entry(trace.header().model()).filter(any -> property != null)
+        .map(model -> SpecVariables.ofProperty(model.runIn(specDir), property))
+        .orElseGet(() -> guards.stream().flatMap(guard -> guard.variables().stream()).collect(Collectors.toSet()));
+  }
+
+  /** Formats each step as one line with the variables that it changes. Lines may be cut off, so some come first. */
+  private List<String> steps(Trace trace, Set<String> first) {
+    List<String> lines = new ArrayList<>();
+    manifest.entry(trace.header().model())
+        .map(model -> Counterexamples.initialChoices(model.runIn(specDir), trace.states().get(0)))
+        .filter(choices -> !choices.isEmpty()).ifPresent(choices -> lines.add(
+            cut(String.format(Locale.ROOT, "%5d  %-34s %s", 0, TraceState.INIT, String.join(", ", choices)))));
+    for (TraceState state : trace.states().subList(1, trace.states().size())) {
+      lines.add(cut(String.format(Locale.ROOT, "%5d  %-34s %s", state.index(), state.step(),
+          Difference.changes(trace.states().get(state.index() - 1).vars(), state.vars()).stream()
+              .sorted(Comparator.comparing(change -> !first.contains(change.replaceFirst("(?s)\\W.*", ""))))
+              .collect(Collectors.joining(", ")))));
+    }
+    Optional.ofNullable(trace.header().notes().get("tried")).ifPresent(step -> lines.add(cut("  try  " + step)));
+    return lines;
+  }
+
+  /** Describes the implementation's missing guard or other mismatch, and names the Java class to edit. */
+  private List<String> divergence(Trace trace, DivergenceCause cause, int room) {
+    List<String> lines = cause.guards().isEmpty()
+        ? trace.header().notes().getOrDefault("details", "").lines().filter(line -> !line.isBlank()).toList()
+        : cause.guardLines().stream().map(Answers::cut).toList();
+    List<String> shown = new ArrayList<>(lines.subList(0, lines.size() > room ? room - 1 : lines.size()));
+    if (shown.size() < lines.size()) {
+      shown.add("    ...");
+    }
+    manifest.entry(trace.header().model()).filter(Manifest.OfSystem.class::isInstance)
+        .map(Manifest.OfSystem.class::cast)
+        .flatMap(model -> cause.classLine(action -> whereToEdit.apply(model.system(), action)))
+        .ifPresent(shown::add);
+    return shown;
+  }
+
+  /**
+   * Describes how the results differ from the baseline. Lists the changed claims in full, compares the total state and
+   * transition counts of the changed models, and lists the changed witness traces.
+   */
+  public List<String> behaviour(List<Problem> outdated, JobFindings found) {
+    List<String> names = outdated.stream().map(Problem::subject).distinct()
+        .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
+    List<String> lines = changedClaims(outdated);
+    lines.addAll(changedDefinitions());
+    Map<String, long[]> actions = new TreeMap<>();
+    long[] states = new long[2];
+    long[] transitions = new long[2];
+    List<String> models = new ArrayList<>();
+    for (JobFindings.Model model : found.models()) {
+      if (names.contains(model.row().name())) {
+        List<Pin> both = List.of(manifest.model(model.row().name()).orElseThrow().pin(), model.pin());
+        models.add(model.row().name() + (both.get(0).distinct() == 0 ? " (new)" : ""));
+        for (int side : new int[] {0, 1}) {
+          states[side] += both.get(side).distinct();
+          transitions[side] += both.get(side).transitions()
+              - both.get(side).duplicates().values().stream().mapToLong(Long::longValue).sum();
+          both.get(side).distinctTransitions()
+              .forEach((action, count) -> actions.computeIfAbsent(action, any -> new long[2])[side] += count);
+        }
+      }
+    }
+    if (!models.isEmpty()) {
+      lines.addAll(wrapped("Models: " + joinFirst(models)));
+      lines.add(counts("states", states));
+      lines.add(counts("transitions", transitions));
+      // Sort by relative change in transition count, so that edited actions come first. The counts of other actions
+      // merely scale with the number of states.
+      List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
+          .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
+              (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))
+          .map(each -> counts("  " + each.getKey(), each.getValue())).toList();
+      lines.addAll(rows.subList(0, Math.min(MAX_NAMES, rows.size())));
+      if (rows.size() > MAX_NAMES) {
+        lines.add("      and " + count(rows.size() - MAX_NAMES, "more action"));
+      }
+    }
+    List<String> witnesses =
+        names.stream().filter(name -> !name.equals(Claims.FILE) && manifest.model(name).isEmpty()).toList();
+    if (!witnesses.isEmpty()) {
+      lines.addAll(wrapped("Witness traces: " + joinFirst(witnesses)));
+    }
+    outdated.stream().filter(each -> each.subject().equals(MissedWitnesses.SUBJECT))
+        .forEach(witness -> lines.addAll(wrapped(witness.text())));
+    return lines;
+  }
+
+  /** Lists the changed claims, if any, and then the edits that explain them. */
+  private List<String> changedClaims(List<Problem> outdated) {
+    List<String> lines = new ArrayList<>();
+    outdated.stream().filter(each -> each.subject().equals(Claims.FILE)).flatMap(each -> each.text().lines().limit(1))
+        .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), INDENT)));
+    if (!lines.isEmpty()) {
+      lines.addAll(edits.describe(decisions, selected));
+    }
+    return lines;
+  }
+
+  private static String counts(String what, long[] both) {
+    return String.format(Locale.ROOT, "    %-32s %,10d -> %,d", what, both[0], both[1]);
+  }
+
+  public static String joinFirst(List<String> names) {
+    return TextLayout.joinFirst(names, MAX_NAMES);
+  }
+
+  /** Shortens a text to {@code max} lines: one third from its start, and the rest from its end. */
+  private static List<String> abridged(List<String> lines, int max) {
+    if (lines.size() <= max) {
+      return lines;
+    }
+    List<String> kept = new ArrayList<>(lines.subList(0, max / 3));
+    kept.add("    ... " + count(lines.size() - max + 1, "line") + " left out");
+    kept.addAll(lines.subList(lines.size() - (max - kept.size()), lines.size()));
+    return kept;
+  }
+
+  private static List<String> wrapped(String text) {
+    return abridged(TextLayout.wrap(text, WIDTH - "FAIL ".length()), MAX_NAMES);
+  }
+
+  private static String cut(String line) {
+    return line.length() <= WIDTH ? line.stripTrailing() : line.substring(0, WIDTH - 3) + "...";
+  }
+}

@@ -1,0 +1,107 @@
+package dev.rollcall.conformance.verify.answer;
+
+import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.report.Git;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Shows the accepted and the current text of edited definitions. The accepted text comes from Git, and is used only if
+ * it has the hash in {@link Definitions}. Not thread-safe.
+ */
+final class DefinitionEdits {
+  private static final String INDEX = ":0";
+  private static final Pattern UNCHANGED = Pattern.compile("(?:/\\\\\\s*|)\\bUNCHANGED\\b\\s*(?:<<[\\w\\s,]*>>|\\w+)");
+
+  private final Path specDir;
+  private final Map<List<String>, Optional<String>> gitOutputs = new HashMap<>();
+
+  DefinitionEdits(Path specDir) {
+    this.specDir = specDir;
+  }
+
+  /** Returns a heading and the edited lines of each change. Properties that may have been weakened come first. */
+  List<String> describe(List<Change> changes, Manifest manifest) {
+    Set<String> properties = Stream.concat(manifest.models().stream(), manifest.proofs().stream())
+        .flatMap(entry -> entry.config(specDir).properties().stream()).collect(Collectors.toSet());
+    return changes.stream()
+        .sorted(Comparator.comparing(Change::isNew).thenComparing(change -> !properties.contains(change.name())))
+        .flatMap(this::describe).toList();
+  }
+
+  /** Returns whether an edit is known to have changed only what its definition lists as UNCHANGED. */
+  boolean changesOnlyUnchanged(Change change) {
+    return !change.isNew() && acceptedCode(change).map(DefinitionEdits::withoutUnchanged)
+        .filter(withoutUnchanged(currentCode(change))::equals).isPresent();
+  }
+
+  private static String withoutUnchanged(List<String> code) {
+    return UNCHANGED.matcher(String.join(" ", code)).replaceAll("").replaceAll("\\s", "");
+  }
+
+  private static List<String> currentCode(Change change) {
+    return code(ModuleFiles.definitions(change.module()), change.name());
+  }
+
+  private Stream<String> describe(Change change) {
+    Optional<List<String>> old = change.isNew() ? Optional.of(List.of()) : acceptedCode(change);
+    String heading = change.text() + (old.isPresent() ? ":" : ", whose accepted text was not found in Git:");
+    return Stream.concat(Stream.of(heading), difference(old.orElse(List.of()), currentCode(change)));
+  }
+
+  /** Tries the index, and then the commit that last recorded the hashes, since the edit may have been committed. */
+  private Optional<List<String>> acceptedCode(Change change) {
+    return acceptedCode(change, INDEX).or(() -> git("rev-list", "--max-count=1", "HEAD", "--", Definitions.FILE)
+        .flatMap(commit -> acceptedCode(change, commit)));
+  }
+
+  private Optional<List<String>> acceptedCode(Change change, String revision) {
+    return git("cat-file", "blob", revision + ":./" + change.module().getFileName())
+        .map(text -> ModuleFiles.definitions(change.module(), text)).filter(change::isAcceptedIn)
+        .map(version -> code(version, change.name()));
+  }
+
+  private Optional<String> git(String... arguments) {
+    return gitOutputs.computeIfAbsent(List.of(arguments), any -> {
+      try {
+        return Git.output(specDir, arguments);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Optional.empty();
+      }
+    });
+  }
+
+  private static List<String> code(List<Definition> definitions, String name) {
+    return definitions.stream().filter(each -> each.name().equals(name))
+        .flatMap(each -> each.code().subList(each.start(), each.end()).stream()).filter(line -> !line.isBlank())
+        .toList();
+  }
+
+  /** Returns both versions from the first line that differs to the last. */
+  private static Stream<String> difference(List<String> old, List<String> now) {
+    int shorter = Math.min(old.size(), now.size());
+    int head = 0;
+    while (head < shorter && old.get(head).equals(now.get(head))) {
+      head++;
+    }
+    int tail = 0;
+    while (head + tail < shorter && old.get(old.size() - 1 - tail).equals(now.get(now.size() - 1 - tail))) {
+      tail++;
+    }
+    return Stream.concat(old.subList(head, old.size() - tail).stream().map(line -> "  - " + line),
+        now.subList(head, now.size() - tail).stream().map(line -> "  + " + line));
+  }
+}

@@ -1,0 +1,74 @@
+package dev.rollcall.conformance.verify.answer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.report.ReportPage.Excerpt;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Finds the comments and formulas of the properties of a verdict, for the report. Stateless. */
+public final class PropertyComments {
+  private PropertyComments() {}
+
+  /** @param place the file and line of the definition */
+  record Comment(String text, String place) {}
+
+  /**
+   * Returns the comments by property. A name has several if different modules define it.
+   *
+   * @param moduleOf finds the module of a model or proof
+   */
+  public static Map<String, Set<Comment>> of(JsonNode verdict, Path specDir,
+      Function<String, Optional<String>> moduleOf) {
+    Map<String, Set<Comment>> comments = new TreeMap<>();
+    propertiesByModule(verdict, moduleOf).forEach((module, names) -> {
+      for (Path file : ModuleFiles.of(specDir, module)) {
+        for (Definition each : ModuleFiles.definitions(file)) {
+          // Only the nearest definition counts: an instantiated module may use the same name.
+          if (names.remove(each.name()) && !each.description().isEmpty()) {
+            comments.computeIfAbsent(each.name(), any -> new LinkedHashSet<>())
+                .add(new Comment(each.description(), file.getFileName() + ", line " + (each.start() + 1)));
+          }
+        }
+      }
+    });
+    return comments;
+  }
+
+  /** @param text the comment above the definition; may be empty */
+  public record Statement(String text, Excerpt formula) {}
+
+  /** Returns the nearest definition of a property, in the first of the modules that has one. */
+  public static Optional<Statement> statementOf(String property, Path specDir, List<String> modules) {
+    return modules.stream().flatMap(module -> ModuleFiles.of(specDir, module).stream()).distinct()
+        .flatMap(file -> ModuleFiles.definitions(file).stream()).filter(each -> each.name().equals(property))
+        .findFirst().map(each -> new Statement(each.description(), excerpt(each)));
+  }
+
+  public static Excerpt excerpt(Definition definition) {
+    return new Excerpt(definition.module().toFile().getName().replace(".tla", ""), definition.start() + 1,
+        definition.text());
+  }
+
+  private static Map<String, Set<String>> propertiesByModule(
+      JsonNode verdict, Function<String, Optional<String>> moduleOf) {
+    Map<String, Set<String>> properties = new TreeMap<>();
+    for (String list : List.of("models", "proofs")) {
+      for (JsonNode row : verdict.path(list)) {
+        List<String> names = row.path("properties").valueStream()
+            .map(property -> property.isObject() ? property.path("name") : property).map(JsonNode::asText).toList();
+        moduleOf.apply(row.path("name").asText())
+            .ifPresent(module -> properties.computeIfAbsent(module, any -> new HashSet<>()).addAll(names));
+      }
+    }
+    return properties;
+  }
+}

@@ -1,0 +1,101 @@
+package dev.rollcall.conformance.verify.evidence;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.jobs.JobFindings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/**
+ * The test coverage of each action's store writes, merged over all explored models of a system. Immutable.
+ *
+ * <p>Equal state graphs show that an action preserves data only if that data exists. So each action must be taken while
+ * another node is alive, and each stored variable of its layer that it leaves unchanged must once have a non-initial
+ * value.
+ */
+public final class EffectFindings {
+  private static final String MODEL = "a model with \"mutants\": true in " + Manifest.FILE;
+  private static final String SURVIVED = "survived every step of its action";
+
+  private final String system;
+  private final List<JobFindings.Explored> explorations;
+  private final EffectCoverage coverage;
+  private final Exemptions exemptions;
+  private final Map<String, String> impossible;
+
+  /** @param impossible the exemptions that the system's factory declares in the deprecated way, with reasons */
+  public EffectFindings(
+      String system, List<JobFindings.Explored> explorations, Exemptions exemptions, Map<String, String> impossible) {
+    this.system = system;
+    this.explorations = List.copyOf(explorations);
+    this.coverage = explorations.stream().map(EffectFindings::withModel)
+        .reduce(EffectCoverage.NONE, EffectCoverage::plus);
+    this.exemptions = exemptions;
+    this.impossible = new TreeMap<>(impossible);
+  }
+
+  private static EffectCoverage withModel(JobFindings.Explored explored) {
+    Map<String, String> mutants = new TreeMap<>(explored.effects().mutants());
+    mutants.replaceAll((name, step) -> step.isEmpty() ? "" : step + " in " + explored.row().name());
+    return new EffectCoverage(explored.effects().situations(), mutants);
+  }
+
+  /**
+   * Reports missed coverage goals, surviving mutants and wrong exemptions.
+   *
+   * @param excludes whether the specification of a model, the first argument, excludes a goal
+   * @param hasAllModels whether no larger set can add a goal or mutant. Only then can a name be reported as unknown
+   */
+  public List<String> missing(BiPredicate<String, String> excludes, boolean hasAllModels) {
+    List<String> problems = new ArrayList<>();
+    coverage.situations().keySet().stream().filter(goal -> isMissing(goal) && isRequired(goal, excludes))
+        .forEach(goal -> problems.add("the implementation of " + system + " never took " + goal
+            + " in this set, so an extra write would go unnoticed\nShow it in " + MODEL
+            + ", unless a guard or an invariant excludes it.\n" + exemptions.advice(goal)));
+    coverage.mutants().keySet().stream().filter(this::isMissing)
+        .forEach(mutant -> problems.add("implementation mutant " + mutant + " (" + system + ") " + SURVIVED
+            + "\nThe models may be too small: kill it in " + MODEL + ".\nIf it drops a write that the specification "
+            + "does not have, remove that write from the class.\n" + exemptions.advice(mutant)));
+    problems.addAll(exemptions.invalid(name -> !hasAllModels || isRequired(name, excludes), this::isShown));
+    impossible.forEach((name, reason) -> {
+      if (isShown(name)) {
+        problems.add(name + " is listed as impossible in " + system + " (" + reason + "), but a model shows it; "
+            + "remove it from impossibleEffects()");
+      }
+    });
+    return problems;
+  }
+
+  private boolean isRequired(String name, BiPredicate<String, String> excludes) {
+    return coverage.mutants().containsKey(name) || explorations.stream()
+        .anyMatch(model -> model.effects().situations().containsKey(name) && !excludes.test(model.row().name(), name));
+  }
+
+  private boolean isShown(String name) {
+    return coverage.situations().getOrDefault(name, false) || !coverage.mutants().getOrDefault(name, "").isEmpty();
+  }
+
+  private boolean isMissing(String name) {
+    return !isShown(name) && !exemptions.contains(name) && !impossible.containsKey(name);
+  }
+
+  /** Returns the results of the mutants that drop or add a store write. Omits those that survived as expected. */
+  public List<Verdict.MutantRow> mutants() {
+    List<Verdict.MutantRow> rows = new ArrayList<>();
+    String check = Check.TRANSITION.title();
+    coverage.mutants().forEach((mutant, step) -> {
+      String name = mutant + " (" + system + ")";
+      if (!step.isEmpty()) {
+        rows.add(new Verdict.MutantRow(name, true, check + ": " + step, List.of(check)));
+      } else if (isMissing(mutant)) {
+        rows.add(new Verdict.MutantRow(name, false, SURVIVED, List.of()));
+      }
+    });
+    return rows;
+  }
+}

@@ -1,0 +1,86 @@
+package dev.rollcall.conformance.verify.jobs;
+
+import dev.rollcall.conformance.exec.ChildProcessException;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.ReplaySuite;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.verify.plan.RunFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Committed witness traces that a spec edit may have outdated, sorted by a trial replay. A divergence counts only if
+ * TLC still produces its trace, so TLC is not loaded while the implementation conforms.
+ *
+ * @param conforming the traces that the implementation follows
+ * @param summary the counts of those traces
+ * @param diverging a trace from which it diverges, and which TLC has confirmed
+ */
+public record CommittedWitnesses(List<Path> conforming, ReplaySuite.Summary summary, Optional<Path> diverging) {
+  private record Suspect(Manifest.Witness witness, Trace trace, Diverged diverged) {}
+
+  /** @param witnesses witnesses that have a trace file */
+  public static CommittedWitnesses tryOn(SystemUnderTest.Factory factory, List<Manifest.Witness> witnesses,
+      RunFiles files) throws IOException {
+    Replayer replayer = new Replayer(factory);
+    List<Path> conforming = new ArrayList<>();
+    List<Suspect> suspects = new ArrayList<>();
+    ActionCoverage coverage = new ActionCoverage();
+    long steps = 0;
+    long start = System.nanoTime();
+    for (Manifest.Witness witness : witnesses) {
+      Path file = files.witnesses().file(witness);
+      try {
+        ActionCoverage ofTrace = new ActionCoverage();
+        ReplayResult result = replayer.replay(TraceSource.file(file), ofTrace);
+        if (result instanceof Diverged diverged) {
+          suspects.add(new Suspect(witness, ItfReader.readAll(file), diverged));
+        } else {
+          conforming.add(file);
+          coverage.add(ofTrace);
+          steps += result.steps();
+        }
+      } catch (ChildProcessException e) {
+        // A program that hangs would cost its timeout for each trace.
+        break;
+      } catch (RuntimeException e) {
+        // An adapter may fail in any way on a trace with the old variables or constants. Exploration reports the
+        // adapter's own faults.
+      }
+    }
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+    ReplaySuite.Summary summary = new ReplaySuite.Summary(conforming.size(), steps, elapsed, coverage, List.of());
+    return new CommittedWitnesses(conforming, summary, firstConfirmed(suspects, files).map(files.witnesses()::file));
+  }
+
+  /** One edit can outdate every trace, so TLC follows only the shortest of those that diverge in the same way. */
+  private static Optional<Manifest.Witness> firstConfirmed(List<Suspect> suspects, RunFiles files) {
+    Witnesses tlc = new Witnesses(files.specDir(), files.workDir().resolve("witnesses"));
+    List<Suspect> open = new ArrayList<>(suspects);
+    while (!open.isEmpty()) {
+      Suspect shortest = Collections.min(open, Comparator.comparingInt(each -> each.diverged.step()));
+      Optional<Trace> current = tlc.along(shortest.witness, shortest.trace).trace();
+      if (current.isPresent() && WitnessFiles.text(shortest.witness, current.get())
+          .equals(WitnessFiles.text(shortest.witness, shortest.trace))) {
+        return Optional.of(shortest.witness);
+      }
+      open.removeIf(other -> other.diverged.resembles(shortest.diverged));
+    }
+    return Optional.empty();
+  }
+}

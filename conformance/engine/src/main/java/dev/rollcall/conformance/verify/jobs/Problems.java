@@ -1,0 +1,136 @@
+package dev.rollcall.conformance.verify.jobs;
+
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.jobs.Problem.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Collects the problems of a run, and alone decides what still runs after them.
+ *
+ * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files do not stop the
+ * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
+ * counterexample. If an exploration diverges from an edited spec, the spec may be at fault, so the run waits for the
+ * first proof. Thread-safe.
+ */
+public final class Problems {
+  /** Work that a problem can make pointless before the run stops. */
+  public enum Activity {
+    SEARCH_FOR_VIOLATION, PROOF, OTHER_JOB, SIMULATION,
+    /** Requires that the checks have exercised every action and mutant. A failed check ends before it has. */
+    COVERAGE,
+    /** Requires evidence for each guard and theorem, which any check that did not pass may have had. */
+    EVIDENCE
+  }
+
+  private final boolean failFast;
+  private final Consumer<String> listener;
+  private final List<Problem> all = new ArrayList<>();
+  private Consumer<String> causeListener = text -> {};
+  private boolean awaitsProof;
+  private boolean areModelsChecked;
+  private boolean isAborted;
+  private boolean isCutShort;
+
+  /** @param listener receives each problem as soon as it is found */
+  public Problems(boolean failFast, Consumer<String> listener) {
+    this.failFast = failFast;
+    this.listener = listener;
+  }
+
+  public synchronized void onLikelyCause(Consumer<String> receiver) {
+    causeListener = receiver;
+  }
+
+  /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
+  public synchronized void add(Collection<Problem> found) {
+    if (shouldStop()) {
+      return;
+    }
+    for (Problem problem : found) {
+      listener.accept(problem.text());
+      if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
+        causeListener.accept(problem.text());
+      }
+      all.add(problem);
+    }
+  }
+
+  public void add(Problem problem) {
+    add(List.of(problem));
+  }
+
+  /** Adds a problem after which even a run without fail-fast stops. */
+  public synchronized void abort(Problem problem) {
+    add(problem);
+    isAborted = true;
+  }
+
+  /** Ends a fail-fast run with the problems that it has, even if they are only missing evidence. */
+  public synchronized void stopIfFailFast() {
+    isCutShort = failFast && !all.isEmpty();
+  }
+
+  public synchronized void awaitProof(boolean isPending) {
+    awaitsProof = isPending;
+  }
+
+  public synchronized void modelsChecked() {
+    areModelsChecked = true;
+  }
+
+  /**
+   * Returns whether any problem has the given kind or an earlier one. Kinds are ordered from causes to consequences.
+   */
+  private boolean hasAnyUpTo(Kind kind) {
+    return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
+  }
+
+  /** Returns whether a fail-fast run has failed, and continues only to determine whether the spec is at fault. */
+  private boolean isFailingFast() {
+    return failFast && hasAnyUpTo(Kind.MISCONFIGURED);
+  }
+
+  /**
+   * Returns whether the run has found the root cause and must skip all remaining checks. Once true, the result
+   * never changes.
+   */
+  public synchronized boolean shouldStop() {
+    return isAborted || isCutShort || (isFailingFast()
+        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVABLE) ? areModelsChecked : !awaitsProof)));
+  }
+
+  /** Returns the verdict's note on a run that has stopped. */
+  public synchronized Verdict.NotRun whyStopped() {
+    return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action and variable"
+        : "the first problem ended the run; --no-fail-fast continues");
+  }
+
+  public synchronized boolean allows(Activity activity) {
+    return !shouldStop() && switch (activity) {
+      case SEARCH_FOR_VIOLATION -> true;
+      case PROOF -> !isFailingFast() || awaitsProof;
+      case OTHER_JOB -> !isFailingFast();
+      case SIMULATION -> failFast ? everythingHolds() : !hasAnyUpTo(Kind.DIVERGED);
+      case COVERAGE -> !hasAnyUpTo(Kind.DIVERGED);
+      case EVIDENCE -> !hasAnyUpTo(Kind.MISCONFIGURED);
+    };
+  }
+
+  /** Returns whether every check so far has passed, although generated files may be outdated. */
+  public synchronized boolean everythingHolds() {
+    return !hasAnyUpTo(Kind.UNTESTED);
+  }
+
+  /**
+   * Returns the problems, with likely root causes first. If TLC found a violation, omits any suggestion to leave a
+   * property unproved.
+   */
+  public synchronized List<Problem> all() {
+    return all.stream().filter(problem -> !(problem.kind() == Kind.UNPROVABLE && hasAnyUpTo(Kind.VIOLATED)))
+        .sorted(Comparator.comparing(Problem::kind)).toList();
+  }
+}

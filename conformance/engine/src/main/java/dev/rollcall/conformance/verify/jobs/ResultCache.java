@@ -1,0 +1,90 @@
+package dev.rollcall.conformance.verify.jobs;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rollcall.conformance.model.Hash;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A disk cache of job results. Each file is named after its key and has two lines: a checksum, and the result as JSON.
+ * A corrupt file is a cache miss. Safe for concurrent threads and processes.
+ */
+public final class ResultCache {
+  /** Default cache capacity, about 10 MB: enough for several versions of a spec with hundreds of jobs. */
+  private static final int MAX_RESULTS = 4000;
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private final Path directory;
+  private final boolean isFresh;
+  private final int capacity;
+
+  /** @param isFresh whether every lookup misses, although results are still stored */
+  public ResultCache(Path directory, boolean isFresh) {
+    this(directory, isFresh, MAX_RESULTS);
+  }
+
+  public ResultCache(Path directory, boolean isFresh, int capacity) {
+    this.directory = directory;
+    this.isFresh = isFresh;
+    this.capacity = capacity;
+  }
+
+  /** Computes a missing result, and stores it unless an edit has changed its key meanwhile. */
+  public <T> T findOrCompute(Supplier<String> key, Class<T> type, Supplier<T> computation) throws IOException {
+    String hash = key.get();
+    Optional<T> cached = find(hash, type);
+    T result = cached.orElseGet(computation);
+    if (cached.isEmpty() && hash.equals(key.get())) {
+      put(hash, result);
+    }
+    return result;
+  }
+
+  public <T> Optional<T> find(String hash, Class<T> type) {
+    if (isFresh) {
+      return Optional.empty();
+    }
+    Path file = directory.resolve(hash);
+    try {
+      List<String> lines = Files.readAllLines(file);
+      if (lines.size() == 2 && lines.get(0).equals(Hash.of(lines.get(1)))) {
+        T result = JSON.readValue(lines.get(1), type);
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        return Optional.of(result);
+      }
+    } catch (IOException e) {
+      // An unreadable file is a cache miss, so the result is computed again.
+    }
+    return Optional.empty();
+  }
+
+  public void put(String hash, Object result) throws IOException {
+    String json = JSON.writeValueAsString(result);
+    Path written = Files.createTempFile(Files.createDirectories(directory), "new", "");
+    Files.write(written, List.of(Hash.of(json), json));
+    Files.move(written, directory.resolve(hash), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** Evicts the least recently used results that exceed the capacity. */
+  public void prune() throws IOException {
+    record Kept(File file, long lastUsed) {}
+    List<Kept> all;
+    try (Stream<Path> files = Files.list(Files.createDirectories(directory))) {
+      all = files.map(Path::toFile).map(file -> new Kept(file, file.lastModified()))
+          .sorted(Comparator.comparingLong(Kept::lastUsed).reversed()).toList();
+    }
+    for (Kept old : all.subList(Math.min(capacity, all.size()), all.size())) {
+      Files.deleteIfExists(old.file.toPath());
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package dev.rollcall.conformance.verify.jobs;
+
+import dev.rollcall.conformance.model.Configurations;
+import dev.rollcall.conformance.model.Hash;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.mutate.StoredCounterexamples;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.tlc.TransitionListener;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.verify.plan.RunFiles;
+import dev.rollcall.conformance.verify.plan.SpecEdits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Uses committed traces as regression tests of an edited spec. TLC takes the steps of witnesses and of mutants'
+ * counterexamples on the unmutated spec, and checks the properties on them and on each step that leaves them. It also
+ * writes each witness with its new values and enabled steps, for the implementation to replay.
+ *
+ * <p>An instance has all traces of one module and configuration, because loading those takes longer than following a
+ * trace. Immutable.
+ */
+public final class TraceRegression {
+  private final RunFiles files;
+  private final List<Committed> traces;
+  private final String config;
+
+  /** @param witness the states of a witness; empty for a counterexample, of which only the steps are stored */
+  private record Committed(Manifest.Configured entry, List<String> steps, Optional<Trace> witness) {
+    long stepsSharedWith(List<String> other) {
+      return IntStream.range(0, Math.min(steps.size(), other.size()))
+          .takeWhile(i -> steps.get(i).equals(other.get(i))).count();
+    }
+  }
+
+  private TraceRegression(RunFiles files, List<Committed> traces, String config) {
+    this.files = files;
+    this.traces = traces;
+    this.config = config;
+  }
+
+  /** Returns the tests of those witnesses and mutants that the edits may affect. */
+  public static List<TraceRegression> of(List<Manifest.Configured> entries, Manifest manifest, SpecEdits edits,
+      RunFiles files)
+      throws IOException {
+    StoredCounterexamples counterexamples = StoredCounterexamples.read(files.specDir());
+    Map<List<String>, List<Committed>> byModel = entries.stream()
+        .flatMap(entry -> read(entry, counterexamples, files).stream()).collect(Collectors.groupingBy(
+            trace -> List.of(trace.entry.module(), trace.entry.cfg()), LinkedHashMap::new, Collectors.toList()));
+    Configurations configs = Configurations.in(files.specDir());
+    Set<String> claimed = claimedProperties(manifest, configs);
+    List<TraceRegression> tests = new ArrayList<>();
+    for (List<Committed> traces : byModel.values()) {
+      Manifest.Configured first = traces.get(0).entry;
+      if (edits.mayAffect(first.module())) {
+        String config = ConfigFile.of(configs.text(first.cfg())).checkingUnmerged(claimed);
+        tests.add(new TraceRegression(files, traces, config));
+      }
+    }
+    return tests;
+  }
+
+  private static Optional<Committed> read(
+      Manifest.Configured entry, StoredCounterexamples counterexamples, RunFiles files) {
+    if (!(entry instanceof Manifest.Witness witness)) {
+      return counterexamples.of(entry.name()).map(steps -> new Committed(entry, steps, Optional.empty()));
+    }
+    return files.witnesses().read(witness).map(trace -> new Committed(
+        entry, trace.states().stream().skip(1).map(TraceState::step).toList(), Optional.of(trace)));
+  }
+
+  /** A witness's configuration may also list a property that is meant to be false, such as the negated scenario. */
+  private static Set<String> claimedProperties(Manifest manifest, Configurations configs) {
+    Set<String> claimed = new HashSet<>();
+    manifest.mutants().forEach(mutant -> claimed.add(mutant.violates()));
+    Stream.concat(manifest.models().stream(), manifest.proofs().stream())
+        .forEach(entry -> claimed.addAll(ConfigFile.of(configs.text(entry.cfg())).properties()));
+    return claimed;
+  }
+
+  /** Returns the entry that stands for the module and configuration. */
+  public Manifest.Configured first() {
+    return traces.get(0).entry;
+  }
+
+  public boolean follows(Manifest.Configured entry) {
+    return traces.stream().anyMatch(trace -> trace.entry.equals(entry));
+  }
+
+  public String key(CacheKeys keys) {
+    return keys.of(first(), "regression", config, traces.stream().map(trace -> Hash.of(trace.entry.name(),
+        trace.entry instanceof Manifest.Witness witness ? files.witnesses().file(witness) : trace.steps)).toList());
+  }
+
+  static String hashOfRenewed(RunFiles files, List<String> witnesses) {
+    return Hash.of(witnesses.stream().map(files::followedWitness).toArray());
+  }
+
+  /** @param command the name of the command-line tool */
+  public JobFindings.Regression run(String command) throws IOException {
+    Path directory = Files.createDirectories(files.workDir().resolve("followed").resolve(first().name()));
+    RouteGraph graph = new RouteGraph();
+    TlcRun run = ModelCheck.query(files.specDir(), first().module(), directory, config)
+        .around(traces.stream().map(Committed::steps).toList()).withTransitions(graph);
+    return Tlc.check(run, result -> {
+      try {
+        return result.passed() ? renewWitnesses(graph, result.spec()) : failure(result, command);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot write the traces of " + first().cfg(), e);
+      }
+    });
+  }
+
+  private JobFindings.Regression renewWitnesses(RouteGraph graph, SpecInfo spec) throws IOException {
+    List<String> renewed = new ArrayList<>();
+    Map<String, String> blocked = new TreeMap<>();
+    for (Committed trace : traces.stream().filter(each -> each.witness.isPresent()).toList()) {
+      String name = trace.entry.name();
+      List<TraceState> committed = trace.witness.orElseThrow().states();
+      List<TraceState> followed = graph.follow(committed);
+      if (followed.size() < committed.size()) {
+        blocked.put(name, committed.get(followed.size()).action());
+      }
+      if (!followed.isEmpty()) {
+        ItfWriter.write(new Trace(trace.entry.header(spec), followed), files.followedWitness(name),
+            ItfWriter.Layout.COMPACT);
+        renewed.add(name);
+      }
+    }
+    return new JobFindings.Regression(renewed, hashOfRenewed(files, renewed), blocked, false, List.of());
+  }
+
+  private JobFindings.Regression failure(CheckResult result, String command) throws IOException {
+    Outcome outcome = result.outcome();
+    List<String> steps = outcome instanceof Outcome.Violated violated
+        ? StoredCounterexamples.steps(violated.counterexample()) : List.of();
+    Manifest.Configured nearest =
+        Collections.max(traces, Comparator.comparingLong(trace -> trace.stepsSharedWith(steps))).entry;
+    String text = "configuration " + nearest.cfg() + ": " + ModelCheck.describe(outcome)
+        + SpecJobs.counterexample(nearest, result.spec(), outcome, files, command);
+    return new JobFindings.Regression(List.of(), "", Map.of(), outcome instanceof Outcome.SpecError,
+        List.of(SpecJobs.refuted(nearest, outcome, text, files)));
+  }
+
+  /** The states that TLC's single worker has visited, with their steps. */
+  private static final class RouteGraph implements TransitionListener {
+    private final List<StateHandle> initial = new ArrayList<>();
+    private final Map<Long, List<Transition>> stepsByState = new HashMap<>();
+
+    @Override
+    public void onInitial(StateHandle state) {
+      initial.add(state);
+    }
+
+    @Override
+    public void onExpanded(StateHandle state, List<Transition> steps) {
+      stepsByState.put(state.fingerprint(), List.copyOf(steps));
+    }
+
+    /** Takes the steps of a trace, until one is disabled or ambiguous, or has left the model's bounds. */
+    List<TraceState> follow(List<TraceState> committed) {
+      List<TraceState> followed = new ArrayList<>();
+      List<Transition> exits = List.of();
+      for (TraceState old : committed) {
+        List<StateHandle> candidates = followed.isEmpty() ? initial
+            : exits.stream().filter(exit -> exit.label().step().equals(old.step())).map(Transition::to).toList();
+        Optional<StateHandle> reached = choose(candidates, old);
+        if (reached.isEmpty()) {
+          break;
+        }
+        TraceState state = new TraceState(followed.size(), old.action(), old.params(), reached.get().values());
+        exits = stepsByState.get(reached.get().fingerprint());
+        if (exits == null) {
+          followed.add(state);
+          break;
+        }
+        followed.add(state.withEnabled(exits.stream().map(exit -> exit.label().step()).toList()));
+      }
+      return followed;
+    }
+
+    /** Of several outcomes, only the committed one is known to be the one that the implementation chooses. */
+    private static Optional<StateHandle> choose(List<StateHandle> candidates, TraceState old) {
+      return only(candidates).or(() -> only(candidates.stream()
+          .filter(state -> state.values().entrySet().containsAll(old.vars().entrySet())).toList()));
+    }
+
+    private static Optional<StateHandle> only(List<StateHandle> states) {
+      boolean isOne = states.stream().mapToLong(StateHandle::fingerprint).distinct().count() == 1;
+      return isOne ? Optional.of(states.get(0)) : Optional.empty();
+    }
+  }
+}

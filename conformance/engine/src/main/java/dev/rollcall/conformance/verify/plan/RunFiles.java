@@ -1,0 +1,55 @@
+package dev.rollcall.conformance.verify.plan;
+
+import dev.rollcall.conformance.trace.ItfWriter;
+import java.nio.file.Path;
+
+/**
+ * Where a run reads and writes.
+ *
+ * @param specDir directory of the spec and its manifest
+ * @param tracesDir directory of the committed witness traces
+ * @param outDir directory of everything that the run writes
+ */
+public record RunFiles(Path specDir, Path tracesDir, Path outDir) {
+  public WitnessFiles witnesses() {
+    return new WitnessFiles(tracesDir);
+  }
+
+  /** Returns the file with the replacement for an outdated witness trace. */
+  public Path regeneratedWitness(String name) {
+    return workDir().resolve("renewed").resolve(name + ItfWriter.SUFFIX);
+  }
+
+  /** Returns the file with a witness's steps on an edited spec. Unlike a regenerated trace, it may end early. */
+  public Path followedWitness(String name) {
+    return workDir().resolve("followed").resolve(name + ItfWriter.SUFFIX);
+  }
+
+  public Path workDir() {
+    return outDir.resolve("work");
+  }
+
+  public Path cacheDir() {
+    return outDir.resolve("kept");
+  }
+
+  public Path exportDir() {
+    return outDir.resolve("traces");
+  }
+
+  public Path walksDir(String model) {
+    return exportDir().resolve("walks-" + model);
+  }
+
+  public Path coveringDir(String model) {
+    return exportDir().resolve("covering-" + model);
+  }
+
+  public Path counterexamplesDir() {
+    return outDir.resolve("counterexamples");
+  }
+
+  public Path failuresDir() {
+    return outDir.resolve("failures");
+  }
+}

@@ -1,0 +1,85 @@
+package dev.rollcall.conformance.verify.plan;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.TextFile;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.conformance.trace.TraceFormatException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads and writes the checked-in witness traces, which show that scenarios are reachable. Every run compares them with
+ * TLC's current output.
+ */
+public final class WitnessFiles {
+  private final Path directory;
+
+  public WitnessFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  public Path file(Manifest.Witness witness) {
+    return directory.resolve(witness.name() + ItfWriter.SUFFIX);
+  }
+
+  /**
+   * Replays the checked-in witness trace in TLC. If it is missing, unreadable or outdated, TLC searches for a new one.
+   */
+  public Witnesses.Result find(Witnesses search, Manifest.Witness witness) {
+    return read(witness).map(trace -> search.follow(witness, trace)).orElseGet(() -> search.find(witness));
+  }
+
+  /** Returns the checked-in trace; empty if it is missing or unreadable. */
+  public Optional<Trace> read(Manifest.Witness witness) {
+    try {
+      return Optional.of(ItfReader.readAll(file(witness)));
+    } catch (IOException | TraceFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Writes a witness trace in the format used for checked-in traces, and returns its file. */
+  public Path write(Manifest.Witness witness, Trace trace) throws IOException {
+    Files.createDirectories(directory);
+    return Files.writeString(file(witness), text(witness, trace));
+  }
+
+  /**
+   * Returns a message if the checked-in witness trace is missing or differs from the one that TLC has found.
+   *
+   * @param command the command that regenerates the witness traces
+   */
+  public Optional<String> difference(Witnesses.Result found, String command) throws IOException {
+    Path file = file(found.witness());
+    if (found.trace().isEmpty()) {
+      return Optional.empty();
+    } else if (!Files.isRegularFile(file)) {
+      return Optional.of(file + " is missing; write it with " + command + " and commit it");
+    } else if (!TextFile.lines(file).equals(text(found.witness(), found.trace().get()).lines().toList())) {
+      return Optional.of(file + " is not what TLC finds now. If the spec was meant to change, write it again with "
+          + command + ", look at the difference and commit it");
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the trace files in the directory that belong to none of the witnesses. */
+  public List<Path> strays(Collection<Manifest.Witness> witnesses) throws IOException {
+    List<Path> strays = new ArrayList<>(TraceFiles.in(directory));
+    witnesses.forEach(witness -> strays.remove(file(witness)));
+    return strays;
+  }
+
+  public static String text(Manifest.Witness witness, Trace trace) {
+    Trace committed = new Trace(trace.header().withNote("story", witness.story()), trace.states());
+    return ItfWriter.toString(committed, ItfWriter.Layout.READABLE);
+  }
+}

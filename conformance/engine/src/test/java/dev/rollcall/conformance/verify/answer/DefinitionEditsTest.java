@@ -1,0 +1,94 @@
+package dev.rollcall.conformance.verify.answer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.report.Git;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class DefinitionEditsTest {
+  private static final List<String> ONLY_NEW_TEXT = List.of(
+      "MutualExclusion (Door.tla, line 30), whose accepted text was not found in Git:",
+      "  + MutualExclusion == Cardinality(holder) <= 3");
+
+  @TempDir
+  private Path root;
+  private DoorSpec door;
+
+  @BeforeEach
+  void acceptTheSpec() throws IOException {
+    door = DoorSpec.in(root);
+    Definitions.write(door.directory());
+  }
+
+  private void commit() throws InterruptedException {
+    assertThat(Git.output(root, "init")).isPresent();
+    assertThat(Git.output(root, "add", ".")).isPresent();
+    assertThat(Git.output(root, "-c", "user.name=a", "-c", "user.email=a@example.org", "-c", "commit.gpgsign=false",
+        "commit", "--message=Edit")).isPresent();
+  }
+
+  private List<String> edits() throws IOException {
+    return new DefinitionEdits(door.directory()).describe(Definitions.changed(door.directory()), door.manifest());
+  }
+
+  @Test
+  void the_edited_lines_are_shown_with_properties_first_even_after_a_commit() throws Exception {
+    commit();
+    door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 2").replacing("Door.tla", "< MaxUses", "< 1 \\* Once.")
+        .replacing("Door.tla", "BothAreInside", "Full");
+    List<String> expected = """
+        MutualExclusion (Door.tla, line 30):
+          - MutualExclusion == Cardinality(holder) <= 1
+          + MutualExclusion == Cardinality(holder) <= 2
+        Acquire (Door.tla, line 16):
+          -   /\\ uses[c] < MaxUses
+          +   /\\ uses[c] < 1
+        BothAreInside (removed):
+          - BothAreInside == holder = Clients
+        Full (new, Door.tla, line 37):
+          + Full == holder = Clients
+        """.lines().toList();
+    assertThat(edits()).isEqualTo(expected);
+    commit();
+    assertThat(edits()).isEqualTo(expected);
+  }
+
+  @Test
+  void a_committed_text_that_is_not_the_accepted_one_is_not_shown() throws Exception {
+    commit();
+    Definitions.write(door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 2").directory());
+    door.replacing("Door.tla", "(holder) <= 2", "(holder) <= 3");
+    assertThat(edits()).isEqualTo(ONLY_NEW_TEXT);
+  }
+
+  @Test
+  void an_edit_of_unchanged_alone_is_told_from_a_decision() throws Exception {
+    commit();
+    door.replacing("Door.tla", "UNCHANGED uses", "UNCHANGED <<uses,\n    bell>>")
+        .replacing("Door.tla", "@ + 1]", "@ + 1]\n  /\\ UNCHANGED bell")
+        .replacing("Door.tla", "<<holder, uses>>", "<<holder, uses, bell>>");
+    assertThat(adaptations()).containsExactly("Acquire", "Release");
+    door.replacing("Door.tla", "holder' = {}\n  /\\ UNCHANGED", "UNCHANGED holder\n  /\\ UNCHANGED");
+    assertThat(adaptations()).containsExactly("Acquire");
+  }
+
+  private List<String> adaptations() throws IOException {
+    return Definitions.changed(door.directory()).stream()
+        .filter(new DefinitionEdits(door.directory())::changesOnlyUnchanged).map(Definitions.Change::name).toList();
+  }
+
+  @Test
+  void outside_a_repository_only_the_new_text_is_shown() throws IOException {
+    door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 3");
+    assertThat(edits()).isEqualTo(ONLY_NEW_TEXT);
+  }
+}
