@@ -46,7 +46,8 @@ public final class EditWarnings {
       return List.of();
     }
     String text = "this run did not see the edit of " + Answers.joinFirst(unseen) + ": no state graph changed. "
-        + "If one should, " + widerCommand.map(command -> "run " + command).orElse("add a model that reaches it");
+        + "Unless you only reworded it, "
+        + widerCommand.map(command -> "run " + command).orElse("add a model that reaches it");
     return List.of(
         new MessageRow(TlcMessage.Kind.WARNING.label(), text, edited.stream().map(Manifest.Model::name).toList()));
   }
