@@ -83,7 +83,7 @@ final class Explorations {
       // individual steps with TLC, and does not reproduce this mismatch.
       String pin = model.digestOf(options.specDir()).isPresent() ? ""
           : "\nonce the spec is as it should be: " + options.command() + " check --pin " + model.name();
-      problems.add(DIVERGED.of(model.name(), "model " + model.name() + ": " + contradiction + pin + again));
+      problems.add(DIVERGED.ofModel(model.name(), contradiction + pin + again));
     } else if (!found.passed() && !(found.tlc().outcome() instanceof Outcome.Violated)) {
       problems.add(DIVERGED.of(model.name(), "the exploration of model " + model.name() + " on the implementation did "
           + "not finish: " + ModelCheck.describe(found.tlc().outcome()) + again));

@@ -81,10 +81,9 @@ public final class Answers {
       lines.addAll(behaviour(problems, found));
       lines.addAll(conformance(found));
       lines.add("To accept it: " + acceptCommand);
-      return new Answer("changed", String.join("\n", lines), "");
+      return new Answer(sideOf(kind), String.join("\n", lines), "");
     } else if (kind.isMissingEvidence()) {
-      return new Answer(kind == Kind.UNTESTED ? "implementation" : "specification",
-          String.join("\n", missingEvidence(problems, found)), "");
+      return new Answer(sideOf(kind), String.join("\n", missingEvidence(problems, found)), "");
     }
     Problem cause = problems.get(0);
     Optional<Trace> trace = Optional.empty();
@@ -97,9 +96,7 @@ public final class Answers {
         }
       }
     }
-    boolean isCode = kind == Kind.DIVERGED;
-    String verdict = kind == Kind.INCONSISTENT ? ""
-        : isCode ? "The implementation differs: " : "The specification is wrong: ";
+    String verdict = openingOf(kind);
     List<String> text = cause.text().lines().toList();
     List<String> head = new ArrayList<>();
     List<String> body = text.subList(1, text.size());
@@ -113,7 +110,7 @@ public final class Answers {
       // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
       text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
-      tail.addAll(isCode ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
+      tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
@@ -130,8 +127,43 @@ public final class Answers {
     head.addAll(abridged(body,
         Math.max(3, (kind == Kind.UNPROVED ? MAX_LINES_OF_PROOF : MAX_LINES) - head.size() - tail.size())));
     head.addAll(tail);
-    return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
-        String.join("\n", head), cause.trace());
+    return new Answer(sideOf(kind), String.join("\n", head), cause.trace());
+  }
+
+  /** Describes the root cause in full, for a single module. Its other kinds of problem need no explanation. */
+  public static Answer ofModule(List<Problem> problems) throws IOException {
+    if (problems.isEmpty()) {
+      return Answer.NONE;
+    }
+    Problem cause = problems.get(0);
+    return switch (cause.kind()) {
+      case INCONSISTENT, VIOLATED -> answer(cause, cause.description());
+      case DIVERGED -> answer(cause,
+          ItfReader.readAll(Path.of(cause.trace())).header().notes().get("divergence") + "\nTrace: " + cause.trace());
+      default -> Answer.NONE;
+    };
+  }
+
+  private static Answer answer(Problem cause, String text) {
+    return new Answer(sideOf(cause.kind()), openingOf(cause.kind()) + text, cause.trace());
+  }
+
+  /** Returns the {@link Answer#kind} for a root cause. */
+  private static String sideOf(Kind kind) {
+    return switch (kind) {
+      case INCONSISTENT -> "inconsistent";
+      case VIOLATED, UNPROVED, UNPROVABLE, MISCONFIGURED, WEAK_SPEC -> "specification";
+      case DIVERGED, UNTESTED -> "implementation";
+      case OUTDATED -> "changed";
+    };
+  }
+
+  private static String openingOf(Kind kind) {
+    return switch (kind) {
+      case INCONSISTENT -> "";
+      case DIVERGED -> "The implementation differs: ";
+      default -> "The specification is wrong: ";
+    };
   }
 
   private static String headline(Trace trace, String otherwise) {

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
+import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.jobs.SuiteReplayer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,14 +143,15 @@ public final class VerdictBuilder {
   }
 
   /** Returns the verdict, which is a pass if there is no problem. */
-  public Verdict build(Verdict.ScopeRow scope, List<String> problems, Verdict.Answer answer) {
+  public Verdict build(Verdict.ScopeRow scope, List<Problem> problems, Verdict.Answer answer) {
     Verdict.OfSpec ofSpec = new Verdict.OfSpec(List.copyOf(models), List.copyOf(neverTaken), List.copyOf(witnesses),
         List.copyOf(walks), List.copyOf(specMutants), new TreeMap<>(specTaken), isSpecError, List.copyOf(cached),
         List.copyOf(proofs));
     Verdict.OfProduction ofCode = new Verdict.OfProduction(List.copyOf(explorations), List.copyOf(suites),
         List.copyOf(notRun), List.copyOf(codeMutants), new LinkedHashMap<>(coverage.counts()),
         coverage.refusals().counts());
-    return new Verdict(set.toString(), seed, ofSpec, ofCode, problems, (System.nanoTime() - startNanos) / 1e9)
+    List<String> texts = problems.stream().map(Problem::text).toList();
+    return new Verdict(set.toString(), seed, ofSpec, ofCode, texts, (System.nanoTime() - startNanos) / 1e9)
         .with(checkout, answer)
         .withEvidence(exports, new Verdict.ClaimResults(areClaimsPinned, List.copyOf(theorems)))
         .withSimulations(simulations).withMessages(messages).withScope(scope);

@@ -7,10 +7,11 @@ import java.util.List;
  * A reason why a verification fails. Immutable.
  *
  * @param subject the name of the affected model, proof, mutant or other entry; may be empty
- * @param text a one-line summary, followed by details or the remedy
+ * @param heading names the subject in a list of problems, unless the description does; may be empty
+ * @param description a one-line summary, followed by details or the remedy
  * @param trace the path of the counterexample; may be empty
  */
-public record Problem(Kind kind, String subject, String text, String trace) {
+public record Problem(Kind kind, String subject, String heading, String description, String trace) {
   /** Problem kinds in root-cause order: a problem of one kind often explains those of later kinds. */
   public enum Kind {
     /** Files were edited during the run, so the other results may mix two versions. */
@@ -36,7 +37,11 @@ public record Problem(Kind kind, String subject, String text, String trace) {
     }
 
     public Problem of(String subject, String text) {
-      return new Problem(this, subject, text, "");
+      return new Problem(this, subject, "", text, "");
+    }
+
+    public Problem ofModel(String model, String description) {
+      return new Problem(this, model, "model " + model + ": ", description, "");
     }
 
     public List<Problem> of(String subject, Collection<String> texts) {
@@ -45,11 +50,15 @@ public record Problem(Kind kind, String subject, String text, String trace) {
   }
 
   public Problem withTrace(Object file) {
-    return new Problem(kind, subject, text, file.toString());
+    return new Problem(kind, subject, heading, description, file.toString());
+  }
+
+  public String text() {
+    return heading + description;
   }
 
   @Override
   public String toString() {
-    return text;
+    return text();
   }
 }

@@ -86,7 +86,7 @@ public final class SpecJobs {
     Set<String> proved = new HashSet<>();
     for (Map.Entry<Manifest.Proof, Set<String>> proof : proofs.entrySet()) {
       covers.mismatch(proof.getKey(), proof.getValue(), model).ifPresentOrElse(
-          reason -> problems.add(MISCONFIGURED.of(model.name(), "model " + model.name() + ": the proof "
+          reason -> problems.add(MISCONFIGURED.ofModel(model.name(), "the proof "
               + proof.getKey().name() + " does not cover it: " + reason + "\nremove it from \"covers\" in "
               + Manifest.FILE + ", or make it an instance of the proof")),
           () -> proved.addAll(proof.getValue()));
@@ -132,7 +132,7 @@ public final class SpecJobs {
     CheckResult patched = ModelCheck.run(files.specDir(), model, progress).result();
     return new JobFindings.Recheck(
         UnpatchedTlc.difference(ModelCheck.runOf(files.specDir(), model, progress), patched).stream()
-            .map(difference -> MISCONFIGURED.of(model.name(), "model " + model.name() + ": " + difference
+            .map(difference -> MISCONFIGURED.ofModel(model.name(), difference
                 + "\nif the model depends on a bug that docs/tool-limits.md lists as corrected, avoid that "
                 + "construct; otherwise report this as a bug of the engine"))
             .toList());
