@@ -2,10 +2,12 @@ package dev.rollcall.conformance.verify.jobs;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcMessage;
+import dev.rollcall.conformance.verify.plan.RunFiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -36,6 +38,11 @@ public record JobFindings(
     /** Returns whether the result may be reused until the job's inputs change. */
     default boolean mayBeCached() {
       return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
+    }
+
+    /** Returns whether the trace files of a cached result are unchanged since its job wrote them. */
+    default boolean hasIntactFiles(RunFiles files) {
+      return true;
     }
 
     /** Returns whether the result may contain line numbers of the spec, so that even a comment outdates it. */
@@ -82,18 +89,33 @@ public record JobFindings(
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
   public record Regression(List<String> renewed, String traces, Map<String, String> blocked, boolean isSpecError,
-      List<Problem> problems) implements Finding {}
+      List<Problem> problems) implements Finding {
+    @Override
+    public boolean hasIntactFiles(RunFiles files) {
+      return traces.equals(TraceRegression.hashOfRenewed(files, renewed));
+    }
+  }
 
   /** @param renewed the hash of the regenerated witness trace if the checked-in one is outdated; otherwise empty */
   public record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
     public boolean hasNewTrace() {
       return !renewed.isEmpty();
     }
+
+    @Override
+    public boolean hasIntactFiles(RunFiles files) {
+      return !hasNewTrace() || renewed.equals(Hash.of(files.regeneratedWitness(row.name())));
+    }
   }
 
   /** The result of exporting random walks; {@code traces} is the hash of the written files. */
   public record Walk(Verdict.WalkRow row, String traces, List<TlcMessage> messages, List<Problem> problems)
-      implements Finding {}
+      implements Finding {
+    @Override
+    public boolean hasIntactFiles(RunFiles files) {
+      return traces.equals(Hash.of(files.walksDir(row.name())));
+    }
+  }
 
   /**
    * The result of exporting transition-covering traces for replay on additional store backends.
@@ -103,7 +125,12 @@ public record JobFindings(
    * @param traces the hash of the written files
    */
   public record Covering(String model, int written, int suite, String traces, List<Problem> problems)
-      implements Finding {}
+      implements Finding {
+    @Override
+    public boolean hasIntactFiles(RunFiles files) {
+      return traces.equals(Hash.of(files.coveringDir(model)));
+    }
+  }
 
   /** @param steps the steps of the counterexample that killed the spec mutant */
   public record Mutant(Verdict.MutantRow row, List<String> steps, List<Problem> problems) implements Finding {}

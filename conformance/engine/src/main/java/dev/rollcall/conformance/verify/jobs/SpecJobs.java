@@ -28,7 +28,6 @@ import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
-import dev.rollcall.conformance.verify.jobs.JobFindings.Finding;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import dev.rollcall.conformance.verify.plan.SetPolicy;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
@@ -63,25 +62,9 @@ public final class SpecJobs {
     this.covers = new Covers(files.specDir(), files.workDir().resolve("covers"));
   }
 
-  /** Returns whether the trace files of a cached result are unchanged since its job wrote them. */
-  public boolean hasIntactFiles(Finding finding) {
-    if (finding instanceof JobFindings.Covering covering) {
-      return covering.traces().equals(Hash.of(files.coveringDir(covering.model())));
-    }
-    if (finding instanceof JobFindings.Witness witness && witness.hasNewTrace()) {
-      return witness.renewed().equals(Hash.of(files.regeneratedWitness(witness.row().name())));
-    }
-    if (finding instanceof JobFindings.Regression regression) {
-      return regression.traces().equals(TraceRegression.hashOfRenewed(files, regression.renewed()));
-    }
-    return !(finding instanceof JobFindings.Walk walk)
-        || walk.traces().equals(Hash.of(files.walksDir(walk.row().name())));
-  }
-
   /** @param proofs the properties that each proof has established; TLC skips them if the proof applies to this model */
   public JobFindings.Model modelCheck(Manifest.Model model, Map<Manifest.Proof, Set<String>> proofs,
-      ProgressListener progress)
-      throws IOException {
+      ProgressListener progress) throws IOException {
     List<Problem> problems = new ArrayList<>();
     Set<String> proved = new HashSet<>();
     for (Map.Entry<Manifest.Proof, Set<String>> proof : proofs.entrySet()) {
@@ -97,9 +80,8 @@ public final class SpecJobs {
         : ModelCheck.run(files.specDir(), model, progress, proved, files.workDir().resolve("models"));
     RunStats stats = checked.result().stats();
     Outcome outcome = checked.result().outcome();
-    String shown =
-        counterexample(model, checked.result().spec(), outcome, files, command)
-            + reproduceHint("check " + model.name());
+    String shown = counterexample(model, checked.result().spec(), outcome, files, command)
+        + reproduceHint("check " + model.name());
     checked.failures()
         .forEach(text -> problems.add(refuted(model, outcome, "model " + model.name() + ": " + text + shown, files)));
     return new JobFindings.Model(model.system(), model.conformance(),
