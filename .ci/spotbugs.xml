@@ -45,7 +45,7 @@
   <!-- Each explorer thread has its own inspector. The history's lock guards a sampler. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
-    <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.(membership\.ProcessDriver|history\.MemberSampler))"/>
+    <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.(harness\.ProcessDriver|history\.MemberSampler))"/>
   </Match>
   <!-- Only one thread at a time sends requests to a child process. -->
   <Match>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rollcall.conformance.ConformanceTests;
-import dev.rollcall.tools.membership.ProductionMutants;
+import dev.rollcall.tools.mutants.ProductionMutants;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;

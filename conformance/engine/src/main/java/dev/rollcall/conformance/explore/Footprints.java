@@ -6,16 +6,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A deterministic system that records all inputs of its steps, so that a store failure need only run once for each
- * distinct input. Exploration runs every failure on any other system.
+ * Records all inputs of a deterministic system's steps, so that a store failure need only run once for each
+ * distinct input. Exploration runs every failure on a system without footprints.
  *
  * <p>The state consists of numbered <em>cells</em>, such as a stored key or the memory of a process. The answer of
- * {@link #mayHappenMeanwhile} must not depend on the state.
+ * {@link ExplorableSystem#mayHappenMeanwhile} must not depend on the state.
  */
-public interface Footprints extends ExplorableSystem {
-  /** Marks a factory whose systems record their footprints, so that a run can say beforehand what it will cover. */
-  interface Recording extends ExplorableSystem.Factory {}
-
+public interface Footprints {
   /** The cells that some executions have read or written. */
   interface Footprint {
     /** Returns the cells, which the caller must not modify. A new key in a recorded range is among them. */

@@ -1,33 +1,30 @@
 package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A system whose actions write to a store. An action that wrongly deletes data would still match the spec if it only
+ * The store writes of a system's actions. An action that wrongly deletes data would still match the spec if it only
  * ran in states without such data. Exploration therefore records in which kinds of state each action runs, and mutates
  * the action's writes to confirm that a check then fails.
  */
-public interface StoreEffects extends ExplorableSystem {
-  /** Returns whether the action belongs to this system's protocol layer, not to a lower one such as membership. */
+public interface StoreEffects {
+  /** Returns whether the action belongs to the system's protocol layer, not to a lower one such as membership. */
   boolean isOwn(String action);
 
   /**
    * Makes a step the latest one, although another instance of the system has executed it. The system must be in the
-   * step's source state. By default, it executes the step again.
+   * step's source state.
    *
    * @param after the snapshot that the step left
    */
-  default void restoreStep(ActionInstance step, Object after) {
-    perform(step.action(), step.params());
-  }
+  void restoreStep(ActionInstance step, Object after);
 
-  /** Returns at least those {@linkplain #violatedInvariants violations} that depend on the latest step's writes. */
-  default List<InvariantViolation> violatedByWrites() {
-    return violatedInvariants();
-  }
+  /** Returns at least those of the system's violations that depend on the latest step's writes. */
+  List<InvariantViolation> violatedByWrites();
 
   /**
    * Returns the stored variables to check for accidental resets. For each one, exploration must find a step of this

@@ -51,7 +51,7 @@ class StepClassesTest {
     }
   }
 
-  private static final class Registers implements Footprints {
+  private static final class Registers implements ExplorableSystem, Footprints {
     private final Flaw flaw;
     private long[] cells = new long[TOKEN + 1];
     private List<Footprint> footprints = List.of();
@@ -193,7 +193,7 @@ class StepClassesTest {
   @EnumSource
   void classes_pass_exactly_the_states_in_which_every_pair_passes(Flaw flaw) {
     Registers system = new Registers(flaw);
-    StepClasses classes = new StepClasses(system, new FaultCounts(), StepClasses.MAX_ENTRIES);
+    StepClasses classes = new StepClasses(system, system, new FaultCounts(), StepClasses.MAX_ENTRIES);
     LateResolutionCheck everyPair = new LateResolutionCheck(system, new StepCheck(system), new FaultCounts());
     List<Boolean> passed = new ArrayList<>();
     for (List<Long> state : states()) {
@@ -216,7 +216,8 @@ class StepClassesTest {
 
   private static FaultCounts pairs(int maxEntries) {
     FaultCounts counts = new FaultCounts();
-    StepClasses classes = new StepClasses(new Registers(Flaw.NONE), counts, maxEntries);
+    Registers system = new Registers(Flaw.NONE);
+    StepClasses classes = new StepClasses(system, system, counts, maxEntries);
     states().forEach(state -> classes.resolveLate(state, STEPS, List.of()));
     return counts;
   }
@@ -229,7 +230,8 @@ class StepClassesTest {
   }
 
   private static List<Integer> statesWithSingleFailures(Flaw flaw) {
-    StepClasses classes = new StepClasses(new Registers(flaw), new FaultCounts(), StepClasses.MAX_ENTRIES);
+    Registers system = new Registers(flaw);
+    StepClasses classes = new StepClasses(system, system, new FaultCounts(), StepClasses.MAX_ENTRIES);
     List<Integer> run = new ArrayList<>();
     states().forEach(state -> classes.failOnce(COMMIT, state, () -> run.add(states().indexOf(state))));
     return run;
@@ -238,7 +240,7 @@ class StepClassesTest {
   @Test
   void what_only_a_failed_execution_reads_is_an_input_too() {
     Registers system = new Registers(Flaw.NONE);
-    StepClasses classes = new StepClasses(system, new FaultCounts(), StepClasses.MAX_ENTRIES);
+    StepClasses classes = new StepClasses(system, system, new FaultCounts(), StepClasses.MAX_ENTRIES);
     Set<Long> seen = new HashSet<>();
     states().forEach(state -> classes.failOnce(COMMIT, state, () -> seen.add(system.get(ARMED))));
     assertThat(seen).containsOnly(0L, 1L);

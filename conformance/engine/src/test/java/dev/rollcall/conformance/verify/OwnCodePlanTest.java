@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.explore.ExplorableSystem;
-import dev.rollcall.conformance.explore.Footprints;
+import dev.rollcall.conformance.explore.InstrumentedSystem;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Verdict;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnCodePlanTest {
-  private static final Footprints.Recording RECORDING = new Footprints.Recording() {
+  private static final InstrumentedSystem.Factory RECORDING = new InstrumentedSystem.Factory() {
     @Override
     public Set<String> variables() {
       return Door.factory().variables();

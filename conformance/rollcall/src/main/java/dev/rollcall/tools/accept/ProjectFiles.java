@@ -9,7 +9,6 @@ import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Kinds;
-import dev.rollcall.tools.membership.FootprintTable;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.migration.MigrationFactory;
 import java.io.IOException;

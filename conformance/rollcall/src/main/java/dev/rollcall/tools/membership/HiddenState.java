@@ -9,6 +9,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -91,7 +92,7 @@ public final class HiddenState {
    * <li>The primary's election time is wall-clock time, for display only.
    * <li>Receipt tokens are compared only to resolve an unknown outcome, which a process does before any other step.
    * <li>The change log yields the same view as the records, which {@link ProductionInvariants#CHANGES} checks.
-   * <li>{@link UnmodelledData} is never read, and {@link StoreRules} and {@link LayerRule} forbid writing it.
+   * <li>{@code UnmodelledData} is never read, and {@code StoreRules} and {@code LayerRule} forbid writing it.
    * <li>Store versions are not persisted by the protocol, and transactions do not span steps.
    * </ul>
    */

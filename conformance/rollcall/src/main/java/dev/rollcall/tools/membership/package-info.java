@@ -1,6 +1,7 @@
 /**
  * Maps {@code ClusterMembership.tla} to the implementation. Start with {@code MembershipSystem}, which performs the
- * actions; {@code Projection} reads the variables, and {@code ProductionInvariants} asserts the invariants.
+ * actions; {@code Projection} reads the variables, and {@code ProductionInvariants} asserts the invariants. The
+ * processes run in the package {@code harness}.
  *
  * <p>The adapter uses no annotations, because it must ignore clocks and counters, and run without TLC.
  */

@@ -5,7 +5,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
-import dev.rollcall.tools.membership.TraceConstants;
+import dev.rollcall.tools.harness.TraceConstants;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

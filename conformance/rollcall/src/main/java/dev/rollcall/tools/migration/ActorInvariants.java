@@ -8,7 +8,7 @@ import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.tools.membership.SimulatedCluster;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -12,8 +12,8 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.tools.membership.ProcessDriver;
-import dev.rollcall.tools.membership.SimulatedCluster;
+import dev.rollcall.tools.harness.ProcessDriver;
+import dev.rollcall.tools.harness.SimulatedCluster;
 
 /**
  * Simulates a transaction that reaches the store late, with a stale epoch or incarnation. The specification has no such

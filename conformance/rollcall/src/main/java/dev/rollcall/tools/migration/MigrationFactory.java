@@ -6,9 +6,9 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.tools.harness.SharedStore;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.MembershipSystem;
-import dev.rollcall.tools.membership.SharedStore;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,7 +32,7 @@ public final class MigrationFactory extends MembershipFactory {
     this(Protocol.standard(), actions, journal);
   }
 
-  MigrationFactory(Protocol protocol, ActorActions actions, Journal journal) {
+  public MigrationFactory(Protocol protocol, ActorActions actions, Journal journal) {
     super(protocol, journal);
     this.actions = actions;
   }

@@ -4,7 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
-import dev.rollcall.conformance.explore.StoreFault;
+import dev.rollcall.conformance.explore.OtherPaths;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.Value;
@@ -33,10 +33,11 @@ import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.faults.GroupCheck;
+import dev.rollcall.tools.harness.ProcessDriver;
+import dev.rollcall.tools.harness.RecentCache;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import dev.rollcall.tools.membership.MembershipSystem;
-import dev.rollcall.tools.membership.ProcessDriver;
-import dev.rollcall.tools.membership.RecentCache;
-import dev.rollcall.tools.membership.SimulatedCluster;
 import dev.rollcall.tools.migration.DelayedTransactions.ActionCall;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,6 +54,7 @@ import java.util.stream.Collectors;
 final class MigrationSystem extends MembershipSystem {
   private final ProcessDriver driver;
   private final ActorConstants constants;
+  private final ActorActions actions;
   private final Set<String> actorActions;
   private final boolean ofElections;
   private final Parameter<Map<ActorId, NodeId>> moves;
@@ -62,7 +63,6 @@ final class MigrationSystem extends MembershipSystem {
   private final RecentCache<MemorySnapshot, StoredActors> stored;
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
-  private final GroupCheck groups;
   /** What the processes believed they owned until the store replied to the last step. */
   private List<SimulatedHosts.Claims> claimsInFlight = List.of();
 
@@ -88,11 +88,11 @@ final class MigrationSystem extends MembershipSystem {
     super(driver, protocol);
     this.driver = driver;
     this.constants = constants;
+    this.actions = actions;
     this.actorActions = actions.all().stream().map(ActorAction::name).collect(Collectors.toSet());
     this.ofElections = actorActions.contains("TakeDueActor");
     this.hosts = new SimulatedHosts(cluster(), ofElections);
     this.delayed = new DelayedTransactions(driver, hosts);
-    this.groups = new GroupCheck(cluster(), actions, constants.actors(), StepGroup::perform);
     this.stored = new RecentCache<>(contents -> StoredActors.read(cluster(), keys(), constants));
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
@@ -301,9 +301,9 @@ final class MigrationSystem extends MembershipSystem {
       driver.addExtraStep(() -> params.get("p") + " stops its actors first");
     }
     List<SimulatedHosts.Claims> claims = hosts.snapshot();
-    Value process = process(params);
-    if (process != null) {
-      hosts.follow(processes().values().get(process), this::placements);
+    int process = cluster().processOf(params);
+    if (process >= 0) {
+      hosts.follow(process, this::placements);
     }
     if (hosts.snapshot() != claims) {
       driver.addExtraStep(() -> "a process drops the actors of an ended incarnation, or learns that its lease expired");
@@ -312,18 +312,12 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
-  public Optional<InvariantViolation> violatedOnOtherPaths(
-      ActionInstance step, Object from, StoreFault.FaultCounts counts) {
+  public OtherPaths otherPaths() {
+    OtherPaths alone = super.otherPaths();
+    OtherPaths grouped = new GroupCheck(this, driver, this::scoped, actions, constants.actors(), StepGroup::perform);
     // The membership models check the paths of membership actions.
-    return !isOwn(step.action()) ? Optional.empty() : super.violatedOnOtherPaths(step, from, counts).or(() -> {
-      restore(from);
-      return violatedByGroups(groups, processIndex(step), fault -> counts.count(step.action(), fault.kind()));
-    });
-  }
-
-  Optional<InvariantViolation> violatedByGroups(GroupCheck check, int process, Consumer<StoreFault> injected) {
-    return driver.act(new ActivateActor(), process,
-        (context, state) -> check.violatedBy(scoped(context), state, injected));
+    return (step, from, counts) -> !isOwn(step.action()) ? Optional.empty()
+        : alone.violatedBy(step, from, counts).or(() -> grouped.violatedBy(step, from, counts));
   }
 
   /**
@@ -385,10 +379,9 @@ final class MigrationSystem extends MembershipSystem {
     return actorActions.contains(action);
   }
 
-  /** Omits the variables of other layers than the action's, because no step may write their keys. */
   @Override
-  public Set<String> storedVariables(String action) {
-    return isOwn(action) ? ActorProjection.STORED : Set.of();
+  protected Set<String> storedVariables() {
+    return ActorProjection.STORED;
   }
 
   @Override

@@ -9,7 +9,7 @@ import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.MemberStatus;
 import dev.rollcall.runtime.ownership.OwnershipAction;
-import dev.rollcall.tools.membership.SimulatedCluster;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

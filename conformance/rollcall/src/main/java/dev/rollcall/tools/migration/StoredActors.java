@@ -6,7 +6,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.Bytes;
-import dev.rollcall.tools.membership.SimulatedCluster;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

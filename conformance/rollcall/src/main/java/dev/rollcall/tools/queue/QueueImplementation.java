@@ -11,7 +11,7 @@ import dev.rollcall.migration.QueueVisit.Plan;
 import dev.rollcall.migration.QueueVisit.Purpose;
 import dev.rollcall.runtime.election.Wait;
 import dev.rollcall.runtime.election.Wait.Effect;
-import dev.rollcall.tools.membership.TraceConstants;
+import dev.rollcall.tools.harness.TraceConstants;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.rollcall.tools.timing;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadTraceConstantException;
 import dev.rollcall.conformance.trace.TraceHeader;
-import dev.rollcall.tools.membership.TraceConstants;
+import dev.rollcall.tools.harness.TraceConstants;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.tools.membership.RecentCache;
+import dev.rollcall.tools.harness.RecentCache;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -22,7 +22,7 @@ import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
-import dev.rollcall.tools.membership.FdbStores;
+import dev.rollcall.tools.scratch.FdbStores;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.CommittedTraces;
-import dev.rollcall.tools.membership.SharedStore;
+import dev.rollcall.tools.harness.SharedStore;
 import dev.rollcall.tools.migration.MigrationFactory;
 import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.IOException;

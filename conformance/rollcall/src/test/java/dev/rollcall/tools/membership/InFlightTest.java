@@ -1,5 +1,6 @@
 package dev.rollcall.tools.membership;
 
+import static dev.rollcall.tools.mutants.MutantFactory.withoutInFlight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.compare.Successors;
@@ -83,7 +84,7 @@ class InFlightTest {
     Trace trace = ItfReader.readAll(Path.of("../traces/PrimaryResignsAndSuccessorIsElected.itf.json"));
     Map<String, Value> n1 = Map.of("p", Value.of("n1"));
     try (var system =
-        new MembershipFactory().withoutInFlight("PrimaryResign").start(trace.header(), trace.states().get(0))) {
+        withoutInFlight(new MembershipFactory(), "PrimaryResign").start(trace.header(), trace.states().get(0))) {
       system.perform("NodeJoin", n1);
 
       var mismatch = new StepCheck(system).take("PrimaryResign", n1, system.project());

@@ -21,6 +21,8 @@ import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.CommittedTraces;
+import dev.rollcall.tools.harness.ModelConstants;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import dev.rollcall.tools.journal.StoreVariables;
 import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.IOException;

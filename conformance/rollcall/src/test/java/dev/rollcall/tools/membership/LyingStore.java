@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A store that misreports the outcome of one writing commit. */
-final class LyingStore extends ForwardingStore {
+public final class LyingStore extends ForwardingStore {
   private final AtomicInteger honest;
   private final Function<Transaction, CommitOutcome> lie;
 
@@ -24,7 +24,7 @@ final class LyingStore extends ForwardingStore {
   }
 
   /** Returns a store that handles the given number of commits correctly, and then acknowledges one but drops it. */
-  static Store losing(int after) {
+  public static Store losing(int after) {
     return new LyingStore(after, transaction -> {
       transaction.close();
       return new CommitOutcome.Committed(new Versionstamp(after + 1, 0));
@@ -34,7 +34,7 @@ final class LyingStore extends ForwardingStore {
   /**
    * Returns a store that handles the given number of commits correctly, and then applies one but reports a conflict.
    */
-  static Store applyingAConflict(int after) {
+  public static Store applyingAConflict(int after) {
     return new LyingStore(after, transaction -> {
       transaction.tryCommit();
       return CommitOutcome.Conflict.INSTANCE;

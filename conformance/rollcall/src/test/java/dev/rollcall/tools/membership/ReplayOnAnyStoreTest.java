@@ -25,6 +25,7 @@ import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.CommittedTraces;
+import dev.rollcall.tools.mutants.ProductionMutants;
 import dev.rollcall.tools.scratch.EmptiedStore;
 import java.io.IOException;
 import java.nio.file.Path;

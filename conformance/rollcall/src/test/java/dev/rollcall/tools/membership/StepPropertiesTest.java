@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.tools.harness.ModelConstants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

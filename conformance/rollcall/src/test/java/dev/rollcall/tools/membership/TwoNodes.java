@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A hard-coded trace of ClusterMembership in which the first of two nodes joins. */
-final class TwoNodes {
+public final class TwoNodes {
   private static final Value NO = Value.of(false);
   private static final Value ZERO = Value.of(0);
   private static final Value EMPTY = Value.setOf();
@@ -61,12 +61,12 @@ final class TwoNodes {
     return vars;
   }
 
-  static Trace join() {
+  public static Trace join() {
     return join(ENABLED_AT_INIT, ENABLED_AFTER_JOIN);
   }
 
   /** Returns the join trace, with the given steps marked as enabled before and after the join. */
-  static Trace join(List<String> before, List<String> after) {
+  public static Trace join(List<String> before, List<String> after) {
     Map<String, Value> n1 = Map.of("p", Value.of("n1"));
     List<TraceState> states = List.of(
         new TraceState(0, TraceState.INIT, Map.of(), init()).withEnabled(before),

@@ -22,6 +22,7 @@ import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.CommittedTraces;
+import dev.rollcall.tools.harness.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ class WitnessedOutcomeTest {
     }
 
     int process() {
-      return system.processIndex(step);
+      return system.driver().cluster().processOf(step.params());
     }
 
     ProtocolAction action() {
@@ -115,7 +116,7 @@ class WitnessedOutcomeTest {
   @MethodSource("actions")
   void an_action_is_applied_at_most_once_despite_repeated_failures(String action) {
     Ready ready = BY_ACTION.get(action);
-    assertThat(ready.system().violatedOnOtherPaths(ready.step(), ready.from(), new FaultCounts())).isEmpty();
+    assertThat(ready.system().otherPaths().violatedBy(ready.step(), ready.from(), new FaultCounts())).isEmpty();
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ public final class MigrationTraces {
     return start(new MigrationFactory());
   }
 
-  static ExplorableSystem start(MigrationFactory factory) {
+  public static ExplorableSystem start(MigrationFactory factory) {
     try (TraceStream reader = TraceSource.file(FORGETS).open()) {
       return factory.start(reader.header(), reader.next());
     } catch (IOException e) {

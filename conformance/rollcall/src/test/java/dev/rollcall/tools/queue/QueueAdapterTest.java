@@ -10,7 +10,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.CodeMutants;
-import dev.rollcall.tools.membership.TraceConstants;
+import dev.rollcall.tools.harness.TraceConstants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

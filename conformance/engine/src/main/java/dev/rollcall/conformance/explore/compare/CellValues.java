@@ -56,12 +56,12 @@ final class CellValues {
   }
 
   /** Reads the system's current state. */
-  static CellValues of(Footprints system) {
-    long[] exact = system.cells();
+  static CellValues of(Footprints footprints) {
+    long[] exact = footprints.cells();
     long[] values = new long[exact.length];
     for (int cell = 0; cell < exact.length; cell++) {
       if (exact[cell] != 0) {
-        values[cell] = mix(cell, system.holdsToken(cell) ? ANY_TOKEN : exact[cell]);
+        values[cell] = mix(cell, footprints.holdsToken(cell) ? ANY_TOKEN : exact[cell]);
       }
     }
     return new CellValues(exact, values);

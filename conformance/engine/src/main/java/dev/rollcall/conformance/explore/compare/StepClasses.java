@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.explore.compare;
 
+import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Footprints;
 import dev.rollcall.conformance.explore.Footprints.Footprint;
 import dev.rollcall.conformance.explore.StoreFault;
@@ -41,7 +42,8 @@ public final class StepClasses {
       List.of(StoreFault.UNKNOWN_NOT_COMMITTED, StoreFault.UNKNOWN_COMMITTED);
   private static final long NOT_PASSED = -1;
 
-  private final Footprints system;
+  private final ExplorableSystem system;
+  private final Footprints footprints;
   private final FaultCounts counts;
   private final int maxEntries;
   private final Map<String, Step> steps = new HashMap<>();
@@ -51,9 +53,9 @@ public final class StepClasses {
   private final class Step {
     final int number = steps.size();
     final ActionInstance instance;
-    final Footprint footprint = system.newFootprint();
+    final Footprint footprint = footprints.newFootprint();
     /** The part of the footprint that is accessed to resolve an applied commit. */
-    final Footprint resolution = system.newFootprint();
+    final Footprint resolution = footprints.newFootprint();
     final Map<Long, StepClass> classes = new HashMap<>();
     /** The size of the footprint to which the classes belong. */
     int size;
@@ -161,7 +163,7 @@ public final class StepClasses {
 
     State(Object snapshot) {
       system.restore(snapshot);
-      this.values = CellValues.of(system);
+      this.values = CellValues.of(footprints);
       this.changes = Changes.NONE;
       this.step = null;
       this.snapshot = snapshot;
@@ -180,9 +182,9 @@ public final class StepClasses {
         return;
       }
       start.restore();
-      system.repeat(step.instance);
+      footprints.repeat(step.instance);
       snapshot = system.snapshot();
-      executed = CellValues.of(system);
+      executed = CellValues.of(footprints);
     }
   }
 
@@ -190,8 +192,9 @@ public final class StepClasses {
    * @param counts receives the failures that are run or skipped here
    * @param maxEntries once a state has left more classes and pairs, at least half are forgotten
    */
-  public StepClasses(Footprints system, FaultCounts counts, int maxEntries) {
+  public StepClasses(ExplorableSystem system, Footprints footprints, FaultCounts counts, int maxEntries) {
     this.system = system;
+    this.footprints = footprints;
     this.counts = counts;
     this.maxEntries = maxEntries;
   }
@@ -210,11 +213,11 @@ public final class StepClasses {
       return;
     }
     long before = counts.total();
-    system.recordInto(List.of(step.footprint));
+    footprints.recordInto(List.of(step.footprint));
     try {
       check.run();
     } finally {
-      system.recordInto(List.of());
+      footprints.recordInto(List.of());
     }
     known.filter(passed -> passed.waits.stream().allMatch(wait -> wait.endsAlike))
         .ifPresent(passed -> passed.failures = counts.total() - before);
@@ -268,7 +271,7 @@ public final class StepClasses {
     try {
       return Optional.of(executions.get());
     } catch (RuntimeException | Error e) {
-      system.recordInto(List.of());
+      footprints.recordInto(List.of());
       return Optional.empty();
     }
   }
@@ -276,7 +279,7 @@ public final class StepClasses {
   private Changes changesOf(Step step, State state) {
     state.restore();
     perform(step);
-    Changes changes = CellValues.of(system).since(state.executed);
+    Changes changes = CellValues.of(footprints).since(state.executed);
     if (!changes.areWithin(step.footprint.cells())) {
       throw new IllegalStateException(step.instance + " has no classes, because not all of its writes are recorded");
     }
@@ -296,8 +299,8 @@ public final class StepClasses {
   private Wait observe(Step step, StoreFault fault, CellValues finished) {
     Wait wait = new Wait(fault);
     CellValues serial = wait.isApplied() ? finished : start.values;
-    performWaiting(step, wait, () -> wait.visible = Optional.of(CellValues.of(system).differences(serial)));
-    wait.endsAlike = CellValues.of(system).differences(finished).isEmpty();
+    performWaiting(step, wait, () -> wait.visible = Optional.of(CellValues.of(footprints).differences(serial)));
+    wait.endsAlike = CellValues.of(footprints).differences(finished).isEmpty();
     return wait;
   }
 
@@ -349,7 +352,7 @@ public final class StepClasses {
     }
     StepClass known = step.classIn(state);
     if (known.ignored == null) {
-      Footprint accessed = system.newFootprint();
+      Footprint accessed = footprints.newFootprint();
       state.restore();
       perform(step, accessed);
       known.ignored = (BitSet) step.footprint.cells().clone();
@@ -361,27 +364,27 @@ public final class StepClasses {
   private boolean isSerial(Step step, Wait wait, Step other, State before) {
     List<StepResult> meanwhile = new ArrayList<>(1);
     performWaiting(step, wait, () -> {
-      system.recordInto(List.of(other.footprint));
+      footprints.recordInto(List.of(other.footprint));
       meanwhile.add(system.perform(other.instance.action(), other.instance.params()));
     });
-    CellValues end = CellValues.of(system);
+    CellValues end = CellValues.of(footprints);
     before.restore();
     StepResult serial = perform(other);
     if (!wait.isApplied()) {
       perform(step);
     }
-    return meanwhile.equals(List.of(serial)) && end.differences(CellValues.of(system)).isEmpty();
+    return meanwhile.equals(List.of(serial)) && end.differences(CellValues.of(footprints)).isEmpty();
   }
 
   private void performWaiting(Step step, Wait wait, Runnable meanwhile) {
     start.restore();
-    system.recordInto(List.of(step.footprint));
+    footprints.recordInto(List.of(step.footprint));
     system.performUnder(wait.fault, step.instance.action(), step.instance.params(), () -> {
-      system.recordInto(List.of());
+      footprints.recordInto(List.of());
       meanwhile.run();
-      system.recordInto(wait.isApplied() ? List.of(step.footprint, step.resolution) : List.of(step.footprint));
+      footprints.recordInto(wait.isApplied() ? List.of(step.footprint, step.resolution) : List.of(step.footprint));
     });
-    system.recordInto(List.of());
+    footprints.recordInto(List.of());
   }
 
   private StepResult perform(Step step) {
@@ -389,9 +392,9 @@ public final class StepClasses {
   }
 
   private StepResult perform(Step step, Footprint into) {
-    system.recordInto(List.of(into));
-    StepResult result = system.repeat(step.instance);
-    system.recordInto(List.of());
+    footprints.recordInto(List.of(into));
+    StepResult result = footprints.repeat(step.instance);
+    footprints.recordInto(List.of());
     return result;
   }
 }

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.explore.mutant;
 
 import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.StoreEffects;
 import dev.rollcall.conformance.explore.compare.CachedEquals;
 import dev.rollcall.conformance.explore.compare.Successors;
@@ -18,7 +19,8 @@ import java.util.Set;
 
 /** Collects one worker's {@link EffectCoverage}, and tests mutants that drop or add a write. Not thread-safe. */
 public final class EffectCheck {
-  private final StoreEffects system;
+  private final ExplorableSystem system;
+  private final StoreEffects effects;
   private final Map<String, Value> initial;
   private final StepCheck check;
   private final Map<String, ActionSituations> actions = new HashMap<>();
@@ -37,19 +39,20 @@ public final class EffectCheck {
     }
   }
 
-  public EffectCheck(StoreEffects system, Map<String, Value> initial) {
+  public EffectCheck(ExplorableSystem system, StoreEffects effects, Map<String, Value> initial) {
     this.system = system;
+    this.effects = effects;
     this.initial = initial;
     this.check = new StepCheck(system, new CachedEquals());
     // Register every action now, so that one that is never taken is reported too.
-    system.instances().forEach(
-        step -> actions.computeIfAbsent(step.action(), action -> new ActionSituations(system.storedVariables(action))));
+    system.instances().forEach(step -> actions
+        .computeIfAbsent(step.action(), action -> new ActionSituations(effects.storedVariables(action))));
   }
 
   /** Records coverage and tests mutants for the step just taken. Leaves the system in an arbitrary state. */
   public void examine(ActionInstance step, Object from, Map<String, Value> before, Successors successors) {
-    if (system.isOwn(step.action())) {
-      for (StoreEffects.Mutant mutant : system.mutantsOf(step)) {
+    if (effects.isOwn(step.action())) {
+      for (StoreEffects.Mutant mutant : effects.mutantsOf(step)) {
         if (mutants.getOrDefault(mutant, "").isEmpty()) {
           mutants.put(mutant, mutant.during(() -> diverges(step, from, successors)) ? step.step() : "");
         }
@@ -67,7 +70,7 @@ public final class EffectCheck {
     });
     if (!seen.hadAnotherNode) {
       system.restore(from);
-      seen.hadAnotherNode = system.isAnotherNodeAlive(step);
+      seen.hadAnotherNode = effects.isAnotherNodeAlive(step);
     }
   }
 
@@ -80,7 +83,7 @@ public final class EffectCheck {
   public EffectCoverage coverage() {
     Map<String, Boolean> situations = new HashMap<>();
     actions.forEach((action, seen) -> {
-      if (system.isOwn(action)) {
+      if (effects.isOwn(action)) {
         situations.put(EffectCoverage.withAnotherNode(action), seen.hadAnotherNode);
       }
       seen.unchanged.forEach(

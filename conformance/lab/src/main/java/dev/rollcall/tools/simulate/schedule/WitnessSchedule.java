@@ -14,7 +14,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.DelayedStore.Latency;
-import dev.rollcall.tools.membership.TraceConstants;
+import dev.rollcall.tools.harness.TraceConstants;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;

@@ -1,0 +1,128 @@
+package dev.rollcall.tools.faults;
+
+import dev.rollcall.Refusal;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.OtherPaths;
+import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.FaultScript;
+import dev.rollcall.tools.harness.ProcessDriver;
+import dev.rollcall.tools.harness.SharedStore;
+import dev.rollcall.tools.harness.SimulatedCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Runs an enabled step as the runtime does: with prefetched reads, on a speculative read version, and on read versions
+ * that empty commits supply. A second failure hits the transaction after the first failure, which retries the step,
+ * resolves its outcome or is an empty commit. Not thread-safe.
+ */
+public final class StepPaths implements OtherPaths, DelayedStore.Timer {
+  /** Property: whatever fails, a step is either performed once, or refused because of the failure without an effect. */
+  static final String ONCE = "OutcomeMatchesEffect";
+  /** Property: a step issues all its reads together. */
+  static final String DECLARED = "ReadsAreDeclared";
+
+  private static final DelayedStore.Latency LATENCY = new DelayedStore.Latency(Duration.ofNanos(2), Duration.ZERO);
+  private static final StepResult CONFLICT = StepResult.refused(Refusal.CONFLICT.name());
+  private static final List<Fault> OF_COMMITS =
+      List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT);
+  /** After the first failure comes a second one, or an outage at each store call in turn. */
+  private static final List<FaultScript> SCRIPTS = OF_COMMITS.stream().flatMap(first -> Stream.<FaultScript>concat(
+      Stream.of(next -> next == 0 ? first : Fault.unavailableAt((int) next - 1), FaultScript.inOrder(first)),
+      OF_COMMITS.stream().map(second -> FaultScript.inOrder(first, second)))).toList();
+
+  private final ExplorableSystem system;
+  private final ProcessDriver driver;
+  private final SimulatedCluster cluster;
+  private final Protocol protocol;
+  private final IntFunction<Object> localState;
+  private int roundTrips;
+
+  private record End(StepResult result, Object state) {}
+
+  /** @param localState returns all that belongs to one process, as a value */
+  public StepPaths(ExplorableSystem system, ProcessDriver driver, Protocol protocol, IntFunction<Object> localState) {
+    this.system = system;
+    this.driver = driver;
+    this.cluster = driver.cluster();
+    this.protocol = protocol;
+    this.localState = localState;
+  }
+
+  @Override
+  public Optional<InvariantViolation> violatedBy(ActionInstance step, Object from, FaultCounts counts) {
+    // Such a step leaves no receipt, so a conflict in its retry can hide its effect.
+    boolean isRepeatable =
+        protocol.actions().stream().anyMatch(each -> each.isRepeatable() && each.name().equals(step.action()));
+    SharedStore shared = cluster.shared();
+    system.restore(from);
+    Object before = stateSeenBy(step);
+    // Failure votes name further keys to read, which a process without a view cannot declare.
+    int budget = cluster.registry().hasSuspicions() ? 2 : 1;
+    roundTrips = 0;
+    End once = run(step, from, new DelayedStore(shared.store(), () -> LATENCY, this), false);
+    if (roundTrips > budget) {
+      return Optional.of(new InvariantViolation(DECLARED,
+          step.step() + " reads in " + roundTrips + " round trips; list all that it reads in declareReads"));
+    }
+    List<End> allowed = List.of(once, new End(CONFLICT, before), isRepeatable ? new End(CONFLICT, once.state) : once,
+        run(step, from, new FailingStore(shared, FailingStore.NEVER, FaultScript.always(Fault.UNAVAILABLE)), false));
+    for (boolean isSlow : List.of(false, true)) {
+      for (FaultScript script : SCRIPTS) {
+        // The first transaction is never stale: it could miss the process's own heartbeat, which no store allows.
+        FailingStore store = new FailingStore(shared, isSlow ? 1 : FailingStore.NEVER, script);
+        End end = run(step, from, store, isSlow);
+        store.struck().forEach(fault -> counts.count(step.action(), fault.kind()));
+        if (!end.equals(once) && (store.struck().isEmpty() || !allowed.contains(end))) {
+          String effect = end.state.equals(before) ? "no" : end.state.equals(once.state) ? "its" : "a wrong";
+          String read = shared.outdatedReads().hasOccurred() ? ", after an outdated read" : "";
+          return Optional.of(new InvariantViolation(ONCE, step.step() + " ends as " + end.result + " with " + effect
+              + " effect" + (isSlow ? ", with empty commits" : "") + read + "; injected: " + store.struck()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private End run(ActionInstance step, Object from, Store store, boolean isSlow) {
+    system.restore(from);
+    StepResult result = driver.through(store, isSlow, () -> system.perform(step.action(), step.params()));
+    return new End(result, stateSeenBy(step));
+  }
+
+  /** Returns the store and the local state of the step's process, without the random tokens of receipts. */
+  private Object stateSeenBy(ActionInstance step) {
+    List<Object> state = new ArrayList<>(List.of(localState.apply(cluster.processOf(step.params()))));
+    KeyRange receipts = cluster.keys().receipts();
+    cluster.stored().forEach(entry -> state.add(receipts.contains(entry.key()) ? entry.key() : entry));
+    return state;
+  }
+
+  @Override
+  public long nanos() {
+    return 0;
+  }
+
+  /** Counts the reads. Beginning and committing wait for each half of their round trips separately. */
+  @Override
+  public void sleep(long nanos) {
+    roundTrips += nanos == LATENCY.roundTrip().toNanos() ? 1 : 0;
+  }
+
+  @Override
+  public void after(long nanos, Runnable action) {
+    throw new UnsupportedOperationException("a step sets no watch");
+  }
+}

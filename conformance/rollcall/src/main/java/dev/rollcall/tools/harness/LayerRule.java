@@ -1,0 +1,139 @@
+package dev.rollcall.tools.harness;
+
+import dev.rollcall.protocol.schema.KeyKind;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Layer;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Checks that a step writes no key of another layer, except for the journal, which all layers share. It examines the
+ * calls and not their result, so clearing an absent key also counts. No model therefore needs the data of one layer to
+ * show that the actions of another preserve it. Not thread-safe.
+ */
+final class LayerRule {
+  static final String NAME = "WritesStayInLayer";
+
+  /** Disjoint ranges, by their first key. */
+  private final NavigableMap<Bytes, OwnedRange> ranges = new TreeMap<>();
+  /** The step in progress, or null. */
+  private Step current;
+
+  private record OwnedRange(KeyRange range, Layer layer) {}
+
+  private static final class Step {
+    private final String action;
+    private final Layer layer;
+    /** Created at the write, so that its stack trace shows the caller. */
+    private AssertionError violation;
+
+    Step(String action, Layer layer) {
+      this.action = action;
+      this.layer = layer;
+    }
+  }
+
+  LayerRule(Keys keys) {
+    for (Layer layer : Layer.values()) {
+      for (KeyKind kind : Kinds.all()) {
+        if (kind.isIn(layer) && kind != Kinds.JOURNAL) {
+          KeyRange range = keys.range(kind, layer);
+          ranges.put(range.begin(), new OwnedRange(range, layer));
+        }
+      }
+    }
+  }
+
+  /**
+   * Runs a step, during which other steps may run. A violation is thrown, because exploration evaluates invariants only
+   * in new states, and it is thrown after the step, so that the implementation cannot catch it.
+   *
+   * @throws AssertionError if the step wrote a key of another layer through a {@linkplain #checked checked} store
+   */
+  <T> T during(String action, Layer layer, Supplier<T> body) {
+    Step outer = current;
+    Step step = new Step(action, layer);
+    current = step;
+    try {
+      T result = body.get();
+      if (step.violation != null) {
+        throw step.violation;
+      }
+      return result;
+    } finally {
+      current = outer;
+    }
+  }
+
+  /** Returns a store whose writes count as those of the step in progress. */
+  Store checked(Store store) {
+    return new InterceptedStore(store, CheckedTransaction::new);
+  }
+
+  private void check(String verb, KeyRange written) {
+    if (current == null || current.violation != null) {
+      return;
+    }
+    Map.Entry<Bytes, OwnedRange> next = ranges.lowerEntry(written.end());
+    while (next != null && next.getValue().range.end().compareTo(written.begin()) > 0) {
+      OwnedRange owned = next.getValue();
+      if (owned.layer != current.layer) {
+        current.violation = new AssertionError(NAME + ": " + current.action + " " + verb + " "
+            + Keys.describe(written.begin()) + ", but it is an action of " + name(current.layer)
+            + ", and the keys under " + Keys.describe(owned.range.begin()) + " belong to " + name(owned.layer)
+            + ". Move the write to an action of that layer");
+        return;
+      }
+      next = ranges.lowerEntry(next.getKey());
+    }
+  }
+
+  private static String name(Layer layer) {
+    return layer.name().toLowerCase(Locale.ROOT);
+  }
+
+  private final class CheckedTransaction extends ForwardingTransaction {
+    CheckedTransaction(Transaction delegate) {
+      super(delegate);
+    }
+
+    @Override
+    public void set(Bytes key, Bytes value) {
+      check("sets", KeyRange.single(key));
+      super.set(key, value);
+    }
+
+    @Override
+    public void clear(Bytes key) {
+      check("clears", KeyRange.single(key));
+      super.clear(key);
+    }
+
+    @Override
+    public void clearRange(KeyRange range) {
+      check("clears a range from", range);
+      super.clearRange(range);
+    }
+
+    @Override
+    public void add(Bytes key, long delta) {
+      check("adds to", KeyRange.single(key));
+      super.add(key, delta);
+    }
+
+    @Override
+    public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
+      check("appends to", KeyRange.prefix(prefix));
+      super.setVersionstampedKey(prefix, suffix, value);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.rollcall.tools.harness;
+
+import static dev.rollcall.tools.mutants.MutantFactory.withStoreWrapper;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.membership.MembershipFactory;
+import dev.rollcall.tools.mutants.ProductionMutants;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the stale reads that state exploration injects: a step reads the store as it was before the latest write, and
+ * its commit is then checked for conflicts with that write.
+ */
+class StaleSnapshotsTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final Bytes KEPT = Bytes.utf8("kept");
+  private static final Bytes UPDATED = Bytes.utf8("updated");
+  private static final Bytes DELETED = Bytes.utf8("deleted");
+  private static final Bytes INSERTED = Bytes.utf8("inserted");
+  private static final Bytes OLD = Bytes.utf8("old");
+  private static final Bytes NEW = Bytes.utf8("new");
+
+  private final SharedStore shared = SharedStore.embedded();
+
+  @BeforeEach
+  void writeTwice() {
+    step(first -> List.of(KEPT, UPDATED, DELETED).forEach(key -> first.set(key, OLD)));
+    step(latest -> {
+      latest.set(UPDATED, NEW);
+      latest.set(INSERTED, NEW);
+      latest.clear(DELETED);
+    });
+  }
+
+  private void step(Consumer<Transaction> work) {
+    shared.store().run(work);
+    assertThat(shared.contents()).isNotEmpty();
+  }
+
+  private Transaction speculative() {
+    return shared.beginSpeculative(Duration.ofSeconds(1)).orElseThrow();
+  }
+
+  @Test
+  void a_cached_read_version_stays_stale_after_a_step_that_only_reads() {
+    step(reading -> reading.get(UPDATED));
+    try (Transaction stale = speculative()) {
+      assertThat(stale.getAll(List.of(KEPT, UPDATED, DELETED, INSERTED))).containsExactly(OLD, OLD, OLD, null);
+    }
+  }
+
+  @Test
+  void a_stale_read_of_a_changed_key_causes_a_conflict() {
+    MemorySnapshot before = shared.contents();
+    List<Consumer<Transaction>> reads = List.of(stale -> stale.get(UPDATED), stale -> stale.get(DELETED),
+        stale -> stale.get(INSERTED), stale -> stale.getRange(KeyRange.ALL));
+    for (Consumer<Transaction> read : reads) {
+      try (Transaction stale = speculative()) {
+        read.accept(stale);
+        stale.set(KEPT, NEW);
+        assertThat(stale.tryCommit()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
+      }
+      assertThat(shared.contents()).isSameAs(before);
+    }
+  }
+
+  @Test
+  void a_transaction_on_a_stale_snapshot_commits_to_the_current_store_contents_if_it_has_no_conflict() {
+    MemorySnapshot before = shared.contents();
+    try (Transaction stale = speculative()) {
+      assertThat(stale.get(KEPT)).isEqualTo(stale.snapshot().get(UPDATED));
+      stale.set(KEPT, NEW);
+      assertThat(stale.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);
+    }
+    assertThat(shared.contents().getAll(List.of(KEPT, UPDATED, DELETED, INSERTED)))
+        .containsExactly(NEW, NEW, null, NEW);
+    assertThat(shared.stale()).isSameAs(before);
+  }
+
+  private static Exploration explore(ExplorableSystem.Factory factory) {
+    return Explorer.run(
+        ModelExploration.read(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), Set.of()).orElseThrow(),
+        factory, ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT);
+  }
+
+  /**
+   * In this model a process is cloned. When the clone sends a heartbeat, it must detect that the original has become
+   * primary in the meantime.
+   */
+  @Test
+  void a_store_that_ignores_explicit_read_conflict_ranges_changes_the_explored_state_graph() {
+    ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
+        begun -> new ForwardingTransaction(begun) {
+          @Override
+          public void addReadConflict(Bytes key) {}
+
+          @Override
+          public void addReadConflict(KeyRange range) {}
+        }));
+    Manifest.Model model = Manifest.read(SPEC).model("QuickClones").orElseThrow();
+    assertThat(explore(new MembershipFactory()).digest()).contains(model.digestOf(SPEC).orElseThrow());
+    assertThat(explore(flawed).digest()).isNotEqualTo(model.digestOf(SPEC));
+  }
+
+  @Test
+  void an_outdated_read_counts_until_its_transaction_is_retried() {
+    try (Transaction stale = speculative()) {
+      stale.get(KEPT);
+      assertThat(shared.outdatedReads().keys()).isEmpty();
+      stale.getRange(KeyRange.ALL);
+    }
+    assertThat(shared.outdatedReads().keys())
+        .containsExactly(Keys.describe(DELETED), Keys.describe(INSERTED), Keys.describe(UPDATED));
+    step(retry -> retry.get(UPDATED));
+    assertThat(shared.outdatedReads().keys()).isEmpty();
+  }
+
+  private static String divergence(ExplorableSystem.Factory factory) {
+    return ModelExploration.inLockstep(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), 1, factory,
+        ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION, Check.REFUSAL)), List.of(), shown -> {})
+        .exploration().divergence().orElseThrow().text("").replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void a_divergence_names_the_key_whose_outdated_value_was_read() {
+    ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
+        begun -> new ForwardingTransaction(begun) {
+          @Override
+          protected Bytes get(ReadView view, Bytes key) {
+            return super.get(Keys.describe(key).endsWith("/primary") ? delegate.snapshot() : view, key);
+          }
+        }));
+    assertThat(divergence(flawed)).contains(", after an outdated read: ")
+        .containsPattern("Outdated read: the step's snapshot lacked the latest write to cluster/\\S+/primary\\.");
+  }
+
+  @Test
+  void a_missing_guard_is_not_blamed_on_an_outdated_read() {
+    assertThat(divergence(ProductionMutants.all().stream().filter(each -> each.name().equals("ElectPrimary.vacant"))
+        .findFirst().orElseThrow().variant().factory())).doesNotContainIgnoringCase("outdated");
+  }
+}
