@@ -256,14 +256,7 @@ public final class Replayer {
     private boolean isEnabled(ActionInstance instance, SystemUnderTest system) {
       SortedSet<String> enabled = state.enabled().orElseThrow();
       return enabled.contains(instance.step()) || !system.chosenParameters(instance.action()).isEmpty()
-          && enabled.stream().anyMatch(step -> step.startsWith(instance.action() + "(") && instance.params().entrySet()
-              .stream().allMatch(param -> hasParameter(step, param.getKey() + " = " + param.getValue())));
-    }
-
-    /** Matches a complete parameter in the text of a step, so that {@code k = 1} does not match {@code k = 10}. */
-    private static boolean hasParameter(String step, String parameter) {
-      return Stream.of("(", ", ").anyMatch(
-          before -> step.contains(before + parameter + ", ") || step.endsWith(before + parameter + ")"));
+          && enabled.stream().map(ListedStep::parse).anyMatch(ListedStep.parse(instance.step())::isPartOf);
     }
   }
 }
