@@ -66,8 +66,7 @@ public final class ClosedExplorer implements AutoCloseable {
    * The settings and limits of an exploration without TLC.
    *
    * @param threads at least 1
-   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} to check on each step. If TLC
-   *     accepts the same graph, a violation shows that a property is stricter in Java than in TLA+
+   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} to check on each step
    * @param progress invoked about once a second
    * @param cancelled polled every few states; true ends the search
    * @param time the time limit, if any

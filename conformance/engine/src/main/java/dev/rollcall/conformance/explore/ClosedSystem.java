@@ -33,7 +33,7 @@ public interface ClosedSystem extends ExplorableSystem {
     throw new IllegalArgumentException("this system has no constraint named " + constraint);
   }
 
-  /** Returns the names of the properties that {@link #violatedInvariants} and {@link #violatedByStep} check. */
+  /** Returns the names of the properties that {@link #violatedInvariants} checks. */
   default Set<String> properties() {
     return Set.of();
   }

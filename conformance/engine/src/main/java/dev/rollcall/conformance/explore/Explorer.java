@@ -62,8 +62,6 @@ public final class Explorer implements TransitionListener {
   private final Optional<HiddenStateCheck> audit;
   /** Whether to record guard coverage. Rollcall's own verification tests each guard by mutation instead. */
   private final boolean readsGuards;
-  /** The properties that TLC checks. A run without TLC leaves this empty and checks their Java equivalents. */
-  private volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
@@ -320,7 +318,6 @@ public final class Explorer implements TransitionListener {
   public void onLoaded(SpecInfo spec) {
     header = TraceHeader.of(module, model, "TLC", spec.variables()).withConstants(spec.constants());
     lacksStates = spec.lacksStates();
-    properties = spec.properties();
     if (!factory.unobserved().isEmpty()) {
       try {
         UnobservedExplorer.validate(factory, spec);
@@ -418,8 +415,7 @@ public final class Explorer implements TransitionListener {
         .map(variant -> new VariantCheck(variant, variant.factory().start(header, start), kills, options)).toList();
     ExplorableSystem system = factory.start(header, start);
     open.add(system);
-    var shared =
-        new TransitionWorker.Shared(factory, options, frontier, audit, walks, properties, readsGuards, this::found);
+    var shared = new TransitionWorker.Shared(factory, options, frontier, audit, walks, readsGuards, this::found);
     TransitionWorker worker = new TransitionWorker(shared, system, first.values(), variants);
     workers.add(worker);
     return worker;

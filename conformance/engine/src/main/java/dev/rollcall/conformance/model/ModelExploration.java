@@ -8,7 +8,6 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.Variant;
-import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The result of exploring an implementation within the bounds of a model.
@@ -64,15 +62,9 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long maxStates =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
-    // Check that the Java copies of the spec's action properties are up to date.
-    boolean compares = model.set() == ModelSet.QUICK;
-    ConfigFile config = model.config(specDir);
-    Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
-        .collect(Collectors.toSet());
     Optional<Exploration> alone = spec.map(KnownSpec::model).filter(closed -> closed.fits(factory))
         .map(closed -> Explorer.run(closed, factory, options, variants,
-            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(maxStates)
-                .withProperties(copies)));
+            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(maxStates)));
     if (alone.filter(found -> found.passed() && found.digest().equals(ofSpec)).isPresent()) {
       Exploration found = alone.get();
       return new ModelExploration(

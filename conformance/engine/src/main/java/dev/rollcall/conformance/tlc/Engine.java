@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Internal: the entry point into TLC's isolated class loader. Each run starts with TLC's initial static state. */
 public interface Engine {
@@ -22,4 +23,6 @@ public interface Engine {
 
   /** Parses the spec and returns its syntax tree. */
   Expression.Spec read(TlcRun run, Path scratch);
+
+  Supplier<ActionProperties> actionProperties(TlcRun run, Path scratch);
 }

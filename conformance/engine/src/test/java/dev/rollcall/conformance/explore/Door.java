@@ -24,7 +24,7 @@ public final class Door implements ClosedSystem {
   public enum Flaw {
     NO_FREE, NO_LIMIT, NO_HOLDER, STUCK, TOO_STRICT, RESTLESS, COUNTS_RELEASES, TIRED, APPLIES_TWICE, FORGETS_ITSELF,
     TORN, THROWS, UNFAIR, PROMISES_MORE, OVERWRITES, RESTLESS_IN_DOUBT, THROWS_IN_DOUBT,
-    STALE_PROPERTY, WEARS_OUT, INTERRUPTS_ITSELF
+    WEARS_OUT, INTERRUPTS_ITSELF
   }
 
   private static final int LIMIT = 2;
@@ -213,12 +213,6 @@ public final class Door implements ClosedSystem {
   public List<InvariantViolation> violatedInvariants() {
     return flaws.contains(Flaw.UNFAIR) && uses.get("c2") - uses.get("c1") == 2
         ? List.of(new InvariantViolation("Fairness", "c2 went twice before c1")) : List.of();
-  }
-
-  @Override
-  public List<InvariantViolation> violatedByStep(Map<String, Value> before) {
-    return flaws.contains(Flaw.STALE_PROPERTY) && !before.get("uses").equals(project().get("uses"))
-        ? List.of(new InvariantViolation("UsesNeverFall", "the copy in Door forbids any change")) : List.of();
   }
 
   @Override

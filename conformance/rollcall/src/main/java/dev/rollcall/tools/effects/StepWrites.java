@@ -32,7 +32,7 @@ public final class StepWrites {
     return lastAction == null || beforeLastStep == cluster.stored();
   }
 
-  /** Returns the {@link StoreRules} that the writes violate. */
+  /** Returns the {@code StoreRules} that the writes violate. */
   public List<InvariantViolation> violatedRules() {
     return isEmpty() ? List.of() : StoreRules.violatedBy(cluster, lastAction, entries());
   }

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Creates sample store entries, one for each kind of data that the model never writes. Exploration starts with these
- * entries in the store, so that effect mutants can delete them, which {@link StoreRules} or {@code LayerRule} must
+ * entries in the store, so that effect mutants can delete them, which {@code StoreRules} or {@code LayerRule} must
  * detect.
  */
 public final class UnmodelledData {

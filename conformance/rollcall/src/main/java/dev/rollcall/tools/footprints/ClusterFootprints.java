@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Records which {@linkplain AccessRecorder cells} of a cluster its steps access, and hashes them. A cluster reports to
+ * Records which cells of a cluster its steps access, and hashes them. A cluster reports to
  * only one instance. Not thread-safe.
  */
 public final class ClusterFootprints implements Footprints {

@@ -7,6 +7,9 @@ import dev.rollcall.conformance.explore.StoreEffects;
 import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepCheck.Transactional;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.tlc.ActionProperties;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
@@ -41,6 +44,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   private final HiddenState.Reader hidden;
   private final Set<Bytes> otherKeys = new HashSet<>();
   private final Map<String, BooleanSupplier> constraints = new TreeMap<>();
+  private Optional<ActionProperties> actionProperties = Optional.empty();
   /** In a mutant, the action that gives up nothing before it commits. */
   private String lacksInFlight = "";
 
@@ -109,6 +113,23 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   @Override
   public boolean satisfies(String constraint) {
     return constraints.get(constraint).getAsBoolean();
+  }
+
+  /** Sets the formulas for {@link #violatedByStep}. A run that is compared with TLC's graph needs none. */
+  public final void checkStepsWith(ActionProperties formulas) {
+    actionProperties = Optional.of(formulas);
+  }
+
+  @Override
+  public final List<InvariantViolation> violatedByStep(Map<String, Value> before) {
+    try {
+      return actionProperties.map(formulas -> formulas.violatedBy(before, project())).orElse(List.of()).stream()
+          .map(name -> new InvariantViolation(name, "its formula in the specification is false for this step"))
+          .toList();
+    } catch (SpecErrorException e) {
+      // Any other exception would count as a crash of the implementation.
+      throw new UnreplayableTraceException(e.getMessage());
+    }
   }
 
   @Override

@@ -11,13 +11,19 @@ import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.tlc.ActionProperties;
 import dev.rollcall.conformance.tlc.RunStats;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.membership.ClusterAdapter;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,10 +32,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Explores the implementation in models that are too large for TLC. Without a state graph to compare with, it checks
- * the invariants and action properties directly on the implementation.
+ * the invariants on the implementation, and evaluates the specification's action properties on its projected steps.
  */
 final class DeepExploration {
   /** The width of the hash that identifies a state. */
@@ -71,14 +78,14 @@ final class DeepExploration {
         .filter(read -> read.fits(factory)).orElseThrow(() -> new BadInputException(
             model.name() + " cannot be explored without TLC; take it out of the set \"deep\""));
     Set<String> properties = model.config(workspace.specDir()).properties();
-    Exploration found = Workspace.show("deep", model, shown -> Explorer.run(closed, factory,
-        ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT
-            .withThreads(workspace.threads()).withTime(time).withProperties(properties).withProgress(shown)));
-    print(model, found);
     Set<String> unchecked = new TreeSet<>(properties);
-    try (ExplorableSystem system = factory.start(closed.header(), closed.first())) {
-      unchecked.removeAll(((ClosedSystem) system).properties());
-    }
+    ClosedExplorer.Options options =
+        ClosedExplorer.Options.DEFAULT.withThreads(workspace.threads()).withTime(time).withProperties(properties);
+    Exploration found = Workspace.show("deep", model, shown -> Tlc.withActionProperties(
+        ModelCheck.runOf(workspace.specDir(), model, ofTlc -> {}),
+        evaluators -> Explorer.run(closed, new Checking(factory, evaluators, unchecked),
+            ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), options.withProgress(shown))));
+    print(model, found);
     if (!unchecked.isEmpty()) {
       System.out.println("     not checked on the implementation: " + String.join(", ", unchecked));
     }
@@ -88,6 +95,27 @@ final class DeepExploration {
     System.out.println(
         found.divergence().get().write(workspace.outDir().resolve("failures"), Rollcall.COMMAND + " verify --deep"));
     return Rollcall.VIOLATION;
+  }
+
+  /** Gives each system an evaluator of the action properties, and removes what it checks from {@code unchecked}. */
+  record Checking(ExplorableSystem.Factory plain, Supplier<ActionProperties> evaluators, Set<String> unchecked)
+      implements ExplorableSystem.Factory {
+    @Override
+    public Set<String> variables() {
+      return plain.variables();
+    }
+
+    @Override
+    public synchronized ExplorableSystem start(TraceHeader header, TraceState first) {
+      ClosedSystem system = (ClosedSystem) plain.start(header, first);
+      unchecked.removeAll(system.properties());
+      if (system instanceof ClusterAdapter adapter) {
+        ActionProperties formulas = evaluators.get();
+        adapter.checkStepsWith(formulas);
+        formulas.names().forEach(unchecked::remove);
+      }
+      return system;
+    }
   }
 
   private static void print(Manifest.Model model, Exploration found) {

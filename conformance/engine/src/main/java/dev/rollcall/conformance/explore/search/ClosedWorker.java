@@ -68,9 +68,7 @@ public final class ClosedWorker {
     this.system = system;
     this.frontier = frontier;
     this.audit = audit;
-    // Skip action properties if the model and the system have no property in common.
-    this.properties = system.properties().isEmpty() || system.properties().stream().anyMatch(properties::contains)
-        ? properties : Set.of();
+    this.properties = properties;
     this.listener = listener;
     this.hash = new CanonicalHash(spec.symmetry());
     this.check = new StepCheck(system);

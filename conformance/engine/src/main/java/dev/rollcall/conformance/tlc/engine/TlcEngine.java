@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.ActionProperties;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Engine;
 import dev.rollcall.conformance.tlc.Evaluator;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Performs one TLC run inside the isolated class loader, which loads this class by name. */
 public final class TlcEngine implements Engine {
@@ -41,6 +43,14 @@ public final class TlcEngine implements Engine {
   public Expression.Spec read(TlcRun run, Path scratch) {
     return load(run, scratch, loaded -> new TreeReader(loaded.tool()).read(
         loaded.invariants(), loaded.properties(), RunSets.values(loaded.tool(), run)));
+  }
+
+  @Override
+  public Supplier<ActionProperties> actionProperties(TlcRun run, Path scratch) {
+    return load(run, scratch, loaded -> {
+      List<String> variables = new ActionTable(loaded.tool()).describe(loaded, run).variables();
+      return () -> new ActionPropertyEvaluator(loaded, variables);
+    });
   }
 
   private static <T> T load(TlcRun run, Path scratch, Function<LoadedSpec, T> reader) {
