@@ -1,25 +1,20 @@
 package dev.rollcall.runtime;
 
-import dev.rollcall.ActorListener;
-import dev.rollcall.LeastLoaded;
-import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
-import dev.rollcall.PeerProbes;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.helpers.NOPLogger;
@@ -82,10 +77,9 @@ final class WarmUp {
   private MemberDriver member(String name) {
     NodeContext context = new NodeContext(NodeId.of(name), "", keys, store, () -> nanos,
         () -> Instant.EPOCH.plusNanos(nanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
-    return new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(CONFIG),
-        new MemberEnvironment(MembershipListener.SILENT, ActorListener.SILENT, MemberMetrics.NONE, Runnable::run,
-            Runnable::run, Runnable::run, tries -> false, PeerProbes.NONE, new LeastLoaded(), false,
-            () -> CompletableFuture.completedFuture(null), () -> 0.5, () -> {}),
+    MemberEnvironment environment = new MemberEnvironment(ApplicationCode.defaults(), MemberExecutors.inline(),
+        MemberOptions.defaults().withBalances(false).withTriesAgain(tries -> false));
+    return new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(CONFIG), environment,
         NOPLogger.NOP_LOGGER);
   }
 }

@@ -59,7 +59,7 @@ class BlockedDiagnosticsTest {
   /** Starts a primary that hosts an actor. */
   private void start(UnaryOperator<MemberEnvironment> change) {
     n1 = new ManualMember("n1", store, log, all -> change.apply(Environments.withMetrics(all, metrics)));
-    Supervisor supervisor = n1.environment().supervisor();
+    Supervisor supervisor = n1.environment().executors().supervisor();
     supervisor.diagnostics.useThread(supervisor.threads("n1-diagnostics"), 1);
     n1.listener().onEvent(timeline::add);
     ManualMember.join(n1);
@@ -108,7 +108,7 @@ class BlockedDiagnosticsTest {
 
     assertThat(timeline).containsExactlyInAnyOrder("leaseLost", "worker", "first service", "second service", "lock");
     unblock();
-    Await.result(n1.environment().supervisor().diagnostics.flush());
+    Await.result(n1.environment().executors().supervisor().diagnostics.flush());
     assertThat(log.warnings("lease lost")).hasSize(1);
     assertThat(log.warnings("worker failed to close")).hasSize(1);
   }

@@ -58,9 +58,8 @@ class LifecycleTableTest {
   private CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
   private final ManualMember member = new ManualMember("n2", link, NOPLogger.NOP_LOGGER,
       all -> Environments.withFactory(
-          new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), Runnable::run, Runnable::run,
-              Runnable::run, all.triesAgain(), all.probes(), all.placement(), false, () -> drained, all.random(),
-              all.wake()),
+          new MemberEnvironment(
+              all.code().withDrain(() -> drained), all.executors(), all.options().withBalances(false)),
           (actor, fence) -> () -> {}, Runnable::run, close -> workerClosed.thenRun(close)));
   private final MemberDriver driver = member.driver();
 

@@ -37,9 +37,7 @@ class LostWorkWatchTest {
   };
   /** Runs out of memory when it decides whether to retry a request. */
   private final ManualMember member = new ManualMember("n1", store, NOPLogger.NOP_LOGGER,
-      all -> new MemberEnvironment(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
-          all.workers(), all.spare(), tries -> runOutOfMemory(), all.probes(), all.placement(), all.balances(),
-          all.drain(), all.random(), all.wake()));
+      all -> Environments.withOptions(all, options -> options.withTriesAgain(tries -> runOutOfMemory())));
 
   private static boolean runOutOfMemory() {
     throw new OutOfMemoryError("injected failure");
@@ -88,9 +86,9 @@ class LostWorkWatchTest {
     Owner owner = member.core().owner;
 
     assertThatThrownBy(() -> owner.change(LostWorkWatchTest::runOutOfMemory)).isInstanceOf(OutOfMemoryError.class);
-    assertThat(member.environment().supervisor().outOfMemory.take()).isTrue();
+    assertThat(member.environment().executors().supervisor().outOfMemory.take()).isTrue();
 
     owner.change(() -> owner.later(LostWorkWatchTest::runOutOfMemory));
-    assertThat(member.environment().supervisor().outOfMemory.take()).isTrue();
+    assertThat(member.environment().executors().supervisor().outOfMemory.take()).isTrue();
   }
 }

@@ -18,6 +18,7 @@ import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
 import dev.rollcall.runtime.loop.Supervisor;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -54,10 +54,9 @@ class DamagedKeysTest {
       reported.add(key);
     }
   };
-  private final Dispatcher.Threads threads = new Dispatcher.Threads(
-      callbacks::add, Optional.empty(), Runnable::run, purpose -> Runnable::run, Runnable::run, false);
+  private final MemberExecutors threads = MemberExecutors.inline().withCallbackExecutor(callbacks::add);
   private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
-      new Dispatcher(basics, listener, threads, node::reading, () -> {}), () -> {});
+      new Dispatcher(basics, listener, threads, false, node::reading), () -> {});
   private final DamagedKeys damaged = context.damage;
 
   private Bytes placement(int number) {

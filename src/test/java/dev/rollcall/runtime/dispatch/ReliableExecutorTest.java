@@ -142,7 +142,8 @@ class ReliableExecutorTest {
   void the_resubmission_backoff_resets_after_an_executor_accepts_a_task() {
     FaultyExecutor faulty = new FaultyExecutor();
     ManualMember n1 = member(faulty, faulty, faulty);
-    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", faulty, n1.environment().spare());
+    ReliableExecutor executor =
+        new ReliableExecutor(n1.core(), "executor", faulty, n1.environment().executors().spare());
     for (int i = 0; i < 2; i++) {
       faulty.refusal = new RejectedExecutionException("injected failure");
       executor.add(() -> {});
@@ -166,7 +167,8 @@ class ReliableExecutorTest {
     FaultyExecutor losing = new FaultyExecutor();
     losing.loses = true;
     ManualMember n1 = member(losing, losing, losing);
-    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", losing, n1.environment().spare());
+    ReliableExecutor executor =
+        new ReliableExecutor(n1.core(), "executor", losing, n1.environment().executors().spare());
     executor.add(() -> {});
     n1.pauseFor(Duration.ofNanos(executor.run()));
     executor.run();

@@ -1,20 +1,19 @@
 package dev.rollcall.tools.bench;
 
-import dev.rollcall.ActorListener;
-import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
-import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
-import dev.rollcall.PeerProbes;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ApplicationCode;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.MemberOptions;
+import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.bench.Load.Meter;
@@ -41,11 +40,13 @@ final class LoadMember implements MemberMetrics {
     this.options = options;
     this.context = new NodeContext(id, "host-of-" + id + ":4711", keys, traffic.on(store), () -> nanos,
         () -> Instant.EPOCH.plusNanos(nanos), peer -> true, options.config(), UUID::randomUUID, Journal.OFF);
-    this.driver =
-        new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(options.config()),
-            new MemberEnvironment(MembershipListener.SILENT, ActorListener.SILENT, this, Runnable::run, Runnable::run,
-                Runnable::run, tries -> false, PeerProbes.NONE, new LeastLoaded(), true,
-                () -> CompletableFuture.completedFuture(null), new Random(seed)::nextDouble, () -> woken = true));
+    Runnable wake = () -> woken = true;
+    MemberEnvironment environment = new MemberEnvironment(
+        ApplicationCode.defaults().withMetrics(this),
+        MemberExecutors.inline().withWake(wake, wake),
+        MemberOptions.defaults().withTriesAgain(tries -> false).withJitter(new Random(seed)::nextDouble));
+    this.driver = new MemberDriver(
+        context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(options.config()), environment);
   }
 
   void join(Meter meter) {

@@ -1,19 +1,18 @@
 package dev.rollcall.tools.interleave;
 
-import dev.rollcall.LeastLoaded;
-import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
-import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.ApplicationCode;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.MemberOptions;
+import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.runtime.dispatch.Purpose;
-import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.history.Application;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -219,11 +217,14 @@ final class Interleaving {
           scheduler::nanos, lease.wallClock(), peer -> true, CONFIG,
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
       MembershipListener listener = application.listener(MembershipListener.SILENT);
-      this.driver = factory.start(context, SETTINGS, new MemberEnvironment(listener, application, MemberMetrics.NONE,
-          executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
-          executor("worker"), this::executor, executor("spare thread"), tries -> tries < MAX_TRIES, PeerProbes.NONE,
-          new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
-          timer::wake, Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(), false, false));
+      MemberExecutors executors = MemberExecutors.inline()
+          .withCallbackExecutor(executor("listener's executor"))
+          .withActorExecutor(isSerial ? Optional.empty() : Optional.of(executor("actors' executor")))
+          .withWorkers(executor("worker")).withPool(this::executor).withSpare(executor("spare thread"))
+          .withWake(loop::wake, timer::wake);
+      this.driver = factory.start(context, SETTINGS, new MemberEnvironment(
+          ApplicationCode.defaults().withListener(listener).withActorListener(application), executors,
+          MemberOptions.defaults().withTriesAgain(tries -> tries < MAX_TRIES).withJitter(jitter::nextDouble)));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos, lease, SETTINGS.drainTimeout()));
     }
 

@@ -7,13 +7,11 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Guarantee;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,25 +49,22 @@ class InterleavingsTest {
     ActorListener listener = new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
-        all.actorListener().activated(actor, epoch);
+        all.code().actorListener().activated(actor, epoch);
       }
 
       @Override
       public void deactivated(ActorId actor, long epoch) {
-        all.spare().execute(() -> {
+        all.executors().spare().execute(() -> {
           try {
-            all.actorListener().deactivated(actor, epoch);
+            all.code().actorListener().deactivated(actor, epoch);
           } catch (Application.Failure e) {
             // Ignored, because a real member also survives a callback that throws.
           }
         });
       }
     };
-    return MemberFactory.STANDARD.start(context, settings, new MemberEnvironment(all.listener(), listener,
-        all.metrics(), all.callbackExecutor(), all.actorExecutor(), all.workers(), all.executors(), all.spare(),
-        all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(), all.random(), all.wake(),
-        all.wakeTimer(), Optional.empty(), new Supervisor(failure -> {}), List.of(), Optional.empty(),
-        all.strictHandlerOrder(), all.joinAwaitsProbes()));
+    return MemberFactory.STANDARD.start(context, settings,
+        Environments.withCode(all, code -> code.withActorListener(listener)));
   }
 
   @Test

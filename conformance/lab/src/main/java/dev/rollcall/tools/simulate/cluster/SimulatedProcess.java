@@ -104,7 +104,7 @@ public final class SimulatedProcess {
     Platform platform = platform(random);
     Assembly assembly = builder.assemble(platform);
     this.hostsActors = assembly.context().hosting() != Hosting.NONE;
-    this.joinAwaitsProbes = assembly.environment().joinAwaitsProbes();
+    this.joinAwaitsProbes = assembly.environment().options().joinAwaitsProbes();
     this.started = build.start(assembly);
     this.observer = variant.hasObserver()
         ? Optional.of(new SimulatedObserver(fleet, this, platform)) : Optional.empty();

@@ -8,6 +8,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -37,11 +38,11 @@ public final class Builds {
   }
 
   public static MemberBuild withProbes(UnaryOperator<PeerProbes> change) {
-    return withEnvironment(all -> with(all, "probes", change.apply(all.probes())));
+    return withEnvironment(all -> Environments.withCode(all, code -> code.withProbes(change.apply(code.probes()))));
   }
 
   public static MemberBuild withListener(UnaryOperator<MembershipListener> change) {
-    return withEnvironment(all -> with(all, "listener", change.apply(all.listener())));
+    return withEnvironment(all -> Environments.withCode(all, code -> code.withListener(change.apply(code.listener()))));
   }
 
   /** Returns a copy of a record in which one component is replaced. */

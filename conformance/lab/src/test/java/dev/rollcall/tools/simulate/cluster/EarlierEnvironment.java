@@ -7,7 +7,10 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.PlacementStrategy;
+import dev.rollcall.runtime.ApplicationCode;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.MemberOptions;
+import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import java.time.Duration;
@@ -31,14 +34,20 @@ public record EarlierEnvironment(
     Optional<Duration> startTimeout, Function<Enum<?>, Executor> executors, boolean strictHandlerOrder,
     boolean joinAwaitsProbes) {
   EarlierEnvironment(MemberEnvironment all) {
-    this(all.listener(), all.actorListener(), all.metrics(), all.callbackExecutor(),
-        all.actorExecutor().or(() -> all.actorFactory().map(any -> all.executors().apply(Purpose.OPEN))),
-        all.executors().apply(Purpose.ELECTIONS), all.workers(), all.executors().apply(Purpose.MOVES),
-        all.executors().apply(Purpose.CAMPAIGNS), all.spare(), all.triesAgain(), all.probes(), all.placement(),
-        all.balances(), all.drain(), all.random(), all.wake(), all.wakeTimer(), all.actorFactory(),
-        all.actorExecutor().orElseGet(() -> all.executors().apply(Purpose.CLOSE)), all.executors().apply(Purpose.LOST),
-        all.executors().apply(Purpose.PLACEMENT), all.supervisor(), all.requiredActors(), all.startTimeout(),
-        purpose -> all.executors().apply(Purpose.valueOf(purpose.name())), all.strictHandlerOrder(),
-        all.joinAwaitsProbes());
+    this(all.code(), all.executors(), all.options());
+  }
+
+  private EarlierEnvironment(ApplicationCode code, MemberExecutors executors, MemberOptions options) {
+    this(code.listener(), code.actorListener(), code.metrics(), executors.callbackExecutor(),
+        executors.actorExecutor().or(() -> code.actorFactory().map(any -> executors.pool().apply(Purpose.OPEN))),
+        executors.pool().apply(Purpose.ELECTIONS), executors.workers(), executors.pool().apply(Purpose.MOVES),
+        executors.pool().apply(Purpose.CAMPAIGNS), executors.spare(), options.triesAgain(), code.probes(),
+        code.placement(), options.balances(), code.drain(), options.jitter(), executors.wake(),
+        executors.wakeTimer(), code.actorFactory(),
+        executors.actorExecutor().orElseGet(() -> executors.pool().apply(Purpose.CLOSE)),
+        executors.pool().apply(Purpose.LOST), executors.pool().apply(Purpose.PLACEMENT), executors.supervisor(),
+        options.requiredActors(), options.startTimeout(),
+        purpose -> executors.pool().apply(Purpose.valueOf(purpose.name())), options.strictHandlerOrder(),
+        options.joinAwaitsProbes());
   }
 }

@@ -7,6 +7,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /** Tests joins, failover and partitions in a simulated cluster. */
@@ -26,7 +26,7 @@ class FleetTest {
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
   /** Gives up a request after its first attempt, so that the application sees an unknown outcome. */
   private static final MemberBuild WITHOUT_RETRIES =
-      Builds.withEnvironment(all -> Builds.with(all, "triesAgain", (IntPredicate) tries -> false));
+      Builds.withEnvironment(all -> Environments.withOptions(all, options -> options.withTriesAgain(tries -> false)));
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final List<String> events = new ArrayList<>();

@@ -131,8 +131,8 @@ class UnhealthyHostsTest {
 
   @Test
   void without_a_start_timeout_a_hung_host_keeps_only_the_starts_that_have_begun() {
-    try (UnhealthyHosts cluster =
-        new UnhealthyHosts(1, 0, all -> Environments.withActors(all, all.requiredActors(), Optional.empty()))) {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0,
+        all -> Environments.withOptions(all, options -> options.withStartTimeout(Optional.empty())))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
 
       cluster.pass(20);
@@ -145,9 +145,8 @@ class UnhealthyHostsTest {
 
   @Test
   void the_test_harness_detects_actors_that_hang_during_startup_and_never_time_out() {
-    try (UnhealthyHosts cluster =
-        new UnhealthyHosts(1, 0,
-            all -> Environments.withActors(all, all.requiredActors(), Optional.of(Duration.ofDays(1))))) {
+    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0,
+        all -> Environments.withOptions(all, options -> options.withStartTimeout(Optional.of(Duration.ofDays(1)))))) {
       List.of(Kind.HUNG, Kind.HEALTHY).forEach(cluster::start);
       assertThatThrownBy(() -> cluster.awaitBalance(LEASES_TO_READMIT)).hasMessageContaining("without exactly one");
       assertThat(cluster.longestDowntime()).isEqualTo(LEASES_TO_READMIT);
@@ -156,7 +155,8 @@ class UnhealthyHostsTest {
 
   @Test
   void the_test_harness_detects_uneven_load_if_rebalancing_is_disabled() {
-    try (UnhealthyHosts cluster = new UnhealthyHosts(1, 0, all -> Builds.with(all, "balances", false))) {
+    try (UnhealthyHosts cluster =
+        new UnhealthyHosts(1, 0, all -> Environments.withOptions(all, options -> options.withBalances(false)))) {
       cluster.start(Kind.HEALTHY);
       cluster.awaitBalance(1);
       cluster.start(Kind.HEALTHY);

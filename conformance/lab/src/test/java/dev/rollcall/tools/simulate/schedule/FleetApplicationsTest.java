@@ -95,10 +95,10 @@ class FleetApplicationsTest {
 
   @Test
   void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
-    MemberBuild likeListener = Builds.withEnvironment(all -> all.actorFactory().map(factory -> {
-      MemberEnvironment withoutFactory = Builds.with(all, "actorFactory", Optional.empty());
-      MemberEnvironment withListener = Builds.with(withoutFactory, "actorListener", asListener(factory));
-      return Environments.withActorExecutor(withListener, all.executors().apply(Purpose.OPEN));
+    MemberBuild likeListener = Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> {
+      MemberEnvironment withListener = Environments.withCode(all,
+          code -> code.withActorFactory(Optional.empty()).withActorListener(asListener(factory)));
+      return Environments.withActorExecutor(withListener, all.executors().pool().apply(Purpose.OPEN));
     }).orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();

@@ -60,7 +60,7 @@ class MisbehavingWorkersTest {
   }
 
   private static MemberBuild withWorkers(UnaryOperator<ActorWorker> wrapper) {
-    return Builds.withEnvironment(all -> all.actorFactory()
+    return Builds.withEnvironment(all -> all.code().actorFactory()
         .map(factory -> Environments.withFactory(all,
             (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence))))
         .orElse(all));
@@ -68,8 +68,8 @@ class MisbehavingWorkersTest {
 
   @Test
   void an_actor_whose_start_hangs_may_start_on_another_host_only_after_the_start_timeout() {
-    MemberBuild impatient = Builds.withEnvironment(
-        all -> Environments.withActors(all, List.of(), all.startTimeout().map(timeout -> timeout.dividedBy(2))));
+    MemberBuild impatient = Builds.withEnvironment(all -> Environments.withOptions(all,
+        options -> options.withStartTimeout(options.startTimeout().map(timeout -> timeout.dividedBy(2)))));
     assertThat(violated(MemberActions.STANDARD, HANG)).isEmpty();
     assertThat(violated(impatient, HANG)).containsOnly("WorksOnlyWhilePlaced");
   }
@@ -94,7 +94,7 @@ class MisbehavingWorkersTest {
   void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
     MemberBuild epochOnly = assembly -> {
       AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
-      member.set(Builds.withEnvironment(all -> all.actorFactory().map(factory -> Environments.withFactory(all,
+      member.set(Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> Environments.withFactory(all,
           (actor, fence) -> factory.open(actor, member.get().api().actors().fence(actor).orElse(fence)))).orElse(all))
           .start(assembly));
       return member.get();

@@ -1,0 +1,53 @@
+package dev.rollcall.runtime.dispatch;
+
+import dev.rollcall.runtime.loop.Supervisor;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Where a member's work runs. Immutable; as thread-safe as its components.
+ *
+ * @param callbackExecutor invokes the listeners and the drain hook, and completes futures, one task at a time
+ * @param actorExecutor the application's executor for actor callbacks. If empty, a listener's callbacks run in event
+ *     order, and a factory's in the {@code pool}
+ * @param workers the executor for {@link Purpose#ACTORS}
+ * @param pool creates the executor for each other purpose
+ * @param spare runs the tasks that another executor rejects; may reject them too
+ * @param supervisor runs all application code
+ * @param wake requests a run of the member's driver soon; any thread may call it, often spuriously
+ * @param wakeTimer requests a run of its timers in the same way
+ */
+public record MemberExecutors(
+    Executor callbackExecutor, Optional<Executor> actorExecutor, Executor workers, Function<Purpose, Executor> pool,
+    Executor spare, Supervisor supervisor, Runnable wake, Runnable wakeTimer) {
+  /** Returns the executors for one member without threads: tasks run on the caller, and wake-ups are ignored. */
+  public static MemberExecutors inline() {
+    return new MemberExecutors(Runnable::run, Optional.empty(), Runnable::run, purpose -> Runnable::run, Runnable::run,
+        new Supervisor(failure -> {}), () -> {}, () -> {});
+  }
+
+  public MemberExecutors withCallbackExecutor(Executor callbackExecutor) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+
+  public MemberExecutors withActorExecutor(Optional<Executor> actorExecutor) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+
+  public MemberExecutors withWorkers(Executor workers) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+
+  public MemberExecutors withPool(Function<Purpose, Executor> pool) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+
+  public MemberExecutors withSpare(Executor spare) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+
+  public MemberExecutors withWake(Runnable wake, Runnable wakeTimer) {
+    return new MemberExecutors(callbackExecutor, actorExecutor, workers, pool, spare, supervisor, wake, wakeTimer);
+  }
+}
