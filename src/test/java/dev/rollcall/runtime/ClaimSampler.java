@@ -4,23 +4,22 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.PrimaryFence;
 import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
-/** Continuously samples which members claim to be primary, and checks their terms with {@link Claims}. */
+/** Continuously samples which members claim to be primary, one member after the other. */
 public final class ClaimSampler implements AutoCloseable {
   private static final long INTERVAL_NANOS = 500_000;
 
   private final Supplier<? extends Collection<ClusterMember>> members;
-  private final Consumer<String> onViolation;
-  private final Claims claims = new Claims();
+  private final ObjLongConsumer<String> onClaim;
   private final Thread thread = new Thread(this::run, "claim-sampler");
   private volatile boolean stopped;
 
-  /** Starts the sampling thread, which passes each violation to {@code onViolation}. */
-  public ClaimSampler(Supplier<? extends Collection<ClusterMember>> members, Consumer<String> onViolation) {
+  /** Starts the sampling thread, which passes each claimant and its term to {@code onClaim}. */
+  public ClaimSampler(Supplier<? extends Collection<ClusterMember>> members, ObjLongConsumer<String> onClaim) {
     this.members = members;
-    this.onViolation = onViolation;
+    this.onClaim = onClaim;
     thread.setDaemon(true);
     thread.start();
   }
@@ -33,11 +32,8 @@ public final class ClaimSampler implements AutoCloseable {
   }
 
   private void sample(ClusterMember member) {
-    long before = System.nanoTime();
-    member.fence().map(PrimaryFence.class::cast).ifPresent(fence -> {
-      String claimant = fence.node() + "#" + fence.incarnation();
-      claims.add("primary", fence.term(), claimant, before, System.nanoTime()).forEach(onViolation);
-    });
+    member.fence().map(PrimaryFence.class::cast)
+        .ifPresent(fence -> onClaim.accept(fence.node() + "#" + fence.incarnation(), fence.term()));
   }
 
   @Override

@@ -19,8 +19,18 @@ import java.util.function.UnaryOperator;
  */
 public final class MemberChecks implements TestCluster.Application, AutoCloseable {
   private final Map<ClusterMember, RecordingListener> listeners = new ConcurrentHashMap<>();
-  private final List<String> violations = new CopyOnWriteArrayList<>();
-  private final ClaimSampler sampler = new ClaimSampler(listeners::keySet, violations::add);
+  /** The primaries that were seen, in order, without consecutive repeats. */
+  private final List<Primary> primaries = new CopyOnWriteArrayList<>();
+  private final ClaimSampler sampler = new ClaimSampler(listeners::keySet, this::claimed);
+
+  private record Primary(String process, long term) {}
+
+  private void claimed(String process, long term) {
+    Primary primary = new Primary(process, term);
+    if (primaries.isEmpty() || !primaries.get(primaries.size() - 1).equals(primary)) {
+      primaries.add(primary);
+    }
+  }
 
   @Override
   public ClusterMember start(ClusterMember.Builder builder, Store store) {
@@ -53,7 +63,7 @@ public final class MemberChecks implements TestCluster.Application, AutoCloseabl
     try (sampler) {
       listeners.keySet().forEach(ClusterMember::close);
     }
-    assertThat(violations).as("older terms claimed after newer ones").isEmpty();
+    assertThat(primaries).as("the terms of %s", primaries).map(Primary::term).isSorted().doesNotHaveDuplicates();
     listeners.forEach((member, listener) -> assertThat(listener.hadOverlappingCallbacks())
         .as("callbacks of %s overlapped", member.node()).isFalse());
   }

@@ -1,6 +1,5 @@
 package dev.rollcall.tools.history;
 
-import dev.rollcall.runtime.Claims;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,9 +120,11 @@ final class Timeline {
     List<Violation> found = new ArrayList<>();
     all(Kind.VIOLATED).forEach(entry -> found.add(new Violation(entry.word(0), Check.HISTORY, entry.toString())));
     Claims claims = new Claims();
+    Set<String> contested = new HashSet<>();
     all(Kind.CLAIMED).sorted(Comparator.comparingLong(Entry::to))
         .forEach(claim -> claims.add(claim.word(0), Long.parseLong(claim.word(1)), claim.process, claim.from, claim.to)
-            .forEach(why -> found.add(new Violation(claim.word(0), Check.CLAIMS, why))));
+            .filter(any -> contested.add(claim.word(0)))
+            .ifPresent(why -> found.add(new Violation(claim.word(0), Check.CLAIMS, why))));
     FencedWrites writes = new FencedWrites();
     Map<String, Long> counters = new HashMap<>();
     for (Increment write : committed) {

@@ -13,6 +13,7 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.history.Claims;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Name;
@@ -38,8 +39,11 @@ final class StressCluster implements AutoCloseable {
   private final History history;
   private final List<StressMember> processes = new CopyOnWriteArrayList<>();
   private final List<Thread> loops = new CopyOnWriteArrayList<>();
+  private final Claims claims = new Claims();
   private final ClaimSampler primaryClaims;
   private final ClusterObserver observer;
+  /** Orders the claims. Only the sampler's thread uses it. */
+  private long samples;
 
   /** @param store has no faults, and stays open */
   StressCluster(Store store, Shape shape, Chaos chaos) {
@@ -49,10 +53,15 @@ final class StressCluster implements AutoCloseable {
     this.votes = 1 + chaos.nextInt(MAX_VOTES);
     this.history = new History(store, KEYS, event -> events.add(event.source().node(), event));
     history.onViolation((guarantee, why) -> events.freeze());
-    this.primaryClaims = new ClaimSampler(() -> running().stream().map(StressMember::api).toList(),
-        why -> violated(Guarantee.NO_SPLIT_BRAIN, why));
+    this.primaryClaims = new ClaimSampler(() -> running().stream().map(StressMember::api).toList(), this::claimed);
     this.observer = ClusterObserver.open(
         newLink(), KEYS.cluster(), history.observer(NodeId.of("observer"), false, MembershipListener.SILENT));
+  }
+
+  private void claimed(String process, long term) {
+    samples++;
+    claims.add("the primary role", term, process, samples, samples)
+        .ifPresent(why -> violated(Guarantee.NO_SPLIT_BRAIN, why));
   }
 
   Shape shape() {

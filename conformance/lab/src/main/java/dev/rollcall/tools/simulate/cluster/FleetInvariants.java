@@ -14,6 +14,7 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.history.Claims;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.membership.ProductionInvariants;
@@ -48,6 +49,7 @@ public final class FleetInvariants {
           Guarantee.SINGLE_ACTIVATION, Guarantee.RUNS_WHERE_PLACED, Guarantee.EPOCHS_NEVER_FALL);
 
   private final Fleet fleet;
+  private final Claims claims = new Claims();
   private final Map<Long, SortedSet<NodeId>> membersOf = new HashMap<>();
   private final Map<Long, String> holderOf = new HashMap<>();
   private final Map<ActorId, Long> epochOf = new HashMap<>();
@@ -118,8 +120,7 @@ public final class FleetInvariants {
     for (FleetMember member : fleet.members()) {
       processes.add(new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()));
     }
-    Optional<String> twoClaims = ProductionInvariants.noSplitBrain(processes);
-    require(Guarantee.NO_SPLIT_BRAIN, twoClaims.isPresent() ? twoClaims : noSplitBrain());
+    require(Guarantee.NO_SPLIT_BRAIN, addPrimaryClaims(processes));
     singleActivation();
     if (changed) {
       try {
@@ -162,18 +163,28 @@ public final class FleetInvariants {
     }
   }
 
-  private Optional<String> noSplitBrain() {
-    FleetMember primary = null;
-    for (FleetMember member : fleet.members()) {
-      if (member.isPrimary() || member.fence().isPresent()) {
-        if (primary != null) {
-          return Optional.of(primary.node() + " and " + member.node() + " both tell their applications that they are "
-              + "primary");
-        }
-        primary = member;
+  /** A process claims the primary role if its protocol state, {@code isPrimary()} or {@code fence()} says so. */
+  private Optional<String> addPrimaryClaims(List<ObservedProcess> processes) {
+    Optional<String> violation = Optional.empty();
+    for (int i = 0; i < processes.size() && violation.isEmpty(); i++) {
+      FleetMember member = fleet.members().get(i);
+      ObservedProcess process = processes.get(i);
+      Optional<Fence> fence = member.fence();
+      if (process.claimsPrimary() || member.isPrimary() || fence.isPresent()) {
+        long claimed = fence.map(Fence::token).orElse(process.state().primaryTerm());
+        Claimant claimant = new Claimant(member, process.state().incarnation());
+        violation = claims.add("the primary role", claimed, claimant, checked, checked);
       }
     }
-    return Optional.empty();
+    return violation;
+  }
+
+  /** Tells two machines apart even if they have the same node id and incarnation. */
+  private record Claimant(FleetMember machine, long incarnation) {
+    @Override
+    public String toString() {
+      return machine.node().value();
+    }
   }
 
   /** Checks that the API answers as the protocol state does, so that its properties reach applications. */

@@ -117,8 +117,7 @@ class FleetInvariantsTest {
     restore.run();
     fleet.time().pass(MINUTE);
     assertThat(invariants.broken()).contains(Guarantee.TERMS_NEVER_FALL,
-        Guarantee.VIEW_NUMBERS_NEVER_FALL,
-        Guarantee.ONE_PRIMARY_PER_TERM);
+        Guarantee.VIEW_NUMBERS_NEVER_FALL, Guarantee.ONE_PRIMARY_PER_TERM, Guarantee.NO_SPLIT_BRAIN);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.rollcall.runtime;
+package dev.rollcall.tools.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,5 +19,15 @@ class ClaimsTest {
     Claims claims = new Claims();
     assertThat(claims.add("primary", 1, "t1#1", 10, 20)).isEmpty();
     assertThat(claims.add("primary", 1, "t2#2", 10, 20)).isNotEmpty();
+  }
+
+  @Test
+  void two_claims_at_one_instant_are_a_violation_although_their_terms_rise() {
+    Claims claims = new Claims();
+    assertThat(claims.add("primary", 1, "n1", 1, 1)).isEmpty();
+    assertThat(claims.add("primary", 2, "n2", 2, 2)).isEmpty();
+    assertThat(claims.add("primary", 2, "n2", 3, 3)).isEmpty();
+    assertThat(claims.add("primary", 3, "n3", 3, 3))
+        .contains("n3 and n2 both claim primary: n3 in term 3, when n2 has already claimed term 2");
   }
 }
