@@ -200,6 +200,11 @@ public final class History {
     return checker.violations();
   }
 
+  /** Makes the next violation of each guarantee count as its first. */
+  public synchronized void forgetViolations() {
+    checker.findings.clear();
+  }
+
   /** Returns the safety and liveness violations of a quiescent cluster; see {@link HistoryChecker#violationsAtRest}. */
   public Map<Guarantee, String> violationsAtRest() {
     sample();

@@ -62,6 +62,10 @@ public final class HistoryChecker {
         onFound.accept(property, found.get(property));
       }
     }
+
+    void clear() {
+      found.clear();
+    }
   }
 
   /** The state of one process, derived from the history. Points in time are given as event indexes. */

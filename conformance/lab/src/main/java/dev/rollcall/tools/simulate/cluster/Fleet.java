@@ -223,6 +223,12 @@ public final class Fleet {
     return List.copyOf(violations);
   }
 
+  /** Discards the violations so far, so that the next one of each guarantee is reported. */
+  public void forgetViolations() {
+    history.forgetViolations();
+    violations.clear();
+  }
+
   public VirtualTime time() {
     return time;
   }

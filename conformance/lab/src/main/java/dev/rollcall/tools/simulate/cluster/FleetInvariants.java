@@ -55,7 +55,6 @@ public final class FleetInvariants {
   private final Map<ActorId, Long> epochOf = new HashMap<>();
   private final long[] evaluations = new long[Guarantee.values().length];
   private final Map<Guarantee, Long> broken = new EnumMap<>(Guarantee.class);
-  private final List<Violation> violations = new ArrayList<>();
   private Optional<Violation> damage = Optional.empty();
   private long checked;
   private long viewNumber;
@@ -70,9 +69,9 @@ public final class FleetInvariants {
     fleet.afterEachRun(this::check);
   }
 
-  /** Returns the first violation of each property. */
+  /** Returns the fleet's violations of the properties that were found broken here. */
   public List<Violation> violations() {
-    return List.copyOf(violations);
+    return fleet.violations().stream().filter(violation -> broken.containsKey(violation.guarantee())).toList();
   }
 
   /** Returns the properties that were violated. */
@@ -316,7 +315,6 @@ public final class FleetInvariants {
   }
 
   private void report(Guarantee property, String why) {
-    violations.add(new Violation(fleet.time().now(), property, why));
     fleet.violated(property, why + " (checked in FleetInvariants.java)");
   }
 }

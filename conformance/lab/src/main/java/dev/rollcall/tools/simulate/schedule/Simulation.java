@@ -235,6 +235,7 @@ public final class Simulation {
     steps.firstLoss().filter(any -> !isAborted).ifPresent(loss -> {
       // No safety property survives a loss of commits. Once the cluster has recovered, they must all hold again.
       violations.removeIf(violation -> violation.at().compareTo(loss) >= 0);
+      fleet.forgetViolations();
       FleetInvariants afterwards = new FleetInvariants(fleet);
       time.pass(config.leaseDuration());
       violations.addAll(afterwards.violations());

@@ -149,4 +149,13 @@ class FleetInvariantsTest {
         Guarantee.PRIMARY_CLAIM_IS_CURRENT,
         Guarantee.FAILED_MEANS_LEASE_OVER, Guarantee.MEMBERSHIP_CONSISTENCY));
   }
+
+  @Test
+  void a_forgotten_violation_is_reported_again_when_it_recurs() {
+    Fleet fleet = fleet(Protocol.standard());
+    fleet.violated(Guarantee.TERMS_NEVER_FALL, "before");
+    fleet.forgetViolations();
+    fleet.violated(Guarantee.TERMS_NEVER_FALL, "after");
+    assertThat(fleet.violations()).map(Violation::why).containsExactly("after");
+  }
 }
