@@ -5,228 +5,242 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Every property that a run of whole members can violate. Those up to {@link #OBSERVER_GETS_EACH_CHANGE} are promises
- * to applications, under the assumptions of {@code docs/guarantees.md}. Each is stated here, and has a scenario. The
- * names match the TLA+ properties, where those exist.
+ * Every property that a run of whole members can violate. The names match the TLA+ properties, where those exist.
  */
 public enum Guarantee {
   // Membership
   /** At most one member is primary. A silent one is replaced after its lease, within {@code failoverBound}. */
-  NO_SPLIT_BRAIN,
+  NO_SPLIT_BRAIN(Kind.PROMISE),
   /** Two views with the same number have the same members. */
-  MEMBERSHIP_CONSISTENCY,
+  MEMBERSHIP_CONSISTENCY(Kind.PROMISE),
   /**
    * With peer probes, an election needs answers from a quorum. By default, a join and the removal of a failed node
    * count each peer until its probe has failed.
    */
-  MINORITY_DECIDES_NOTHING,
+  MINORITY_DECIDES_NOTHING(Kind.PROMISE),
   /** With peer probes, a member on the smaller side of a partition reports that after a lease. */
-  MINORITY_IS_REPORTED,
+  MINORITY_IS_REPORTED(Kind.PROMISE),
   /**
    * With {@code joinAwaitsProbes}, a node that no peer reaches stays out until the cluster has had no live member for
    * four failure timeouts.
    */
-  UNREACHABLE_NODE_STAYS_OUT,
+  UNREACHABLE_NODE_STAYS_OUT(Kind.PROMISE),
   /** A primary steps down if it reaches less than half of its quorum set. */
-  PRIMARY_NEEDS_HALF,
+  PRIMARY_NEEDS_HALF(Kind.PROMISE),
   /** After {@code resign()}, the primary's fence fails, and the member does not campaign for one lease. */
-  RESIGNATION_ENDS_TERM,
+  RESIGNATION_ENDS_TERM(Kind.PROMISE),
   /**
    * A silent node is marked as failed no sooner than {@code failureTimeout} after its last heartbeat, and normally
    * within one more poll. A new process of the same node waits only for the lease.
    */
-  FAILURES_ARE_DETECTED_IN_TIME,
+  FAILURES_ARE_DETECTED_IN_TIME(Kind.PROMISE),
   /** Peers mark a node as failed only with enough votes. */
-  VOTES_FAIL_NODES,
+  VOTES_FAIL_NODES(Kind.PROMISE),
   /** A partition removes no member that still reaches the store. */
-  PARTITION_EVICTS_NOBODY,
+  PARTITION_EVICTS_NOBODY(Kind.PROMISE),
   /** A node's state changes only as the protocol allows. */
-  NODES_FOLLOW_LIFECYCLE,
+  NODES_FOLLOW_LIFECYCLE(Kind.PROMISE),
   /** The same clocks, random numbers and order of events give the same callbacks and stored data. */
-  MEMBERS_ARE_DETERMINISTIC,
+  MEMBERS_ARE_DETERMINISTIC(Kind.PROMISE),
   /** Settings other than the defaults take effect. */
-  SETTINGS_TAKE_EFFECT,
+  SETTINGS_TAKE_EFFECT(Kind.PROMISE),
   /** The guarantees also hold for many nodes, many actors and long ids. */
-  SIZE_CHANGES_NOTHING,
+  SIZE_CHANGES_NOTHING(Kind.PROMISE),
   /** After a store call has thrown something unexpected, the member recovers, or reports that it needs a restart. */
-  RECOVERS_OR_NEEDS_RESTART,
+  RECOVERS_OR_NEEDS_RESTART(Kind.PROMISE),
 
   // Migration
   /** At most one member runs an actor under a valid lease. */
-  SINGLE_ACTIVATION,
+  SINGLE_ACTIVATION(Kind.PROMISE),
   /** A silent host's actors move when it is marked as failed, and not before. */
-  ACTORS_FAIL_OVER,
+  ACTORS_FAIL_OVER(Kind.PROMISE),
   /** Actors go where the strategy allows, and away from hosts on which they fail. */
-  PLACEMENT_FOLLOWS_STRATEGY,
+  PLACEMENT_FOLLOWS_STRATEGY(Kind.PROMISE),
 
   // Actors and elections
   /** Work runs only while the store assigns its name to the member in that epoch, except in the overlaps below. */
-  WORKS_ONLY_WHILE_PLACED,
+  WORKS_ONLY_WHILE_PLACED(Kind.PROMISE),
   /** Queries and fences report ownership only while the store agrees and the lease is valid. */
-  RUNS_ONLY_WHILE_PLACED,
+  RUNS_ONLY_WHILE_PLACED(Kind.PROMISE),
   /** A start callback begins only under a valid lease. An actor's is deferred until the lease is regained. */
-  STARTS_ONLY_UNDER_LEASE,
+  STARTS_ONLY_UNDER_LEASE(Kind.PROMISE),
   /** Start and stop callbacks alternate, one at a time for each name. No stop follows an actor's failed start. */
-  CALLBACKS_ALTERNATE,
+  CALLBACKS_ALTERNATE(Kind.PROMISE),
   /** No start callback repeats an epoch or term, except when a factory reopens a worker after a lease expiry. */
-  EPOCHS_RISE,
+  EPOCHS_RISE(Kind.PROMISE),
   /** Workers close when the lease expires. One that is opening closes afterwards, unless the lease is back. */
-  STOPS_WITH_LEASE,
+  STOPS_WITH_LEASE(Kind.PROMISE),
   /** Workers reopen when the lease is regained, if the actor is still placed on the member. */
-  WORK_RESUMES,
+  WORK_RESUMES(Kind.PROMISE),
   /** While an actor stays, only a lease expiry closes its worker. */
-  STOPS_ONLY_FOR_CAUSE,
+  STOPS_ONLY_FOR_CAUSE(Kind.PROMISE),
   /** Once a worker's successor has opened, no write under the fence that its factory received commits. */
-  CLOSED_WORKERS_ARE_FENCED,
+  CLOSED_WORKERS_ARE_FENCED(Kind.PROMISE),
   /** No worker begins to open after {@code leave()}. A listener still gets both callbacks of a confirmed activation. */
-  NOTHING_OPENS_AFTER_LEAVE,
+  NOTHING_OPENS_AFTER_LEAVE(Kind.PROMISE),
   /** A successful request was applied, a refused one was not, and an unknown outcome is reported as such. */
-  FUTURES_TELL_THE_TRUTH,
+  FUTURES_TELL_THE_TRUTH(Kind.PROMISE),
   /** Every future completes if the store is available and callbacks return. A campaign waits for its turn. */
-  FUTURES_COMPLETE,
+  FUTURES_COMPLETE(Kind.PROMISE),
   /** The requests for one actor or election take effect in call order. */
-  LAST_REQUEST_WINS,
+  LAST_REQUEST_WINS(Kind.PROMISE),
   /** A name that a member has acquired either runs there or is released, even after an unknown outcome. */
-  NOTHING_LEFT_BEHIND,
+  NOTHING_LEFT_BEHIND(Kind.PROMISE),
   /**
    * After {@code close()} has returned, nothing starts, unless a callback or job called it with {@code leaveOnClose}.
    * Work that had started still gets its stop callback.
    */
-  NOTHING_STARTS_AFTER_CLOSE,
+  NOTHING_STARTS_AFTER_CLOSE(Kind.PROMISE),
   /** Every lease expiry is reported with {@code leaseLost}, however brief. */
-  EVERY_EXPIRY_IS_REPORTED,
+  EVERY_EXPIRY_IS_REPORTED(Kind.PROMISE),
 
   // When two members can overlap
   /** Other members do not wait for the work of a member whose lease has expired. */
-  EXPIRY_UNBLOCKS_OTHERS,
+  EXPIRY_UNBLOCKS_OTHERS(Kind.PROMISE),
   /** A name is released when its work outlasts {@code drainTimeout}. */
-  DRAIN_TIMEOUT_RELEASES,
+  DRAIN_TIMEOUT_RELEASES(Kind.PROMISE),
   /** An actor is released when its start outlasts the start timeout. */
-  START_TIMEOUT_RELEASES,
+  START_TIMEOUT_RELEASES(Kind.PROMISE),
   /** An actor is released when its own callback waits for its {@code deactivate} or {@code move}. */
-  SELF_WAIT_RELEASES,
+  SELF_WAIT_RELEASES(Kind.PROMISE),
   /** The names of a member that is closed without leaving fail over, even if a callback is still running. */
-  CLOSED_MEMBER_FAILS_OVER,
+  CLOSED_MEMBER_FAILS_OVER(Kind.PROMISE),
 
   // Ordering and isolation
   /** Neither a slow store nor a blocked callback delays the detection of a lease expiry. */
-  EXPIRY_IS_PROMPT,
+  EXPIRY_IS_PROMPT(Kind.PROMISE),
   /**
    * When a term ends, the member interrupts its jobs, invokes {@code lost}, closes its services, and then waits for the
    * jobs.
    */
-  TERM_ENDS_IN_ORDER,
+  TERM_ENDS_IN_ORDER(Kind.PROMISE),
   /**
    * Lease events are never dropped. {@code leaseLost} overtakes queued actor callbacks. {@code leaseRegained} does not,
    * or the application could resume an actor whose {@code deactivated} is still queued.
    */
-  LEASE_EVENTS_KEEP_ORDER,
+  LEASE_EVENTS_KEEP_ORDER(Kind.PROMISE),
   /** {@code running()} omits an actor whose start an expiry has deferred, so a listener does not start it twice. */
-  ONLY_STARTED_ACTORS_RESUME,
+  ONLY_STARTED_ACTORS_RESUME(Kind.PROMISE),
   /** Without an actor executor, every {@code deactivated} precedes the node's {@code left}, however late. */
-  STOPS_PRECEDE_LEFT,
+  STOPS_PRECEDE_LEFT(Kind.PROMISE),
   /**
    * {@code close()} releases each election once its work has ended, even when called from that work. After it has
    * returned, only a conflict is retried; after another failure, the election fails over with the lease.
    */
-  CLOSE_RELEASES_ELECTIONS,
+  CLOSE_RELEASES_ELECTIONS(Kind.PROMISE),
   /** Handlers that have waited for a worker run in call order: within a time budget, or always in strict order. */
-  HANDLERS_KEEP_ORDER,
+  HANDLERS_KEEP_ORDER(Kind.PROMISE),
 
   // Locks
   /** One thread of a member holds a lock, until it is closed. */
-  ONE_THREAD_HOLDS,
+  ONE_THREAD_HOLDS(Kind.PROMISE),
   /** A lock's fence fails once anyone else holds it, including another thread of the same member. */
-  ONLY_THE_HOLDERS_FENCE_PASSES,
+  ONLY_THE_HOLDERS_FENCE_PASSES(Kind.PROMISE),
   /** {@code lost()} completes when the lease expires, and when the member leaves or is closed. */
-  LOSS_IS_TOLD,
+  LOSS_IS_TOLD(Kind.PROMISE),
   /** A timeout or an interrupt never leaks a lock, and a member keeps no state for an unused lock. */
-  NO_LOCK_IS_LEFT_BEHIND,
+  NO_LOCK_IS_LEFT_BEHIND(Kind.PROMISE),
   /** A member's threads acquire a lock in call order. */
-  NO_THREAD_OVERTAKES,
+  NO_THREAD_OVERTAKES(Kind.PROMISE),
   /** Members acquire a lock in the order of their arrival. */
-  FIRST_COME_FIRST_SERVED,
+  FIRST_COME_FIRST_SERVED(Kind.PROMISE),
   /** A waiting member keeps its place, unless it hangs or loses its lease. */
-  WAITERS_KEEP_THEIR_PLACE,
+  WAITERS_KEEP_THEIR_PLACE(Kind.PROMISE),
   /** A waiting member gets its turn, however often others acquire the lock. */
-  NO_PROCESS_STARVES,
+  NO_PROCESS_STARVES(Kind.PROMISE),
   /** {@code tryAcquire} never waits for a holder. */
-  NO_TRY_WAITS_FOR_THE_HOLDER,
+  NO_TRY_WAITS_FOR_THE_HOLDER(Kind.PROMISE),
   /** The answer of {@code tryAcquire} was true at some time during the call. */
-  NO_TRY_GETS_A_STALE_ANSWER,
+  NO_TRY_GETS_A_STALE_ANSWER(Kind.PROMISE),
   /** Every wait ends, provided that the member is active and holders close the lock. */
-  EVERY_WAITER_IS_SERVED,
+  EVERY_WAITER_IS_SERVED(Kind.PROMISE),
 
   // Events of members and observers
   /** A slow listener does not delay heartbeats. */
-  SLOW_LISTENER_KEEPS_LEASE,
+  SLOW_LISTENER_KEEPS_LEASE(Kind.PROMISE),
   /** Each join, leave and failure is delivered once, even across an outage or the fastest restart. */
-  CHANGES_ARE_DELIVERED_ONCE,
+  CHANGES_ARE_DELIVERED_ONCE(Kind.PROMISE),
   /** A member reports its failure vote with {@code suspected}. */
-  SUSPICION_IS_REPORTED,
+  SUSPICION_IS_REPORTED(Kind.PROMISE),
   /** {@code viewChanged} precedes the other events of the same change. */
-  VIEW_PRECEDES_ITS_EVENTS,
+  VIEW_PRECEDES_ITS_EVENTS(Kind.PROMISE),
   /** {@code changed} has the stored incarnation, and the address and tags of a node that joined. */
-  CHANGE_MATCHES_THE_STORE,
+  CHANGE_MATCHES_THE_STORE(Kind.PROMISE),
   /** {@code primaryElected} and {@code primaryLost} alternate. */
-  PRIMARY_EVENTS_ALTERNATE,
+  PRIMARY_EVENTS_ALTERNATE(Kind.PROMISE),
   /** {@code leaseLost} and {@code leaseRegained} alternate, even across a rejoin. */
-  LEASE_EVENTS_ALTERNATE,
+  LEASE_EVENTS_ALTERNATE(Kind.PROMISE),
   /** {@code damaged}, {@code superseded} and {@code evicted} report their health issues, the first once per key. */
-  HEALTH_ISSUES_ARE_REPORTED,
+  HEALTH_ISSUES_ARE_REPORTED(Kind.PROMISE),
   /** {@code missed} reports how many events were dropped. */
-  DROPPED_EVENTS_ARE_COUNTED,
+  DROPPED_EVENTS_ARE_COUNTED(Kind.PROMISE),
   /** An observer's listener receives the current state, and then each change once. */
-  OBSERVER_GETS_EACH_CHANGE,
+  OBSERVER_GETS_EACH_CHANGE(Kind.PROMISE),
 
   // Invariants of the protocol's state
-  FAILED_MEANS_LEASE_OVER,
-  LIVE_LEASE_NOT_SUSPECTED,
-  PRIMARY_CLAIM_IS_CURRENT,
-  ONE_PRIMARY_PER_TERM,
-  PRIMARY_IS_ACTIVE,
-  TERMS_NEVER_FALL,
-  VIEW_NUMBERS_NEVER_FALL,
-  RUNS_WHERE_PLACED,
-  EPOCHS_NEVER_FALL,
-  SINGLE_LEADER,
-  LEADS_AS_STORED,
-  SERVICES_DO_NOT_OVERLAP,
+  FAILED_MEANS_LEASE_OVER(Kind.CHECK),
+  LIVE_LEASE_NOT_SUSPECTED(Kind.CHECK),
+  PRIMARY_CLAIM_IS_CURRENT(Kind.CHECK),
+  ONE_PRIMARY_PER_TERM(Kind.CHECK),
+  PRIMARY_IS_ACTIVE(Kind.CHECK),
+  TERMS_NEVER_FALL(Kind.CHECK),
+  VIEW_NUMBERS_NEVER_FALL(Kind.CHECK),
+  RUNS_WHERE_PLACED(Kind.CHECK),
+  EPOCHS_NEVER_FALL(Kind.CHECK),
+  SINGLE_LEADER(Kind.CHECK),
+  LEADS_AS_STORED(Kind.CHECK),
+  SERVICES_DO_NOT_OVERLAP(Kind.CHECK),
 
   // Further checks of random runs
 
-  // A lock has at most one valid holder, and at most one unclosed holder at each member.
-  SINGLE_HOLDER,
-  // A draining member refuses a lock at once, and no member refuses one without cause.
-  LOCKS_FOLLOW_LIFECYCLE,
-  // A callback does not inherit the interrupt flag that an earlier one left set.
-  CALLBACKS_BEGIN_UNINTERRUPTED,
-  // An actor's worker that reports a failure is closed.
-  FAILED_WORKERS_CLOSE,
-  // The reason that a closing worker is given matches the cause.
-  CLOSE_REASON_IS_TRUE,
-  // Fenced writes are linearizable, and their terms and epochs never fall.
-  FENCED_WRITES,
-  // Once a process has left or has learned of its failure, primary() is empty.
-  DEPARTED_NODE_NAMES_NO_PRIMARY,
-  // An observer is up to date after the faults.
-  OBSERVER_CATCHES_UP,
-  // An observer locates a current epoch at the stored host.
-  OBSERVER_LOCATES_AS_STORED,
-  // No member loses its lease before its first fault, or more than two leases after all faults have ended.
-  HEALTHY_KEEPS_LEASE,
-  // No step that the liveness specification counts on stays enabled at a member that is able to take it.
-  FAIR_STEPS_ARE_TAKEN,
-  // A run needs a bounded number of tasks and transactions.
-  COMES_TO_REST,
-  // After the faults, the cluster recovers within the bound for its slowest link.
-  RECOVERY,
-  // The doctor command would find no defect in the stored data.
-  DOCTOR,
+  /** A lock has at most one valid holder, and at most one unclosed holder at each member. */
+  SINGLE_HOLDER(Kind.CHECK),
+  /** A draining member refuses a lock at once, and no member refuses one without cause. */
+  LOCKS_FOLLOW_LIFECYCLE(Kind.CHECK),
+  /** A callback does not inherit the interrupt flag that an earlier one left set. */
+  CALLBACKS_BEGIN_UNINTERRUPTED(Kind.CHECK),
+  /** An actor's worker that reports a failure is closed. */
+  FAILED_WORKERS_CLOSE(Kind.CHECK),
+  /** The reason that a closing worker is given matches the cause. */
+  CLOSE_REASON_IS_TRUE(Kind.CHECK),
+  /** Fenced writes are linearizable, and their terms and epochs never fall. */
+  FENCED_WRITES(Kind.CHECK),
+  /** Once a process has left or has learned of its failure, primary() is empty. */
+  DEPARTED_NODE_NAMES_NO_PRIMARY(Kind.CHECK),
+  /** An observer is up to date after the faults. */
+  OBSERVER_CATCHES_UP(Kind.CHECK),
+  /** An observer locates a current epoch at the stored host. */
+  OBSERVER_LOCATES_AS_STORED(Kind.CHECK),
+  /** No member loses its lease before its first fault, or more than two leases after all faults have ended. */
+  HEALTHY_KEEPS_LEASE(Kind.CHECK),
+  /** No step that the liveness specification counts on stays enabled at a member that is able to take it. */
+  FAIR_STEPS_ARE_TAKEN(Kind.CHECK),
+  /** A run needs a bounded number of tasks and transactions. */
+  COMES_TO_REST(Kind.CHECK),
+  /** After the faults, the cluster recovers within the bound for its slowest link. */
+  RECOVERY(Kind.CHECK),
+  /** The doctor command would find no defect in the stored data. */
+  DOCTOR(Kind.CHECK),
 
   // Checks that need real threads
-  CALLBACKS_ARE_SERIAL,
-  CLOSE_ENDS_THREADS;
+  CALLBACKS_ARE_SERIAL(Kind.CHECK),
+  CLOSE_ENDS_THREADS(Kind.CHECK);
+
+  private enum Kind { PROMISE, CHECK }
+
+  private final Kind kind;
+
+  Guarantee(Kind kind) {
+    this.kind = kind;
+  }
+
+  /**
+   * Returns whether applications may rely on this, under the assumptions of {@code docs/guarantees.md}. Each promise is
+   * stated here, and has a scenario.
+   */
+  public boolean isPromise() {
+    return kind == Kind.PROMISE;
+  }
 
   /** Returns the name of the property in reports and for {@code simulate --scenario}. */
   @Override

@@ -12,37 +12,22 @@ import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.cluster.Violation;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the frame of the scenarios, and compares them with the promises. The stage "members" runs them all. */
 class GuaranteeScenariosTest {
-  private static final Path GUARANTEES = Path.of("src/main/java/dev/rollcall/tools/history/Guarantee.java");
-
-  /** A promise is a constant with a Javadoc comment, which states it. */
-  private static final Pattern PROMISE = Pattern.compile("\\*/\\s+([A-Z_]+),");
-
-  private static List<Guarantee> promises() throws IOException {
-    return PROMISE.matcher(Files.readString(GUARANTEES)).results().map(match -> Guarantee.valueOf(match.group(1)))
-        .toList();
-  }
-
   @Test
-  void the_stated_promises_and_the_scenarios_have_the_same_properties() throws IOException {
+  void the_stated_promises_and_the_scenarios_have_the_same_properties() {
     List<Guarantee> checked = GuaranteeScenario.all().stream().flatMap(each -> each.guarantees().stream()).toList();
 
-    assertThat(checked).containsAll(EnumSet.range(Guarantee.NO_SPLIT_BRAIN, Guarantee.OBSERVER_GETS_EACH_CHANGE))
-        .hasSameElementsAs(promises());
+    assertThat(checked).hasSameElementsAs(Stream.of(Guarantee.values()).filter(Guarantee::isPromise).toList());
     assertThat(GuaranteeScenario.all()).map(GuaranteeScenario::name).doesNotHaveDuplicates();
   }
 
