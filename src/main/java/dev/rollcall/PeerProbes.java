@@ -78,6 +78,14 @@ public interface PeerProbes extends AutoCloseable {
     return true;
   }
 
+  /**
+   * Returns whether the peer does not answer and its host name does not resolve. That is normal for a stopped peer, so
+   * it is no health issue itself. The issues that name unreachable peers mention it.
+   */
+  default boolean isUnresolved(NodeId peer) {
+    return false;
+  }
+
   /** Returns a human-readable description of a local problem that may make probes of healthy peers fail, if any. */
   default Optional<String> complaint() {
     return Optional.empty();

@@ -478,4 +478,18 @@ class MemberDriverTest {
     assertThat(n3.driver().health().complaints())
         .containsExactly(new Complaint(Complaint.Code.PROBES_FAILING, "no host can be looked up"));
   }
+
+  @Test
+  void an_issue_about_unreachable_peers_says_whose_name_does_not_resolve() {
+    MemoryStore own = new MemoryStore();
+    SwitchedProbes probes = new SwitchedProbes();
+    ManualMember first = new ManualMember("a", own, ManualMember.SETTINGS, probes);
+    ManualMember second = new ManualMember("b", own);
+    ManualMember.join(first, second);
+    probes.cutFrom("b");
+    probes.failLookupOf("b");
+    ManualMember.advance(ManualMember.CONFIG.leaseDuration(), first, second);
+    assertThat(first.driver().health().complaints()).map(Complaint::text).singleElement().asString()
+        .endsWith("no answer from b (the host name does not resolve for b)");
+  }
 }

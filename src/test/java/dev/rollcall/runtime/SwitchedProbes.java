@@ -10,6 +10,7 @@ import java.util.Set;
 /** Fake peer probes for which a test decides which peers answer. Thread-safe. */
 public final class SwitchedProbes implements PeerProbes {
   private volatile Set<NodeId> unreachable = Set.of();
+  private volatile Set<NodeId> unresolved = Set.of();
   private volatile Optional<String> complaint = Optional.empty();
   private volatile Map<NodeId, String> probed = Map.of();
   private volatile boolean onlyTheProbed;
@@ -21,6 +22,15 @@ public final class SwitchedProbes implements PeerProbes {
   /** Makes the given peers unreachable, and all others reachable. */
   public void cutFrom(String... peers) {
     unreachable = Set.copyOf(Arrays.stream(peers).map(NodeId::of).toList());
+  }
+
+  public void failLookupOf(String peer) {
+    unresolved = Set.of(NodeId.of(peer));
+  }
+
+  @Override
+  public boolean isUnresolved(NodeId peer) {
+    return unresolved.contains(peer);
   }
 
   public void heal() {

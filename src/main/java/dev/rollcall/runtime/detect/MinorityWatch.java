@@ -59,8 +59,8 @@ public final class MinorityWatch extends MemberTask {
       deadline.in(member.config.leaseDuration());
     } else if (deadline.isDue()) {
       complaint = Optional.of(new Complaint(Code.PEERS_UNREACHABLE, "probes between this node and "
-          + ProbedReachability.names(otherSide) + " have failed for over a lease, so it seems cut off from the "
-          + "cluster. Check its advertised address \"" + ControlCharacters.escape(member.node.address())
+          + reachability.describeUnreachable(otherSide) + " have failed for over a lease, so it seems cut off from "
+          + "the cluster. Check its advertised address \"" + ControlCharacters.escape(member.node.address())
           + "\", their addresses, and the network"));
     }
     return deadline.isAhead() ? deadline.left() : Deadline.NEVER;

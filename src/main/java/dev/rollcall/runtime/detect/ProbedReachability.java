@@ -74,10 +74,17 @@ public final class ProbedReachability implements Reachability {
     List<NodeId> unreachable = council.stream().filter(node -> !reaches(node)).toList();
     return "reaches " + (council.size() - unreachable.size()) + " of " + council.size()
         + " living nodes, itself included, and needs " + electorate.quorumSize(self) + "; no answer from "
-        + names(unreachable);
+        + describeUnreachable(unreachable);
   }
 
-  static String names(List<NodeId> nodes) {
+  /** Names the peers, and says which of their addresses do not resolve. */
+  String describeUnreachable(List<NodeId> peers) {
+    List<NodeId> unresolved = peers.stream().filter(probes::isUnresolved).toList();
+    return names(peers)
+        + (unresolved.isEmpty() ? "" : " (the host name does not resolve for " + names(unresolved) + ")");
+  }
+
+  private static String names(List<NodeId> nodes) {
     return nodes.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(" "))
         + (nodes.size() <= MAX_NAMES ? "" : " and " + (nodes.size() - MAX_NAMES) + " more");
   }

@@ -75,7 +75,7 @@ class NamesTest {
   }
 
   @Test
-  void a_name_is_reported_until_it_resolves() throws IOException {
+  void a_name_that_does_not_resolve_is_known_but_is_no_health_issue() throws IOException {
     AtomicBoolean isKnown = new AtomicBoolean();
     String address = named("b.example", members.joined(B));
     TcpProbes a = withResolver(host -> {
@@ -85,12 +85,11 @@ class NamesTest {
       return InetAddress.getLoopbackAddress();
     });
     a.probe(Map.of(B, address));
-    Await.until("a health issue is reported", () -> a.complaint().isPresent());
-    assertThat(a.complaint())
-        .contains("the address " + address + " of b does not resolve. Check DNS, or advertise IP addresses");
+    Await.until("the lookup has failed", () -> a.isUnresolved(B));
+    assertThat(a.complaint()).isEmpty();
     isKnown.set(true);
     awaitAnswer(a, B, true);
-    assertThat(a.complaint()).isEmpty();
+    Await.until("the name is resolved", () -> !a.isUnresolved(B));
   }
 
   @Test
@@ -131,9 +130,6 @@ class NamesTest {
         () -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
             .isPresent());
     ended.countDown();
-    Await.until("all lookups have failed",
-        () -> a.complaint().filter(text -> text.contains("slow-0 (and 49 more) does not resolve")).isPresent());
-    a.probe(Map.of(C, c.address()));
     Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
   }
 
@@ -175,7 +171,7 @@ class NamesTest {
     awaitAnswer(a, B, false);
     b.become(1);
     awaitAnswer(a, B, true);
-    Await.until("a peer that answers is no health issue", () -> a.complaint().isEmpty());
+    Await.until("a peer that answers is not reported", () -> !a.isUnresolved(B));
   }
 
   private static long unanswered(TcpProbes probes) {
