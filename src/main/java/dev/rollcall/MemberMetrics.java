@@ -22,7 +22,10 @@ public interface MemberMetrics {
    */
   default void started(ClusterMember member) {}
 
-  /** Invoked when the member has been closed. */
+  /**
+   * Invoked when the member has been closed. It first waits up to the step timeout until earlier activity has been
+   * reported. The events that closing causes may follow.
+   */
   default void closed() {}
 
   /**

@@ -8,6 +8,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.NodeId;
 import dev.rollcall.doctor.Eviction;
+import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Diagnostics;
 import dev.rollcall.runtime.loop.Supervisor;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,7 +185,10 @@ class BlockedDiagnosticsTest {
     n1.driver().lock("stock").acquireAsync();
     timeline.clear();
 
+    // An interrupt skips the final wait for the blocked metrics.
+    Thread.currentThread().interrupt();
     n1.driver().close();
+    Thread.interrupted();
 
     assertThat(beforeBlocking()).contains("worker", "leaseLost", "primaryLost n1");
   }
@@ -228,5 +233,36 @@ class BlockedDiagnosticsTest {
     Await.result(closed);
     assertThat(timeline).containsExactly("leaseLost", "closed");
     Await.until("its threads have ended", () -> TestMembers.threadNames(member).isEmpty());
+  }
+
+  @Test
+  void every_event_of_a_burst_is_counted_before_the_metrics_are_closed() throws Exception {
+    AtomicInteger events = new AtomicInteger();
+    CompletableFuture<Integer> total = new CompletableFuture<>();
+    MemberMetrics counting = new MemberMetrics() {
+      @Override
+      public void event(String name) {
+        unblocked.join();
+        events.incrementAndGet();
+      }
+
+      @Override
+      public void closed() {
+        total.complete(events.get());
+      }
+    };
+    n1 = new ManualMember("n1", store, TestMembers.leaseOfMinutes(10), all -> Environments.withMetrics(all, counting));
+    MemberContext member = n1.core();
+    member.diagnostics.useThread(member.supervisor.threads("n1-diagnostics"), 1);
+    for (int i = 0; i < 100_000; i++) {
+      member.countEvent("activated");
+    }
+
+    Thread closing = new Thread(n1.driver()::close);
+    closing.start();
+    Await.until("closing waits or is done", () -> closing.getState() == Thread.State.TIMED_WAITING || total.isDone());
+    unblock();
+
+    assertThat(Await.result(total)).isEqualTo(100_000);
   }
 }

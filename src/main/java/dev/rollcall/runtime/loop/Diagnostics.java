@@ -1,11 +1,17 @@
 package dev.rollcall.runtime.loop;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +20,17 @@ import org.jspecify.annotations.Nullable;
  * {@link #useThread}, as in virtual time, the caller writes them. Thread-safe.
  */
 public final class Diagnostics implements Executor {
-  /** Bounds the memory while the log or the metrics block. The excess is dropped. */
+  /** Bounds the memory while the log or the metrics block. The excess is dropped, except for counts. */
   private static final int MAX_PENDING = 65_536;
 
+  /** How often each count is due beyond that bound. */
+  private final Map<String, Long> excess = new ConcurrentHashMap<>();
   private volatile @Nullable ThreadPoolExecutor writer;
 
   /** Writes on one thread from now on, which starts on demand and ends when it has been idle for the given time. */
   public void useThread(ThreadFactory factory, long idleSeconds) {
     ThreadPoolExecutor single =
-        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_PENDING), work -> {
+        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
           Thread thread = factory.newThread(work);
           // A failure of the log cannot be logged, and the application's default handler may end the process.
           thread.setUncaughtExceptionHandler((ended, failure) -> {});
@@ -34,10 +42,35 @@ public final class Diagnostics implements Executor {
 
   @Override
   public void execute(Runnable write) {
+    if (hasRoom()) {
+      enqueue(write);
+    }
+  }
+
+  /** Like {@link #execute}, but drops nothing: in a full queue, the increments of one name share one place. */
+  void count(String name, Runnable increment) {
+    if (hasRoom()) {
+      enqueue(increment);
+    } else if (excess.merge(name, 1L, Long::sum) == 1) {
+      enqueue(() -> {
+        for (long due = Objects.requireNonNull(excess.remove(name)); due > 0; due--) {
+          increment.run();
+        }
+      });
+    }
+  }
+
+  private boolean hasRoom() {
+    ThreadPoolExecutor single = writer;
+    return single == null || single.getQueue().size() < MAX_PENDING;
+  }
+
+  private void enqueue(Runnable write) {
     ThreadPoolExecutor single = writer;
     if (single == null) {
       write.run();
-    } else if (single.getQueue().offer(write)) {
+    } else {
+      single.getQueue().add(write);
       try {
         single.prestartCoreThread();
       } catch (Throwable noThread) {
@@ -49,9 +82,20 @@ public final class Diagnostics implements Executor {
     }
   }
 
-  /** Returns a future that completes when all that is pending has been written, or never if the queue is full. */
+  /** Returns a future that completes when all that is pending has been written. */
   public CompletableFuture<Void> flush() {
-    return CompletableFuture.runAsync(() -> {}, this);
+    return CompletableFuture.runAsync(() -> {}, this::enqueue);
+  }
+
+  /** Waits for a {@link #flush}, for at most the given time. */
+  public void awaitFlush(Duration atMost) {
+    try {
+      flush().get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      // The log or the metrics block, so this cannot be reported.
+    }
   }
 
   /** Ends the thread as soon as it is idle. Later writes are still accepted, because callbacks can outlast a member. */

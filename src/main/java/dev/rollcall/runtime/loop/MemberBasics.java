@@ -66,7 +66,7 @@ public class MemberBasics {
   /** Counts a callback without waiting for the metrics. */
   public final void countEvent(String name) {
     if (hasMetrics) {
-      diagnostics.execute(() -> metrics.event(name));
+      diagnostics.count(name, () -> metrics.event(name));
     }
   }
 
