@@ -109,12 +109,14 @@ class ClosingTest {
   }
 
   @Test
-  void a_member_with_inconsistent_settings_releases_the_port_of_its_probes() throws IOException {
+  void probes_outlast_rejected_settings_and_close_with_the_member_of_the_retry() throws IOException {
     try (Members members = new Members(); MemoryStore store = new MemoryStore()) {
       TcpProbes a = members.joined(A);
       ClusterMember.Builder inconsistent = ClusterMember.builder(Members.CLUSTER, A, store).probes(a)
           .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
       assertThatThrownBy(inconsistent::start).isInstanceOf(IllegalStateException.class);
+      assertThatThrownBy(() -> members.joined(A, at("127.0.0.1", port(a)))).hasMessageContaining("cannot listen");
+      inconsistent.hostsActors(true).start().close();
       assertThat(members.joined(A, at("127.0.0.1", port(a))).address()).isEqualTo(a.address());
     }
   }
