@@ -121,7 +121,10 @@ final class RollingRestartScenarios extends ClusterScript {
     return new Setup(CONFIG, SETTINGS, probes);
   }
 
-  /** Sends no probes. The simulated network answers for every running process. */
+  /**
+   * Sends no probes. The simulated network answers for every running process. Unlike with {@link PeerProbes#NONE}, the
+   * member still runs its probe task.
+   */
   private static final class AnsweringProbes implements PeerProbes {
     @Override
     public boolean asks() {
