@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -37,7 +37,8 @@ final class ActorHosts implements AutoCloseable {
   private final int actors;
   private final Consumer<String> progress;
   private final Map<NodeId, ClusterMember> members = new ConcurrentSkipListMap<>();
-  private final Set<NodeId> broken = ConcurrentHashMap.newKeySet();
+  /** How many actors each member's listener has started and not stopped. */
+  private final Map<NodeId, AtomicInteger> started = new ConcurrentHashMap<>();
   private final Map<ActorId, Long> stopped = new ConcurrentHashMap<>();
   private final LongAdder failedStarts = new LongAdder();
   private volatile Histogram downtime = new ConcurrentHistogram(3);
@@ -73,7 +74,7 @@ final class ActorHosts implements AutoCloseable {
 
   /** Starts a member on which every actor activation throws, until the member is restarted. */
   void startBroken(NodeId node) {
-    broken.add(node);
+    started.put(node, new AtomicInteger());
     start(node, new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
@@ -84,7 +85,8 @@ final class ActorHosts implements AutoCloseable {
   }
 
   void start(NodeId node) {
-    broken.remove(node);
+    AtomicInteger own = new AtomicInteger();
+    started.put(node, own);
     start(node, new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
@@ -92,10 +94,12 @@ final class ActorHosts implements AutoCloseable {
         if (since != null) {
           downtime.recordValue(Math.max(0, System.nanoTime() - since) / 1000);
         }
+        own.incrementAndGet();
       }
 
       @Override
       public void deactivated(ActorId actor, long epoch) {
+        own.decrementAndGet();
         stopped.put(actor, System.nanoTime());
       }
     });
@@ -148,9 +152,11 @@ final class ActorHosts implements AutoCloseable {
     return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), downtime);
   }
 
+  /** A member counts an actor before its listener is invoked, and a listener keeps it after the lease has expired. */
   private int running() {
-    return members.entrySet().stream().filter(member -> !broken.contains(member.getKey()))
-        .mapToInt(member -> member.getValue().actors().count()).sum();
+    return members.values().stream()
+        .mapToInt(member -> Math.min(member.actors().count(), Objects.requireNonNull(started.get(member.node())).get()))
+        .sum();
   }
 
   /** Waits for a request to the members, for as long as the store is available. */
