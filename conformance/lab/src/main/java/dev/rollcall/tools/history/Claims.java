@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The rule of {@link Guarantee#NO_SPLIT_BRAIN}, for simulations, threads and processes. There were two owners if two
@@ -44,8 +45,9 @@ public final class Claims {
     }
     for (Claim rival : rivals) {
       if (claim.contradicts(rival)) {
-        return Optional.of(claimant + " and " + rival.claimant + " both claim " + subject + ": " + claimant
-            + " in term " + term + ", when " + rival.claimant + " has already claimed term " + rival.term);
+        List<String> both = Stream.of(claimant, rival.claimant).map(Object::toString).sorted().toList();
+        return Optional.of(String.join(" and ", both) + " both claim " + subject + ": " + claimant + " in term " + term
+            + ", when " + rival.claimant + " has already claimed term " + rival.term);
       }
     }
     return Optional.empty();

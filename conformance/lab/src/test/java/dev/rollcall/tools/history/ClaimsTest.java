@@ -28,6 +28,6 @@ class ClaimsTest {
     assertThat(claims.add("primary", 2, "n2", 2, 2)).isEmpty();
     assertThat(claims.add("primary", 2, "n2", 3, 3)).isEmpty();
     assertThat(claims.add("primary", 3, "n3", 3, 3))
-        .contains("n3 and n2 both claim primary: n3 in term 3, when n2 has already claimed term 2");
+        .contains("n2 and n3 both claim primary: n3 in term 3, when n2 has already claimed term 2");
   }
 }
