@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * The application's code that a member invokes. Immutable; as thread-safe as its components.
  *
- * @param actorFactory replaces {@code actorListener}
+ * @param actorFactory the alternative to {@code actorListener}
  * @param probes determines which peers are reachable, without the store
  * @param placement chooses hosts for actors
  * @param drain the drain hook; the member leaves however its stage completes

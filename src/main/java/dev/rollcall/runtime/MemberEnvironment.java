@@ -2,5 +2,9 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.runtime.dispatch.MemberExecutors;
 
-/** What a {@link MemberDriver} is assembled from. Each part has defaults, so a caller names only what differs. */
+/**
+ * The code, executors and options of a {@link MemberDriver}. A caller without threads starts from
+ * {@link ApplicationCode#defaults}, {@link MemberExecutors#inline} and {@link MemberOptions#defaults}, and names only
+ * what differs.
+ */
 public record MemberEnvironment(ApplicationCode code, MemberExecutors executors, MemberOptions options) {}

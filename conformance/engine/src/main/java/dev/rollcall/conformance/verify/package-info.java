@@ -2,16 +2,14 @@
  * Verifies an implementation against a TLA+ specification in one run with one verdict. Start with
  * {@link dev.rollcall.conformance.verify.Verification#run}, which calls the stages in order.
  *
- * <p>This package has the supported types, and the stages that use them. The stages are built from four internal
- * packages. Each depends only on those before it:
+ * <p>This package has the supported types, and the stages that use them. Each stage has its parts in a subpackage,
+ * which depends only on the earlier subpackages:
  *
  * <ol>
- *   <li>{@code plan}: {@code Plan} decides what the run checks.
- *   <li>{@code jobs}: {@code JobScheduler}, {@code TraceReplays} and {@code Simulations} run the checks.
- *   <li>{@code evidence}: {@code EvidenceCheck} fails a run that checked too little.
- *   <li>{@code answer}: the run ends with a verdict, and the likeliest cause of its problems.
+ *   <li>{@code Plan} decides what the run checks, with the parts in {@code plan}.
+ *   <li>{@code JobScheduler}, {@code TraceReplays} and {@code Simulations} run the checks, with those in {@code jobs}.
+ *   <li>{@code EvidenceCheck} fails a run that checked too little, by the rules in {@code evidence}.
+ *   <li>{@code Verification} ends with the verdict and its likeliest cause, which {@code answer} builds.
  * </ol>
- *
- * <p>A run of the quick set needs no current pins of larger models, because renewing those takes hours.
  */
 package dev.rollcall.conformance.verify;

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Records which cells of a cluster its steps access, and hashes them. A cluster reports to
- * only one instance. Not thread-safe.
+ * Records which cells of a cluster its steps access, and hashes them. A cluster reports to only one instance.
+ * Not thread-safe.
  */
 public final class ClusterFootprints implements Footprints {
   private static final int MAX_LOCAL_STATES = 100_000;
