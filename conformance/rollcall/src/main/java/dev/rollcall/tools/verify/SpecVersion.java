@@ -1,11 +1,11 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.report.Git;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.tools.cli.BadInputException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -73,7 +73,7 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
    * if that revision does not have it.
    */
   Optional<Path> addLibrary(String revision, Path specDir, Path library) throws IOException, InterruptedException {
-    Path root = specDir.toRealPath().resolve(output(git(specDir, "rev-parse", "--show-cdup")).strip()).normalize();
+    Path root = specDir.toRealPath().resolve(Git.output(specDir, "rev-parse", "--show-cdup").orElse("")).normalize();
     if (!Files.exists(library) || !library.toRealPath().startsWith(root)) {
       return Optional.empty();
     }
@@ -89,19 +89,13 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
   }
 
   /** Copies the files of a library that no revision has, such as downloaded modules and compiled classes. */
-  private void addUntracked(Path root, Path library) throws IOException {
-    for (String name : output(git(root, "ls-files", "-z", "--others", "--", "./" + library)).split("\0")) {
+  private void addUntracked(Path root, Path library) throws IOException, InterruptedException {
+    for (String name : Git.output(root, "ls-files", "-z", "--others", "--", "./" + library).orElse("").split("\0")) {
       Path copy = directory.resolve(name);
       if (Files.isRegularFile(root.resolve(name)) && !Files.exists(copy)) {
         Files.createDirectories(copy.resolveSibling(""));
         Files.copy(root.resolve(name), copy);
       }
-    }
-  }
-
-  private static String output(ProcessBuilder git) throws IOException {
-    try (InputStream out = git.start().getInputStream()) {
-      return new String(out.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
