@@ -78,7 +78,7 @@ final class Timeline {
   enum Check {
     /** The {@link HistoryChecker} of a process, or an exception that it did not expect. */
     HISTORY,
-    /** {@link Claims}: two holders at once. */
+    /** {@link OwnershipClaims}: two holders at once. */
     CLAIMS,
     /** {@link FencedWrites}: a stale write, or two writers with one token. */
     FENCED_WRITES,
@@ -119,7 +119,7 @@ final class Timeline {
   List<Violation> violations(List<Increment> committed) {
     List<Violation> found = new ArrayList<>();
     all(Kind.VIOLATED).forEach(entry -> found.add(new Violation(entry.word(0), Check.HISTORY, entry.toString())));
-    Claims claims = new Claims();
+    OwnershipClaims claims = new OwnershipClaims();
     Set<String> contested = new HashSet<>();
     all(Kind.CLAIMED).sorted(Comparator.comparingLong(Entry::to))
         .forEach(claim -> claims.add(claim.word(0), Long.parseLong(claim.word(1)), claim.process, claim.from, claim.to)

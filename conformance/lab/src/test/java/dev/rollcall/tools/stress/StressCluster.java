@@ -13,10 +13,10 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.tools.history.Claims;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.history.OwnershipClaims;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,7 +39,7 @@ final class StressCluster implements AutoCloseable {
   private final History history;
   private final List<StressMember> processes = new CopyOnWriteArrayList<>();
   private final List<Thread> loops = new CopyOnWriteArrayList<>();
-  private final Claims claims = new Claims();
+  private final OwnershipClaims claims = new OwnershipClaims();
   private final ClaimSampler primaryClaims;
   private final ClusterObserver observer;
   /** Orders the claims. Only the sampler's thread uses it. */

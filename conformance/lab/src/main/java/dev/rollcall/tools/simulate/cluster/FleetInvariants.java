@@ -14,9 +14,9 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.tools.history.Claims;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.OwnershipClaims;
 import dev.rollcall.tools.membership.ProductionInvariants;
 import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class FleetInvariants {
           Guarantee.SINGLE_ACTIVATION, Guarantee.RUNS_WHERE_PLACED, Guarantee.EPOCHS_NEVER_FALL);
 
   private final Fleet fleet;
-  private final Claims claims = new Claims();
+  private final OwnershipClaims claims = new OwnershipClaims();
   private final Map<Long, SortedSet<NodeId>> membersOf = new HashMap<>();
   private final Map<Long, String> holderOf = new HashMap<>();
   private final Map<ActorId, Long> epochOf = new HashMap<>();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * processes claim a role at one instant or in one term, or if one claims an old term after a newer term was claimed.
  * The same holds for an actor or a lock, and its epochs. Not thread-safe.
  */
-public final class Claims {
+public final class OwnershipClaims {
   /** How many recent terms are kept per role, actor or lock. Claims to older terms are still checked against these. */
   private static final int MAX_TERMS = 64;
 

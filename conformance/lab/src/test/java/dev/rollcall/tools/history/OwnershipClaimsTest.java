@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class ClaimsTest {
+class OwnershipClaimsTest {
   @Test
   void claiming_an_old_term_is_a_violation_only_after_a_newer_term_has_been_claimed() {
-    Claims claims = new Claims();
+    OwnershipClaims claims = new OwnershipClaims();
     assertThat(claims.add("primary", 2, "t2#2", 20, 30)).isEmpty();
     assertThat(claims.add("primary", 1, "t1#1", 10, 40)).as("may have been before").isEmpty();
     assertThat(claims.add("actor1", 1, "t1#1", 40, 50)).as("something else").isEmpty();
@@ -16,14 +16,14 @@ class ClaimsTest {
 
   @Test
   void the_checker_always_reports_a_violation_if_two_processes_claim_the_same_term() {
-    Claims claims = new Claims();
+    OwnershipClaims claims = new OwnershipClaims();
     assertThat(claims.add("primary", 1, "t1#1", 10, 20)).isEmpty();
     assertThat(claims.add("primary", 1, "t2#2", 10, 20)).isNotEmpty();
   }
 
   @Test
   void two_claims_at_one_instant_are_a_violation_although_their_terms_rise() {
-    Claims claims = new Claims();
+    OwnershipClaims claims = new OwnershipClaims();
     assertThat(claims.add("primary", 1, "n1", 1, 1)).isEmpty();
     assertThat(claims.add("primary", 2, "n2", 2, 2)).isEmpty();
     assertThat(claims.add("primary", 2, "n2", 3, 3)).isEmpty();
