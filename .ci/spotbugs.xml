@@ -112,7 +112,7 @@
   <!-- Randomness is used for jitter and reproducible sampling, never for secrets. -->
   <Match>
     <Bug pattern="PREDICTABLE_RANDOM"/>
-    <Class name="~dev\.rollcall\.(runtime\.(MemberThreads|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.infer\.StateSample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
+    <Class name="~dev\.rollcall\.(runtime\.(MemberThreads|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.jobs\.CoveringJob|prove\.infer\.StateSample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
   </Match>
   <!-- The command starts this JVM's own java executable, without a shell. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/></Match>
@@ -141,6 +141,6 @@
   <!-- The compared hashes are cache keys, not secrets. -->
   <Match>
     <Bug pattern="UNSAFE_HASH_EQUALS"/>
-    <Class name="~dev\.rollcall\.conformance\.verify\.(Meanings|Overwrites)"/><Method name="load"/>
+    <Class name="~dev\.rollcall\.conformance\.verify\.(Explorations|Simulations|jobs\.ResultCache)"/>
   </Match>
 </FindBugsFilter>

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.plan.Port;
+import dev.rollcall.conformance.verify.plan.SpecEdits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ final class PortPlan extends Plan {
   private final Port port;
 
   PortPlan(VerifyOptions options, Systems systems, Scope scope, Port port) throws IOException {
-    super(options, systems, scope);
+    super(options, systems, scope, SpecEdits.in(scope, options.set(), options.specDir()));
     this.port = port;
   }
 
