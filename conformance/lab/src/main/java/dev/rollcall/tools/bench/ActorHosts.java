@@ -161,10 +161,15 @@ final class ActorHosts implements AutoCloseable {
 
   /** Waits for a request to the members, for as long as the store is available. */
   void await(CompletableFuture<?> request) {
-    CompletableFuture<Boolean> done = request.thenApply(result -> true);
+    CompletableFuture<Boolean> done = request.handle((result, failure) -> true);
     while (!done.copy().completeOnTimeout(false, OutageCheck.INTERVAL.toNanos(), TimeUnit.NANOSECONDS).join()) {
       outageCheck.run();
     }
+    if (request.isCompletedExceptionally()) {
+      // An outage can use up the request's attempts before the next check is due.
+      outageCheck.runNow();
+    }
+    request.join();
   }
 
   private void await(String phase) {

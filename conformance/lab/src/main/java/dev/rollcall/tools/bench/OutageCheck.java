@@ -18,15 +18,19 @@ final class OutageCheck {
     this.store = store;
   }
 
+  /** Like {@link #runNow}, unless that has run within the interval. */
+  void run() {
+    if (System.nanoTime() - checkedNanos >= INTERVAL.toNanos()) {
+      runNow();
+    }
+  }
+
   /**
-   * Reads a key, unless it has done so within the interval.
+   * Reads a key.
    *
    * @throws StoreUnavailableException if the outage outlasts the retries of {@link Store#call}
    */
-  void run() {
-    if (System.nanoTime() - checkedNanos < INTERVAL.toNanos()) {
-      return;
-    }
+  void runNow() {
     checkedNanos = System.nanoTime();
     try {
       store.call(transaction -> transaction.snapshot().get(Bytes.utf8("answers")));

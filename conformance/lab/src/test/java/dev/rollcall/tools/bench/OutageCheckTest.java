@@ -12,6 +12,7 @@ import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.testkit.StoreLink;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,17 @@ class OutageCheckTest {
       }
     }
   };
+
+  @Test
+  void a_failed_request_is_blamed_on_the_store_only_during_an_outage() {
+    RuntimeException refusal = new IllegalStateException("refused");
+    try (ActorHosts hosts = new ActorHosts(withoutRetries, TestMembers.LONG_LEASE, 1, phase -> {})) {
+      assertThatThrownBy(() -> hosts.await(CompletableFuture.failedFuture(refusal))).hasCause(refusal);
+      link.cutOff();
+      assertThatThrownBy(() -> hosts.await(CompletableFuture.failedFuture(refusal)))
+          .isInstanceOf(StoreUnavailableException.class);
+    }
+  }
 
   @Test
   void an_outage_ends_every_wait_for_actor_hosts() {
