@@ -37,6 +37,10 @@ public final class StepWrites {
     return isEmpty() ? List.of() : StoreRules.violatedBy(cluster, lastAction, entries());
   }
 
+  StoreDiff diff() {
+    return diff;
+  }
+
   List<StoreDiff.Entry> entries() {
     return diff.between(beforeLastStep, cluster.stored());
   }

@@ -21,6 +21,7 @@ public final class MutantFactory extends MembershipFactory {
 
   private MutantFactory(
       MembershipFactory original, Consumer<SharedStore> ofStore, Consumer<MembershipSystem> ofSystem) {
+    super(original.protocol());
     this.original = original;
     this.ofStore = ofStore;
     this.ofSystem = ofSystem;
