@@ -125,7 +125,7 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private int witnesses(Manifest manifest) throws IOException {
-    Witnesses search = new Witnesses(workspace.specDir(), workspace.outDir().resolve("work").resolve("witnesses"));
+    Witnesses search = new Witnesses(workspace.specDir(), workspace.files().workDir().resolve("witnesses"));
     WitnessFiles files = new WitnessFiles(workspace.witnessesDir());
     WitnessFiles committed = new WitnessFiles(workspace.tracesDir());
     boolean all = true;
@@ -172,7 +172,7 @@ public final class ExportCommand implements Callable<Integer> {
       throw new BadInputException(name + " has no step, so there is nothing to cover; check its CONSTANTS and "
           + "CONSTRAINT");
     }
-    Path directory = workspace.coveringDir(name);
+    Path directory = workspace.files().coveringDir(name);
     CoveringSuite suite;
     List<Path> files;
     try (Progress progress = Workspace.progress("write traces", 1)) {
@@ -204,7 +204,7 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private int diagrams(Diagrams wanted) throws IOException {
-    Path directory = Files.createDirectories(workspace.outDir().resolve("traces").resolve("diagrams"));
+    Path directory = Files.createDirectories(workspace.files().exportDir().resolve("diagrams"));
     for (Path file : Workspace.traces(wanted.paths)) {
       String name = String.valueOf(file.getFileName()).replace(ItfWriter.SUFFIX, wanted.format.suffix);
       String text = wanted.format.text.apply(ItfReader.readAll(file));

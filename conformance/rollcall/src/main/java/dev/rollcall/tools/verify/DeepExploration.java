@@ -93,7 +93,7 @@ final class DeepExploration {
       return Rollcall.VERIFIED;
     }
     System.out.println(
-        found.divergence().get().write(workspace.outDir().resolve("failures"), Rollcall.COMMAND + " verify --deep"));
+        found.divergence().get().write(workspace.files().failuresDir(), Rollcall.COMMAND + " verify --deep"));
     return Rollcall.VIOLATION;
   }
 

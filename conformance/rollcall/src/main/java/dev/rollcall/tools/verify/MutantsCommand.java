@@ -104,7 +104,7 @@ final class MutantsCommand implements Callable<Integer> {
     } else if (spec.isEmpty() && production.isEmpty()) {
       throw ListOption.unknown("mutant", String.join(" ", names), all, "mutants");
     }
-    Path workDir = workspace.outDir().resolve("work").resolve("mutants");
+    Path workDir = workspace.files().workDir().resolve("mutants");
     if (proves) {
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /**
  * Where a run reads and writes.
  *
- * @param specDir directory of the spec and its manifest
+ * @param specDir directory of the spec and its manifest, or the module if there is no manifest
  * @param tracesDir directory of the committed witness traces
  * @param outDir directory of everything that the run writes
  */
