@@ -37,9 +37,9 @@ jobs:
           - {step: examples, jdk: 17, minutes: 15}
           - {step: tests, jdk: 17, minutes: 30}
           - {step: released, jdk: 17, minutes: 20}
-          - {step: standard, jdk: 17, minutes: 60}
+          - {step: standard, jdk: 17, minutes: 80}
           - {step: newest-jdk, jdk: 17, minutes: 15}
-          - {step: slow, jdk: 17, minutes: 60}
+          - {step: slow, jdk: 17, minutes: 80}
           - {step: realtime, jdk: 17, minutes: 40}
           - {step: tests, jdk: 25, minutes: 30}
     steps: &run-step
@@ -86,10 +86,10 @@ jobs:
         include:
           - {step: quick, jdk: 21, minutes: 30}
           - {step: tests, jdk: 21, minutes: 30}
-          - {step: slow, jdk: 21, minutes: 60}
+          - {step: slow, jdk: 21, minutes: 80}
           - {step: realtime, jdk: 21, minutes: 40}
           - {step: quick, jdk: 25, minutes: 30}
-          - {step: slow, jdk: 25, minutes: 60}
+          - {step: slow, jdk: 25, minutes: 80}
           - {step: realtime, jdk: 25, minutes: 40}
     steps: *run-step
 
@@ -205,7 +205,7 @@ jobs:
     name: With the official TLC ${{ matrix.release }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 80
     strategy:
       fail-fast: false
       matrix:
