@@ -29,6 +29,7 @@ class ActionPropertiesTest {
         Divides == [][1 \\div x = 1]_y
         Both == Init /\\ [][Next]_x
         Each == \\A n \\in {1, 2} : [][x' # n]_x
+        Named == Keeps /\\ [][x' # 1]_x
         ====
         """);
     Path cfg = Files.writeString(temp.resolve("Pair.cfg"), "INIT Init NEXT Next PROPERTIES " + properties);
@@ -59,6 +60,12 @@ class ActionPropertiesTest {
   void a_property_with_other_conjuncts_is_not_listed_as_checked() throws IOException {
     List<String> names = with("Both Keeps Each", ActionProperties::names);
     assertThat(names).containsExactly("Keeps", "Each");
+  }
+
+  @Test
+  void a_conjunct_with_its_own_name_is_checked_as_part_of_its_property() throws IOException {
+    List<String> violated = with("Named", formulas -> formulas.violatedBy(state(2, 0), state(2, 1)));
+    assertThat(violated).containsExactly("Named");
   }
 
   @Test

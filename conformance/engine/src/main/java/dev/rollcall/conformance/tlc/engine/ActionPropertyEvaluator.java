@@ -42,11 +42,10 @@ final class ActionPropertyEvaluator implements ActionProperties {
     this.variables = variables;
     this.symbols = variables.stream().map(UniqueString::uniqueStringOf).toList();
     this.step = new Input[2 * variables.size()];
-    String[] names = tool.getImpliedActNames();
-    for (int i = 0; i < names.length; i++) {
-      // A property with other conjuncts would be checked only in part.
-      if (loaded.properties().contains(names[i]) && new QuantifiedSteps(loaded.tool()).isOnlySteps(names[i])) {
-        properties.add(new Property(names[i], tool.getImpliedActions()[i]));
+    // TLC's own list does not tell which property a formula belongs to, because it names some after a conjunct.
+    for (String name : loaded.properties()) {
+      for (Action formula : new QuantifiedSteps(loaded.tool()).stepsOf(name)) {
+        properties.add(new Property(name, formula));
       }
     }
   }
