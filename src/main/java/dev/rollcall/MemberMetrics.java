@@ -40,7 +40,9 @@ public interface MemberMetrics {
   default void step(String action, String result, Duration took) {}
 
   /**
-   * Invoked for each listener event, on any of the member's threads, and possibly after the listener.
+   * Invoked for each listener event, on any of the member's threads. An event that stops the application's work can be
+   * counted after its callback. Other callbacks and futures wait for their counts, for up to a second, or for 50 ms on
+   * a thread that also stops work.
    *
    * @param name the name of the listener method
    */

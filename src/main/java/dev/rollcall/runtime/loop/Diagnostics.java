@@ -3,8 +3,10 @@ package dev.rollcall.runtime.loop;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -17,12 +19,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes log lines and metrics, in order, for the threads that stop the application's work. Writing after the stop
  * would not suffice: a timer or listener thread that blocks in the log misses the next lease expiry. Without
- * {@link #useThread}, as in virtual time, the caller writes them. Thread-safe.
+ * {@link #useThread}, as in virtual time, the caller writes them.
+ *
+ * <p>Only a stop may overtake these writes. A start callback or the completion of a future first waits for them, for a
+ * limited time. Thread-safe.
  */
 public final class Diagnostics implements Executor {
   /** Bounds the memory while the log or the metrics block. The excess is dropped, except for counts. */
   private static final int MAX_PENDING = 65_536;
+  private static final Duration WAIT = Duration.ofSeconds(1);
+  private static final Duration BRIEF_WAIT = Duration.ofMillis(50);
 
+  /** When each unfinished write was queued, oldest first. */
+  private final Queue<Long> queuedNanos = new ConcurrentLinkedQueue<>();
   /** How often each count is due beyond that bound. */
   private final Map<String, Long> excess = new ConcurrentHashMap<>();
   private volatile @Nullable ThreadPoolExecutor writer;
@@ -43,16 +52,16 @@ public final class Diagnostics implements Executor {
   @Override
   public void execute(Runnable write) {
     if (hasRoom()) {
-      enqueue(write);
+      enqueueWrite(write);
     }
   }
 
   /** Like {@link #execute}, but drops nothing: in a full queue, the increments of one name share one place. */
   void count(String name, Runnable increment) {
     if (hasRoom()) {
-      enqueue(increment);
+      enqueueWrite(increment);
     } else if (excess.merge(name, 1L, Long::sum) == 1) {
-      enqueue(() -> {
+      enqueueWrite(() -> {
         for (long due = Objects.requireNonNull(excess.remove(name)); due > 0; due--) {
           increment.run();
         }
@@ -63,6 +72,21 @@ public final class Diagnostics implements Executor {
   private boolean hasRoom() {
     ThreadPoolExecutor single = writer;
     return single == null || single.getQueue().size() < MAX_PENDING;
+  }
+
+  private void enqueueWrite(Runnable write) {
+    if (writer == null) {
+      write.run();
+      return;
+    }
+    queuedNanos.add(System.nanoTime());
+    enqueue(() -> {
+      try {
+        write.run();
+      } finally {
+        queuedNanos.poll();
+      }
+    });
   }
 
   private void enqueue(Runnable write) {
@@ -85,6 +109,25 @@ public final class Diagnostics implements Executor {
   /** Returns a future that completes when all that is pending has been written. */
   public CompletableFuture<Void> flush() {
     return CompletableFuture.runAsync(() -> {}, this::enqueue);
+  }
+
+  /** Waits for the pending writes, until the oldest has been pending for a second. */
+  public void awaitPending() {
+    awaitPending(WAIT);
+  }
+
+  /** Waits like {@link #awaitPending()}, but only for 50 ms, because the calling thread may also have to stop work. */
+  public void awaitPendingBriefly() {
+    awaitPending(BRIEF_WAIT);
+  }
+
+  /** The limit counts from the oldest write, so a blocked log costs this time once, and not once for each caller. */
+  private void awaitPending(Duration limit) {
+    Long oldest = queuedNanos.peek();
+    long left = oldest == null ? 0 : limit.toNanos() - (System.nanoTime() - oldest);
+    if (left > 0) {
+      awaitFlush(Duration.ofNanos(left));
+    }
   }
 
   /** Waits for a {@link #flush}, for at most the given time. */

@@ -113,9 +113,9 @@ public final class RecoverTask extends MemberTask {
     }
     member.changeLifecycle(Lifecycle::recovered);
     if (superseded) {
-      member.events.publish("superseded", MembershipListener::superseded);
+      member.events.publishStop("superseded", MembershipListener::superseded);
     } else {
-      member.events.publish("failed", listener -> listener.failed(member.self, view));
+      member.events.publishStop("failed", listener -> listener.failed(member.self, view));
     }
     log.warn("expelled {} incarnation={} reason={}", member.logId(), incarnation,
         superseded ? "superseded" : own.isLost ? "lost-commits" : "failed");
@@ -136,7 +136,7 @@ public final class RecoverTask extends MemberTask {
           member.self + " was marked as failed, and does not rejoin because rejoin is off"));
     }
     if (own.evicted) {
-      member.events.publish("evicted", MembershipListener::evicted);
+      member.events.publishStop("evicted", MembershipListener::evicted);
     }
   }
 
