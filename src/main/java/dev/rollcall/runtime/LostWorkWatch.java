@@ -7,13 +7,10 @@ import dev.rollcall.runtime.actors.ActivationTask;
 import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.election.ElectionPolicy;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -22,6 +19,9 @@ import java.util.function.Supplier;
  * Asks for a restart if work makes no progress after an {@code OutOfMemoryError}. The member's loop retries its tasks,
  * but such an error can also abort a change of ownership, or the handler that would report a transaction's outcome.
  * Nothing repeats those. The error alone is no reason for a restart, because most members recover from it.
+ *
+ * <p>A false alarm restarts a sound process, and is worse than a missed one. So no work counts as stuck while it may be
+ * waiting for the application, or in a queue that moves.
  */
 final class LostWorkWatch extends MemberTask {
   /** Work is suspect if it is found unfinished within this many leases after the error. */
@@ -31,16 +31,17 @@ final class LostWorkWatch extends MemberTask {
   private static final Set<Code> STALLS = Set.of(Code.EXECUTOR_STALLED, Code.PLACEMENT_BLOCKED);
 
   private final ActorPolicy actors;
-  private final OwnershipTable elections;
+  private final ElectionPolicy elections;
   private final ActivationTask activation;
   private final Supplier<MemberHealth> health;
   private final Deadline suspectUntil = clock.deadline();
-  /** When each suspect piece of work was first seen. */
-  private final Map<Object, Long> suspects = new HashMap<>();
+  private final Set<Object> suspects = new HashSet<>();
+  /** When the suspects last changed, or had a reason to wait. They share this time, as they may wait for each other. */
+  private long lastProgressNanos;
   private volatile boolean isSuspecting;
   private volatile boolean isStuck;
 
-  LostWorkWatch(MemberContext member, ActorPolicy actors, OwnershipTable elections, ActivationTask activation,
+  LostWorkWatch(MemberContext member, ActorPolicy actors, ElectionPolicy elections, ActivationTask activation,
       Supplier<MemberHealth> health) {
     super(member);
     this.actors = actors;
@@ -81,14 +82,14 @@ final class LostWorkWatch extends MemberTask {
       } else {
         postpone();
       }
-      isStuck = suspects.values().stream().map(clock::since).anyMatch(this::isTooLong);
+      isStuck = !suspects.isEmpty() && isTooLong(clock.since(lastProgressNanos));
     }
     return deadline.left();
   }
 
   private boolean canProgress() {
     return member.isActive() && member.wantsMembership() && member.steps.isStoreReachable()
-        && !member.admission.isThrottled() && !health.get().complainsOf(Code.LISTENER_BLOCKED);
+        && !member.admission.isThrottled();
   }
 
   private void suspectAllWork() {
@@ -96,28 +97,33 @@ final class LostWorkWatch extends MemberTask {
     suspectUntil.in(member.config.leaseDuration().multipliedBy(SUSPECT_LEASES));
   }
 
-  /** Starts the measurement again, so that neither an outage nor a slow callback causes a restart. */
+  /** Chooses the suspects again later, because an outage or a lease expiry changes what the work waits for. */
   private void postpone() {
-    if (isSuspecting || !suspects.keySet().stream().allMatch(LostWorkWatch::isTransaction)) {
+    if (isSuspecting || !suspects.isEmpty()) {
       suspectAllWork();
     }
     suspects.clear();
   }
 
   private void review() {
-    Set<Object> unfinished = new HashSet<>(actors.unfinishedRequests());
-    List.of(actors.table(), elections).forEach(table -> unfinished.addAll(member.owner.read(table::unfinished)));
-    activation.unfinishedBatch().ifPresent(unfinished::add);
-    STALLS.stream().filter(health.get()::complainsOf).forEach(unfinished::add);
-
-    suspects.keySet().retainAll(unfinished);
-    unfinished.stream().filter(work -> isSuspecting || isTransaction(work))
-        .forEach(work -> suspects.putIfAbsent(work, clock.now()));
+    if (!isSuspecting && suspects.isEmpty()) {
+      return;
+    }
+    Set<Object> unfinished = unfinishedWork();
+    boolean hasProgressed = suspects.retainAll(unfinished);
+    boolean hasNewSuspects = isSuspecting && suspects.addAll(unfinished);
+    boolean isWaiting = member.dispatcher.isBusy(unfinished.contains(Code.PLACEMENT_BLOCKED));
+    if (hasProgressed || hasNewSuspects || isWaiting) {
+      lastProgressNanos = clock.now();
+    }
     isSuspecting = suspectUntil.isAhead();
   }
 
-  /** A later callback may just be slow. A later transaction stays suspect, because its queue may have lost its task. */
-  private static boolean isTransaction(Object work) {
-    return work instanceof OwnershipTable.TxnAttempt;
+  private Set<Object> unfinishedWork() {
+    Set<Object> unfinished = new HashSet<>(actors.unfinishedWork());
+    unfinished.addAll(elections.unfinishedWork());
+    activation.unfinishedBatch().ifPresent(unfinished::add);
+    STALLS.stream().filter(health.get()::complainsOf).forEach(unfinished::add);
+    return unfinished;
   }
 }
