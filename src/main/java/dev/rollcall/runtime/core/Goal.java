@@ -20,29 +20,41 @@ public sealed interface Goal {
   /** The member should join the cluster, and rejoin after a failure. */
   record Member() implements Goal {}
 
-  /** @param why the reason why the member enters a terminal state after leaving; empty for an ordinary leave */
-  record Leave(Optional<Complaint> why, LeaveStage stage) implements Goal {}
+  /**
+   * @param why the reason why the member enters a terminal state after leaving; empty for an ordinary leave
+   * @param isTemporary whether the member leaves only to let others join, and then joins again by itself
+   */
+  record Leave(Optional<Complaint> why, LeaveStage stage, boolean isTemporary) implements Goal {}
 
   /** The member was forced out of the cluster, and stays out until the application asks it to join again. */
   record Terminal(Complaint why) implements Goal {}
 
   /** Handles a join request in any state. A leave that is in progress completes first. */
   default Goal askedToJoin() {
-    return this instanceof Leave ? new Leave(Optional.empty(), stage()) : new Member();
+    return this instanceof Leave ? new Leave(Optional.empty(), stage(), isTemporary()) : new Member();
   }
 
   default Goal askedToLeave() {
-    return new Leave(terminal(), stage());
+    return new Leave(terminal(), stage(), false);
+  }
+
+  default Goal leavesTemporarily() {
+    return transition(this, new Leave(Optional.empty(), stage(), true), Member.class);
+  }
+
+  default boolean isTemporary() {
+    return false;
   }
 
   /** Begins a forced leave, because the member was evicted or has abandoned a join partway through. */
   default Goal mustLeave(Complaint why) {
-    return transition(this, new Leave(Optional.of(why), stage()), Member.class, Leave.class);
+    return transition(this, new Leave(Optional.of(why), stage(), false), Member.class, Leave.class);
   }
 
   /** Advances the leave to the given stage. A leave never returns to an earlier stage. */
   default Goal reached(LeaveStage next) {
-    return transition(this, new Leave(terminal(), next.compareTo(stage()) > 0 ? next : stage()), Leave.class);
+    LeaveStage furthest = next.compareTo(stage()) > 0 ? next : stage();
+    return transition(this, new Leave(terminal(), furthest, isTemporary()), Leave.class);
   }
 
   default LeaveStage stage() {
@@ -56,7 +68,8 @@ public sealed interface Goal {
 
   /** @param joinsAgain whether the application asked to rejoin while the member was leaving */
   default Goal left(boolean joinsAgain) {
-    Goal next = joinsAgain ? new Member() : terminal().<Goal>map(Terminal::new).orElseGet(Left::new);
+    Goal next = joinsAgain || isTemporary() ? new Member()
+        : terminal().<Goal>map(Terminal::new).orElseGet(Left::new);
     return transition(this, next, Leave.class);
   }
 

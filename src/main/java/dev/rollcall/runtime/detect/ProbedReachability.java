@@ -26,19 +26,21 @@ public final class ProbedReachability implements Reachability {
   private final PeerProbes probes;
   private final Supplier<Set<NodeId>> silent;
   private final BooleanSupplier isCandidate;
-  private final BooleanSupplier joinAwaitsProbes;
+  private final BooleanSupplier isJoining;
+  private final boolean joinAwaitsProbes;
 
   /**
    * @param silent supplies the nodes whose heartbeats have timed out; empty if this member's lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
-   * @param joinAwaitsProbes whether the member is Joining, and is set to wait for probes
+   * @param joinAwaitsProbes whether the member is set to wait for probes while it is Joining
    */
   public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate,
-      BooleanSupplier joinAwaitsProbes) {
+      BooleanSupplier isJoining, boolean joinAwaitsProbes) {
     this.self = self;
     this.probes = probes;
     this.silent = silent;
     this.isCandidate = isCandidate;
+    this.isJoining = isJoining;
     this.joinAwaitsProbes = joinAwaitsProbes;
   }
 
@@ -49,12 +51,17 @@ public final class ProbedReachability implements Reachability {
 
   /** Returns whether only the peers that have answered count, so that the member must probe all Active nodes. */
   boolean needsAnswers() {
-    return isCandidate.getAsBoolean() || (joinAwaitsProbes.getAsBoolean() && hasProbes());
+    return isCandidate.getAsBoolean() || (joinAwaitsProbes && isJoining.getAsBoolean() && hasProbes());
   }
 
   /** Returns whether a join waits for proof that its own address works. Until then, it reaches no peer. */
   public boolean awaitsInboundProbe() {
-    return joinAwaitsProbes.getAsBoolean() && hasProbes() && !probes.wasProbed();
+    return isJoining.getAsBoolean() && lacksInboundProbe();
+  }
+
+  /** Returns whether the member is set to wait for probes, and none has reached this incarnation. */
+  public boolean lacksInboundProbe() {
+    return joinAwaitsProbes && hasProbes() && !probes.wasProbed();
   }
 
   /** Returns whether there is a probe result for each of the given nodes. */
@@ -84,7 +91,8 @@ public final class ProbedReachability implements Reachability {
         + (unresolved.isEmpty() ? "" : " (the host name does not resolve for " + names(unresolved) + ")");
   }
 
-  private static String names(List<NodeId> nodes) {
+  /** Lists the nodes for a message, or only the first ones if there are many. */
+  public static String names(Collection<NodeId> nodes) {
     return nodes.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(" "))
         + (nodes.size() <= MAX_NAMES ? "" : " and " + (nodes.size() - MAX_NAMES) + " more");
   }

@@ -13,7 +13,8 @@ import java.util.Optional;
 /**
  * Remembers that no probe has reached a joining node for a lease, although the cluster was running. Such a node must
  * not join alone when the others restart, because they could not reach it, and so could not join. The check
- * lapses if they do not return, because no peer is left to show that the address works again. Not thread-safe.
+ * lapses if they do not return, because no peer is left to show that the address works again. Only a probe clears the
+ * suspicion, so the node still {@linkplain GiveWayTask gives way} if they return later. Not thread-safe.
  */
 final class AddressCheck {
   /** The failure timeouts for which the cluster must have no live member. They cover an ordinary restart. */
@@ -26,7 +27,16 @@ final class AddressCheck {
   private final Deadline lapse;
   private long leaseExpiries;
   private Optional<Heartbeat> peerHeartbeat = Optional.empty();
-  private boolean hasSeenLivePeer;
+  private Result result = Result.NOT_FAILED;
+  private long probedIncarnation;
+
+  private enum Result {
+    NOT_FAILED,
+    /** The join must wait for a probe. */
+    FAILED,
+    /** The check has failed, and no probe has arrived since, but the node may join alone. */
+    LAPSED
+  }
 
   AddressCheck(MemberContext member, ProbedReachability reachability) {
     this.member = member;
@@ -35,11 +45,34 @@ final class AddressCheck {
     this.lapse = member.clock.deadline();
   }
 
+  /** Begins the check for a new incarnation. If no probe has arrived since it last failed, it has failed again. */
   void begin() {
+    restart(isSuspect() ? Result.FAILED : Result.NOT_FAILED);
+  }
+
+  private void restart(Result initial) {
+    result = initial;
     probeExpected.in(member.config.leaseDuration());
     lapse.off();
     peerHeartbeat = Optional.empty();
-    hasSeenLivePeer = false;
+  }
+
+  /** Clears the suspicion if a probe has arrived. */
+  void noteProbe() {
+    if (isUnprobed() && !reachability.lacksInboundProbe()) {
+      probedIncarnation = member.process().incarnation();
+      result = Result.NOT_FAILED;
+    }
+  }
+
+  /** Returns whether the process has an incarnation for which no probe has been {@linkplain #noteProbe noted}. */
+  boolean isUnprobed() {
+    return member.process().isRunning() && member.process().incarnation() != probedIncarnation;
+  }
+
+  /** Returns whether the check has failed at some time, and no probe has arrived since. */
+  boolean isSuspect() {
+    return result != Result.NOT_FAILED;
   }
 
   /** Records a join without a quorum. Active records may be those of dead nodes, so only a new heartbeat counts. */
@@ -50,7 +83,9 @@ final class AddressCheck {
     Optional<Heartbeat> before = peerHeartbeat;
     peerHeartbeat = member.read(registry -> registry.heartbeat(electorate.living().first()));
     boolean isSamePeer = before.map(Heartbeat::incarnation).equals(peerHeartbeat.map(Heartbeat::incarnation));
-    hasSeenLivePeer = isSamePeer && !before.equals(peerHeartbeat);
+    if (isSamePeer && !before.equals(peerHeartbeat)) {
+      result = Result.FAILED;
+    }
   }
 
   /** Lets a failed check lapse once the cluster has had no live member for long enough. */
@@ -65,7 +100,7 @@ final class AddressCheck {
       leaseExpiries = member.process().lapses();
       lapse.in(lapseTime());
     } else if (lapse.isDue()) {
-      begin();
+      restart(Result.LAPSED);
     }
   }
 
@@ -87,6 +122,6 @@ final class AddressCheck {
 
   /** Returns whether the join must wait for a probe, even if it could form a quorum alone. */
   boolean hasFailed() {
-    return hasSeenLivePeer && reachability.awaitsInboundProbe();
+    return result == Result.FAILED && reachability.awaitsInboundProbe();
   }
 }

@@ -80,6 +80,10 @@ final class JoinStatus {
     waitsForProbe("The cluster has no live member; once that has lasted " + atMost.toMillis() + " ms, it joins alone");
   }
 
+  void waitsForSuccessor() {
+    waitsForProbe("It has left the cluster so that the waiting nodes can join");
+  }
+
   private void waitsForProbe(String details) {
     waits(Kind.QUORUM, details, "a quorum: no peer's probe has arrived at its advertised address \""
         + ControlCharacters.escape(member.node.address()) + "\" yet. " + details);

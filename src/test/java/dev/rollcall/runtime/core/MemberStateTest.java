@@ -18,8 +18,8 @@ class MemberStateTest {
   private static final List<Lifecycle> LIFECYCLES = List.of(new Lifecycle.Out(), new Lifecycle.Joining(),
       new Lifecycle.Active(), new Lifecycle.Leaving(), new Lifecycle.Expelled(NodeState.ACTIVE));
   private static final List<Goal> GOALS = List.of(new Goal.None(), new Goal.Member(),
-      new Goal.Leave(Optional.empty(), LeaveStage.SERVING), new Goal.Leave(Optional.of(WHY), LeaveStage.DRAINING),
-      new Goal.Terminal(WHY));
+      new Goal.Leave(Optional.empty(), LeaveStage.SERVING, false),
+      new Goal.Leave(Optional.of(WHY), LeaveStage.DRAINING, false), new Goal.Terminal(WHY));
   private static final List<Role> ROLES = List.of(new Role.Follower(), new Role.Candidate(), new Role.Probing(),
       new Role.Primary());
 
@@ -70,6 +70,14 @@ class MemberStateTest {
     assertThat(row(GOALS, goal -> goal.left(true))).isEqualTo("- - Member Member -");
     assertThat(row(GOALS, goal -> goal.reached(LeaveStage.DRAINING))).isEqualTo("- - Leave Leave/Terminal -");
     assertThat(GOALS.get(3).reached(LeaveStage.STOPPING_ACTORS).askedToJoin().stage()).isEqualTo(LeaveStage.DRAINING);
+  }
+
+  @Test
+  void a_temporary_leave_ends_in_a_join_unless_the_application_asks_to_leave() {
+    assertThat(row(GOALS, Goal::leavesTemporarily)).isEqualTo("- Leave - - -");
+    Goal temporary = new Goal.Member().leavesTemporarily().reached(LeaveStage.DRAINING);
+    assertThat(temporary.left(false)).isEqualTo(new Goal.Member());
+    assertThat(temporary.askedToLeave().left(false)).isEqualTo(new Goal.Left());
   }
 
   @Test

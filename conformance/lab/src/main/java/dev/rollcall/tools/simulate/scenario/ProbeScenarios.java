@@ -156,6 +156,70 @@ final class ProbeScenarios extends ClusterScript {
     heal(wrong, List.of(n1, sound));
   }
 
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_that_joined_alone_gives_way_after_each_maintenance_stop() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = keptOutBy(n1);
+    List<ScriptedMember> sound = List.of(n1, joined(awaitingOutsider(run().fleet().add())));
+    partitionOneWay(sound, List.of(wrong));
+    if (oneOf(false, true)) {
+      partitionOneWay(List.of(wrong), sound);
+    }
+    wrong.request(WorkKind.SERVICE, "x");
+
+    for (int stop = 0; stop < 2; stop++) {
+      sound.forEach(ScriptedMember::leave);
+      await(wrong.isPrimary().and(wrong.works("x")), LAPSE.plus(RECOVERY));
+      sound = sound.stream().map(member -> awaitingOutsider(run().fleet().replace(member.machine()))).toList();
+      sound.forEach(ScriptedMember::join);
+
+      await(viewIs(sound).and(primaryAmong(sound)).and(wrong.isIdle()), LEASE.plus(PROBING).plus(PROBING));
+      await(reports(wrong, Code.JOIN_WAITING, wrong + ":7000"));
+    }
+    heal(sound, List.of(wrong));
+    await(wrong.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void two_unreachable_nodes_do_not_take_turns() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember first = keptOutBy(n1);
+    n1.leave();
+    await(first.isPrimary(), LAPSE.plus(RECOVERY));
+    ScriptedMember second = awaitingOutsider(run().fleet().add());
+    partition(List.of(first), List.of(second));
+    // The slow stop lets the check of the second node fail before the first has left.
+    first.take("x");
+    first.block("stop x");
+
+    second.join();
+
+    await(reports(first, Code.JOIN_WAITING, "It has left"), LEASE.plus(PROBING).plus(DRAIN_TIMEOUT));
+    first.unblock("stop x");
+    await(first.isPrimary(), FAILURE_TIMEOUT.plus(PROBING));
+    keep(first.isPrimary().and(not(second.isInView())), LAPSE.plus(RECOVERY));
+    expect(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"));
+    heal(List.of(first), List.of(second));
+    await(viewIs(List.of(first, second)).and(noMinorityAmong(List.of(first))), PROBING);
+  }
+
+  @Checks(MINORITY_IS_REPORTED)
+  void an_unreachable_first_node_stays_and_names_the_nodes_that_it_keeps_out() {
+    run().fleet().network().enableProbes();
+    ScriptedMember first = joined(awaitingOutsider(run().fleet().add()));
+    ScriptedMember second = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(second), List.of(first));
+    Duration beforeJoin = now();
+
+    second.join();
+
+    awaitAt(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"), beforeJoin.plus(LEASE),
+        PROBING);
+    keep(first.isPrimary(), LEASE);
+    either(second::leave, second::crash);
+    await(noMinorityAmong(List.of(first)), RECOVERY);
+  }
+
   private ScriptedMember keptOutBy(ScriptedMember peer) {
     ScriptedMember wrong = awaitingOutsider(run().fleet().add());
     partitionOneWay(List.of(peer), List.of(wrong));

@@ -1,0 +1,154 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.Reads;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.Goal;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.detect.ProbedReachability;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.text.ControlCharacters;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Handles a member with {@code joinAwaitsProbes} that is alone and has never been probed, while other nodes wait to
+ * join. They cannot reach it, so they have no quorum. The member reports that. If its {@link AddressCheck} has failed
+ * before, it also gives way: it leaves, and joins again after they have. The first node of a cold start stays, because
+ * a joiner with a wrong secret would otherwise stop a sound cluster.
+ *
+ * <p>If no node has joined after one failure timeout, the waiting nodes are unreachable too. The member then returns,
+ * and does not give way to the same nodes again. They cannot take turns, because a failed check takes four failure
+ * timeouts to lapse.
+ */
+final class GiveWayTask extends MemberTask {
+  private final AddressCheck address;
+  private final Map<NodeId, Joiner> joiners = new HashMap<>();
+  /** The joiners that have sent a heartbeat after waiting for a lease. */
+  private final SortedSet<NodeId> keptOut = new TreeSet<>();
+  /** The groups of joiners that did not take over. A larger group may, because joiners also probe each other. */
+  private final List<Set<NodeId>> failedGroups = new ArrayList<>();
+  private final Deadline successorExpected = clock.deadline();
+  private boolean isGivingWay;
+
+  /** @param sinceNanos when this incarnation was first seen Joining */
+  private record Joiner(Heartbeat latest, long sinceNanos) {}
+
+  GiveWayTask(MemberContext member, AddressCheck address) {
+    super(member);
+    this.address = address;
+  }
+
+  @Override
+  public boolean waitsForHeartbeat() {
+    return false;
+  }
+
+  @Override
+  public void addComplaints(List<Complaint> found) {
+    if (!keptOut.isEmpty()) {
+      found.add(new Complaint(Code.PEERS_UNREACHABLE, describeCause()));
+    }
+  }
+
+  private String describeCause() {
+    return ProbedReachability.names(keptOut) + " cannot join, and no probe has arrived at this node's advertised "
+        + "address \"" + ControlCharacters.escape(member.node.address())
+        + "\". Check that address, the firewall, and that all nodes have the same secret";
+  }
+
+  @Override
+  protected long run() {
+    address.noteProbe();
+    if (!address.isSuspect()) {
+      failedGroups.clear();
+    }
+    if (member.goal().isTemporary()) {
+      return Deadline.NEVER;
+    }
+    if (!isAloneAndUnprobed()) {
+      joiners.clear();
+      keptOut.clear();
+      deadline.off();
+    } else if (!deadline.isAhead()) {
+      deadline.in(settings.pollInterval());
+      review(member.readLenient(this::heartbeatsOfJoiners));
+      if (address.isSuspect() && !keptOut.isEmpty()
+          && failedGroups.stream().noneMatch(group -> group.containsAll(keptOut))) {
+        giveWay();
+        return 0;
+      }
+    }
+    return deadline.left();
+  }
+
+  private boolean isAloneAndUnprobed() {
+    return address.isUnprobed() && member.wantsMembership() && member.isActive() && member.steps.isStoreReachable()
+        && member.process().view().size() == 1;
+  }
+
+  private Map<NodeId, Heartbeat> heartbeatsOfJoiners(Registry registry) {
+    registry.prefetch(reads -> Reads.electorate(reads, member.node.keys(), member.process()));
+    Map<NodeId, Heartbeat> heartbeats = new HashMap<>(registry.heartbeats());
+    heartbeats.keySet().retainAll(registry.electorate(member.config.votes()).joining());
+    return heartbeats;
+  }
+
+  private void review(Map<NodeId, Heartbeat> heartbeats) {
+    joiners.keySet().retainAll(heartbeats.keySet());
+    keptOut.retainAll(heartbeats.keySet());
+    heartbeats.forEach((node, heartbeat) -> {
+      Joiner known = joiners.get(node);
+      if (known == null || known.latest.incarnation() != heartbeat.incarnation()) {
+        joiners.put(node, new Joiner(heartbeat, clock.now()));
+        keptOut.remove(node);
+      } else if (!known.latest.equals(heartbeat)) {
+        joiners.put(node, new Joiner(heartbeat, known.sinceNanos));
+        if (clock.since(known.sinceNanos).compareTo(member.config.leaseDuration()) >= 0) {
+          keptOut.add(node);
+        }
+      }
+    });
+  }
+
+  private void giveWay() {
+    failedGroups.add(Set.copyOf(keptOut));
+    isGivingWay = true;
+    successorExpected.off();
+    if (settings.rejoin()) {
+      member.changeGoal(Goal::leavesTemporarily);
+    } else {
+      member.changeGoal(goal -> goal.mustLeave(new Complaint(Code.REJOIN_OFF,
+          member.self + " has left so that others can join, and does not rejoin because rejoin is off")));
+    }
+    String cause = describeCause();
+    member.diagnostics.execute(() -> log.warn("gives way {} because=\"{}\"", member.logId(), cause));
+  }
+
+  /** Returns whether the next join must wait. With no other Active node, it would make this one Active at once. */
+  boolean awaitsSuccessor() {
+    if (!isGivingWay) {
+      return false;
+    }
+    // An outage also keeps the others from joining, so their time begins again afterwards.
+    if (!successorExpected.isSet() || !member.steps.isStoreReachable()) {
+      successorExpected.in(member.config.failureTimeout());
+    }
+    boolean hasSuccessor = !member.electorate().living().isEmpty();
+    member.steps.storeAnswered();
+    if (hasSuccessor) {
+      failedGroups.clear();
+    }
+    isGivingWay = !hasSuccessor && !successorExpected.isDue();
+    return isGivingWay;
+  }
+}
