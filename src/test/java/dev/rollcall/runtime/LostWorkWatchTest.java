@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.dispatch.RunningCallbacks;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -79,6 +80,22 @@ class LostWorkWatchTest {
 
     assertThat(answers).containsExactly(expected);
     assertThat(needsRestart()).isFalse();
+  }
+
+  @Test
+  void a_callback_that_an_error_has_aborted_is_not_reported_as_blocked() throws InterruptedException {
+    RunningCallbacks callbacks = new RunningCallbacks(member.core(), member.core().owner);
+    assertThatThrownBy(() -> callbacks.runAndExit(() -> {
+      callbacks.enter("activated", ActorId.of("on a pool thread"));
+      runOutOfMemory();
+    })).isInstanceOf(OutOfMemoryError.class);
+    Thread died = new Thread(() -> callbacks.enter("activated", ActorId.of("on a dead thread")));
+    died.start();
+    died.join();
+
+    member.pauseFor(LEASE.multipliedBy(2));
+
+    assertThat(callbacks.complaint(actor -> "")).isEmpty();
   }
 
   @Test

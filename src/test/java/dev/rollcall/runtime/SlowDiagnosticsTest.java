@@ -1,0 +1,139 @@
+package dev.rollcall.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock;
+import dev.rollcall.MemberMetrics;
+import dev.rollcall.runtime.loop.Supervisor;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that callbacks and futures do not overtake a log and metrics that take 10 ms for each write. They may after
+ * their time limit, so a stalled machine cannot fail these tests.
+ */
+class SlowDiagnosticsTest {
+  private static final Duration WAIT = Duration.ofSeconds(1);
+  private static final Duration BRIEF_WAIT = Duration.ofMillis(50);
+  private static final ActorId CART = ActorId.of("cart");
+
+  private final List<String> written = new CopyOnWriteArrayList<>();
+  private final RecordingLogger log = new RecordingLogger(() -> write("log line"));
+  private final MemberMetrics metrics = new MemberMetrics() {
+    @Override
+    public void event(String name) {
+      write(name);
+    }
+
+    @Override
+    public void lockRequested(String lock, String result, Duration waited) {
+      write(result);
+    }
+  };
+  private ManualMember n1;
+
+  private void write(String what) {
+    if (Thread.currentThread().getName().endsWith("-diagnostics")) {
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+    written.add(what);
+  }
+
+  private void start(UnaryOperator<MemberEnvironment> change) {
+    n1 = new ManualMember("n1", new MemoryStore(), log, all -> change.apply(Environments.withMetrics(all, metrics)));
+    Supervisor supervisor = n1.environment().executors().supervisor();
+    supervisor.diagnostics.useThread(supervisor.threads("n1-diagnostics"), 1);
+    ManualMember.join(n1);
+  }
+
+  /** @param action receives the check, and runs it where the application would read its log or its metrics */
+  private void assertWrittenFirst(String what, Duration limit, Consumer<Runnable> action) {
+    n1.environment().executors().supervisor().diagnostics.flush().join();
+    written.clear();
+    long began = System.nanoTime();
+    CompletableFuture<Boolean> isInOrder = new CompletableFuture<>();
+    action.accept(() -> isInOrder.complete(written.contains(what) || System.nanoTime() - began >= limit.toNanos()));
+    n1.advanceUntilDone(isInOrder);
+    assertThat(isInOrder).as("%s is written first", what).isCompletedWithValue(true);
+  }
+
+  private void onEvent(String name, Runnable check) {
+    n1.listener().onEvent(event -> {
+      if (event.startsWith(name)) {
+        check.run();
+      }
+    });
+  }
+
+  @Test
+  void an_actor_is_counted_before_its_worker_opens_and_before_its_deactivation_completes() {
+    CompletableFuture<Void> opened = new CompletableFuture<>();
+    start(all -> Environments.withFactory(all, (actor, fence) -> {
+      opened.complete(null);
+      return () -> {};
+    }));
+
+    assertWrittenFirst("activated", WAIT, check -> {
+      opened.thenRun(check);
+      n1.driver().actors().activate(CART);
+    });
+    assertWrittenFirst("deactivated", WAIT, check -> n1.driver().actors().deactivate(CART).thenRun(check));
+  }
+
+  @Test
+  void a_term_is_counted_before_its_service_opens_and_before_its_resignation_completes() {
+    start(all -> all);
+
+    assertWrittenFirst("gained", WAIT, check -> n1.driver().election("reports").openWhileLeading(() -> {
+      check.run();
+      return () -> {};
+    }));
+    assertWrittenFirst("lost", BRIEF_WAIT, check -> n1.driver().election("reports").resign().thenRun(check));
+  }
+
+  @Test
+  void each_call_of_a_lock_returns_after_its_counts() throws Exception {
+    start(all -> all);
+    ClusterLock lock = n1.driver().lock("stock");
+    assertWrittenFirst("gained", WAIT, check -> n1.driver().lock("other").acquireAsync().thenRun(check));
+    ClusterLock.Held held = lock.acquire(WAIT);
+
+    assertWrittenFirst("refused", WAIT, check -> {
+      assertThatIllegalStateException().isThrownBy(() -> lock.acquire(WAIT));
+      check.run();
+    });
+    assertWrittenFirst("lost", BRIEF_WAIT, check -> {
+      held.close();
+      check.run();
+    });
+  }
+
+  @Test
+  void a_lost_lease_is_logged_before_its_callback_can_end_the_process() {
+    start(all -> all);
+    n1.advanceUntilDone(n1.driver().actors().activate(CART));
+
+    assertWrittenFirst("log line", BRIEF_WAIT, check -> {
+      onEvent("leaseLost", check);
+      n1.pauseFor(ManualMember.CONFIG.leaseDuration());
+      n1.driver().runTimers();
+    });
+  }
+
+  @Test
+  void an_event_that_stops_no_work_is_counted_before_its_callback() {
+    start(all -> all);
+    n1.advanceUntilDone(n1.driver().resign());
+
+    assertWrittenFirst("primaryElected", WAIT, check -> onEvent("primaryElected", check));
+  }
+}
