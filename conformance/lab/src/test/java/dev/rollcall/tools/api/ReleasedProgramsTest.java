@@ -36,9 +36,18 @@ class ReleasedProgramsTest {
       new Case(UserProgram.OptionalLookup.class, "0df07b70", List.of(), "timed out while the store hung"),
       new Case(UserProgram.LeaveWithoutScheduler.class, "0df07b70", List.of(), "host after the leave: n1"));
 
-  /** A program that runs on preview 4 and later, and the releases on which its result is wrong. */
-  private record Regression(String name, Function<SimulatedPrograms, String> program, String right,
-      Map<String, String> wrong) {}
+  /** A program, the first release on which it runs, and the releases on which its result is wrong. */
+  private record Regression(String name, Function<SimulatedPrograms, String> program, String since, String right,
+      Map<String, String> wrong) {
+    /** A program that runs on preview 4 and later. */
+    Regression(String name, Function<SimulatedPrograms, String> program, String right, Map<String, String> wrong) {
+      this(name, program, "0df07b70", right, wrong);
+    }
+
+    static Regression falseRestart(String name, Function<SimulatedPrograms, String> program) {
+      return new Regression(name, program, "05cf67cb", "no restart", Map.of("6b990db4", "needs a restart"));
+    }
+  }
 
   private static final List<Regression> REGRESSIONS = List.of(
       new Regression("coldBurst", SimulatedPrograms::coldBurst,
@@ -54,13 +63,23 @@ class ReleasedProgramsTest {
       new Regression("quickHandlers", SimulatedPrograms::quickHandlers,
           "in order", Map.of("0df07b70", "out of order", "36870d83", "out of order")),
       new Regression("orderedBacklog", SimulatedPrograms::orderedBacklog,
-          "in order", Map.of("0df07b70", "out of order", "36870d83", "out of order")));
+          "in order", Map.of("0df07b70", "out of order", "36870d83", "out of order")),
+      Regression.falseRestart("queuedStartsAfterOom", SimulatedPrograms::queuedStartsAfterOom),
+      Regression.falseRestart("queuedCallbacksAfterOom", SimulatedPrograms::queuedCallbacksAfterOom),
+      Regression.falseRestart("busyPoolAfterOom", SimulatedPrograms::busyPoolAfterOom),
+      Regression.falseRestart("busyPoolLongAfterOom", SimulatedPrograms::busyPoolLongAfterOom),
+      Regression.falseRestart("heldLockAfterOom", SimulatedPrograms::heldLockAfterOom),
+      Regression.falseRestart("slowStrategyAfterOom", SimulatedPrograms::slowStrategyAfterOom),
+      new Regression("keptOutDuringMaintenance", SimulatedPrograms::keptOutDuringMaintenance, "05cf67cb",
+          "members: [n1, n2, n3]", Map.of("6b990db4", "members: [n4]")),
+      new Regression("healedJoinerAlone", SimulatedPrograms::healedJoinerAlone, "05cf67cb",
+          "members: [n2]", Map.of("05cf67cb", "members: []")));
 
   @TestFactory
   List<DynamicTest> a_program_that_one_release_broke_works_on_the_others_and_on_this_build() {
     List<DynamicTest> tests = new ArrayList<>();
     for (Regression each : REGRESSIONS) {
-      for (String release : Releases.COMMITS.subList(Releases.COMMITS.indexOf("0df07b70"), Releases.COMMITS.size())) {
+      for (String release : Releases.COMMITS.subList(Releases.COMMITS.indexOf(each.since), Releases.COMMITS.size())) {
         tests.add(dynamicTest(each.name + " on " + release, () -> assertThat(simulate(each, new EarlierBuild(release)))
             .isEqualTo(each.wrong.getOrDefault(release, each.right))));
       }

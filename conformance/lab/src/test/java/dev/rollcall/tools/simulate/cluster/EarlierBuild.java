@@ -13,8 +13,10 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import java.lang.reflect.Proxy;
 import java.net.URL;
@@ -23,7 +25,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
@@ -63,8 +67,7 @@ public final class EarlierBuild implements MemberBuild {
     NodeContext context = assembly.context();
     Driver driver = open(Driver.class, "runtime.MemberDriver", toEarlier.same(context),
         call("protocol.Protocol", "standard"), constant("migration.ActorActions", "STANDARD"),
-        toEarlier.same(assembly.settings()), toEarlier.named("runtime.MemberEnvironment",
-            new EarlierEnvironment(assembly.environment())));
+        toEarlier.same(assembly.settings()), toEarlier.named("runtime.MemberEnvironment", shaped(assembly.environment())));
     Platform platform = assembly.platform();
     platform.timer().start(driver::runTimers, () -> {});
     platform.loop().start(driver::run, () -> {
@@ -90,6 +93,18 @@ public final class EarlierBuild implements MemberBuild {
         }), driver::process, request -> {
           throw new UnsupportedOperationException("an earlier release cannot take the request " + request);
         });
+  }
+
+  /** Since preview 8, the environment has today's parts. Only its pool must accept the release's own enum. */
+  @SuppressWarnings("unchecked")
+  private Object shaped(MemberEnvironment today) {
+    EarlierEnvironment flat = new EarlierEnvironment(today);
+    if (loader.findResource("dev/rollcall/runtime/ApplicationCode.class") == null) {
+      return flat;
+    }
+    Function<?, Executor> poolByName = flat.executors();
+    return new MemberEnvironment(
+        today.code(), today.executors().withPool((Function<Purpose, Executor>) poolByName), today.options());
   }
 
   private static <T> T woken(Platform platform, T result) {

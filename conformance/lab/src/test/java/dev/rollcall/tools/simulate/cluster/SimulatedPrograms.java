@@ -4,10 +4,14 @@ import static dev.rollcall.tools.simulate.cluster.Fleets.timeouts;
 
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.Environments;
@@ -23,9 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Applications with default settings whose result depends on timing or cost, so they run in virtual time and report
@@ -36,6 +42,12 @@ public final class SimulatedPrograms implements AutoCloseable {
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
   private static final ActorId SHARD = ActorId.of("shard");
   private static final ActorFactory IDLE_WORKERS = (actor, fence) -> () -> {};
+  private static final MembershipListener OVERSIZED_BUFFER = new MembershipListener() {
+    @Override
+    public void joined(NodeId node, MembershipView view) {
+      runOutOfMemory();
+    }
+  };
 
   private final MemberBuild build;
   private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
@@ -193,6 +205,126 @@ public final class SimulatedPrograms implements AutoCloseable {
       searches++;
       return super.remove(task);
     }
+  }
+
+  /** 400 shards open in 0.4 of a lease each, 16 at a time. The first asks for more memory than the heap has. */
+  public String queuedStartsAfterOom() {
+    return queuedStarts(400, (builder, start) -> builder.actorFactory((shard, fence) -> {
+      start.run();
+      return () -> {};
+    }));
+  }
+
+  /** The same with 40 shards, which a listener starts one at a time. */
+  public String queuedCallbacksAfterOom() {
+    return queuedStarts(40, (builder, start) -> builder.actorListener(new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        start.run();
+      }
+    }));
+  }
+
+  private String queuedStarts(int count, BiFunction<MemberBuilder, Runnable, MemberBuilder> host) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    List<ActorId> shards = IntStream.range(0, count).mapToObj(i -> ActorId.of("shard" + i)).toList();
+    return restartWithin(20, join(builder -> host.apply(builder.requiredActors(shards), () -> {
+      if (!hasFailed.getAndSet(true)) {
+        runOutOfMemory();
+      }
+      block(CONFIG.leaseDuration().toMillis() * 4 / 10);
+    })));
+  }
+
+  /** An activation waits for the application's busy pool, right after an oversized allocation. */
+  public String busyPoolAfterOom() {
+    return busyPool(0);
+  }
+
+  /** The same, ten leases after the allocation. */
+  public String busyPoolLongAfterOom() {
+    return busyPool(10);
+  }
+
+  private String busyPool(int leasesAfterError) {
+    List<Runnable> neverRun = new ArrayList<>();
+    FleetMember member = join(builder -> builder.listener(OVERSIZED_BUFFER).workers(neverRun::add).hostsActors(true));
+    fleet.time().pass(CONFIG.leaseDuration().multipliedBy(leasesAfterError));
+    member.api().actors().activate(SHARD);
+    return restartWithin(8, member);
+  }
+
+  /** After an oversized allocation, the application keeps a lock open that it has lost in a pause. */
+  public String heldLockAfterOom() {
+    FleetMember member = join(builder -> builder.listener(OVERSIZED_BUFFER));
+    await(member.api().lock("invoices").acquireAsync());
+    member.pause();
+    fleet.time().pass(CONFIG.leaseDuration());
+    member.resume();
+    return restartWithin(12, member);
+  }
+
+  /** After an oversized allocation, the placement strategy waits for its service for eight leases. */
+  public String slowStrategyAfterOom() {
+    FleetMember member =
+        join(builder -> builder.listener(OVERSIZED_BUFFER).hostsActors(true).placement((candidates, loads) -> {
+          block(CONFIG.leaseDuration().toMillis() * 8);
+          return new LeastLoaded().choose(candidates, loads);
+        }));
+    member.api().actors().place(SHARD);
+    return restartWithin(9, member);
+  }
+
+  private static void runOutOfMemory() {
+    throw new OutOfMemoryError("Requested array size exceeds VM limit");
+  }
+
+  private String restartWithin(int leases, FleetMember member) {
+    return fleet.passUntil(() -> member.api().health().needsRestart(), CONFIG.leaseDuration().multipliedBy(leases))
+        .isPresent() ? "needs a restart" : "no restart";
+  }
+
+  /** A firewall keeps n4 out. The other three stop for five failure timeouts, and start again. */
+  public String keptOutDuringMaintenance() {
+    List<FleetMember> sound = withKeptOutNode(3);
+    sound.forEach(member -> await(member.leave()));
+    fleet.time().pass(timeouts(fleet, 5, 0));
+    sound.forEach(member -> {
+      member.crash();
+      startAwaitingProbes(member);
+    });
+    return viewAfterFifteenLeases();
+  }
+
+  /** n2 is kept out until the only member has left. Its address works from then on, but no peer can show that. */
+  public String healedJoinerAlone() {
+    FleetMember first = withKeptOutNode(1).get(0);
+    await(first.leave());
+    fleet.network().heal(first, fleet.node(2));
+    return viewAfterFifteenLeases();
+  }
+
+  /** Starts the given number of sound members, which it returns, and one more node that their probes do not reach. */
+  private List<FleetMember> withKeptOutNode(int count) {
+    fleet.network().enableProbes();
+    fleet.useBuilds((node, time) -> build);
+    List<FleetMember> sound = Stream.generate(fleet::add).limit(count).toList();
+    sound.forEach(member -> await(startAwaitingProbes(member)));
+    FleetMember firewalled = fleet.add();
+    sound.forEach(member -> fleet.network().partitionOneWay(member, firewalled));
+    startAwaitingProbes(firewalled);
+    fleet.time().pass(CONFIG.leaseDuration().multipliedBy(3));
+    return sound;
+  }
+
+  private static CompletableFuture<?> startAwaitingProbes(FleetMember member) {
+    member.launch(builder -> builder.joinAwaitsProbes(true));
+    return member.rejoin();
+  }
+
+  private String viewAfterFifteenLeases() {
+    fleet.time().pass(CONFIG.leaseDuration().multipliedBy(15));
+    return "members: " + fleet.registry().view().members();
   }
 
   private FleetMember join(UnaryOperator<MemberBuilder> application) {
