@@ -15,5 +15,5 @@ for line in sys.stdin:
             holder = "none"
         else:
             answer["refused"] = "not allowed"
-    answer["state"] = {"holder": holder}
+    answer["state"] = {"holders": {"#set": [] if holder == "none" else [holder]}}
     print(json.dumps(answer), flush=True)

@@ -104,7 +104,7 @@ class OtherLanguagesTest {
     Path spec = ROOT.resolve("conformance/examples/Lock.tla");
     String source = Files.readString(spec.resolveSibling("lock.py"));
     String passed = "ok   Lock: 3 of 3 states, 4 steps performed, 8 refused";
-    String failed = "Broken guard: holder = c (Lock.tla, line 6)";
+    String failed = "Broken guard: c \\in holders (Lock.tla, line 6)";
     assertThat(ROOT.resolve("docs/own-system.md")).content()
         .contains(Files.readString(spec), source.substring(source.indexOf("for line")), passed, failed);
     Path program = Files.writeString(temp.resolve("lock.py"), source);
@@ -113,5 +113,21 @@ class OtherLanguagesTest {
     assertRun(CommandRun.of(command), 0, passed);
     Files.writeString(program, source.replace("holder == client", "holder != \"none\""));
     assertRun(CommandRun.of(command), 1, failed);
+  }
+
+  @Test
+  void the_first_verdict_of_the_quick_start_guide_checks_an_invariant_that_can_fail()
+      throws IOException, InterruptedException {
+    assumeInstalled("python3");
+    Path spec = ROOT.resolve("conformance/examples/Lock.tla");
+    String[] passed = {"checked: MutualExclusion",
+        "ok   models checked   1 property checked by TLC in 3 states of 1 model",
+        "ok   conformance      4 transitions of 1 model"};
+    assertThat(ROOT.resolve("docs/own-system.md")).content().contains(passed);
+    assertRun(CommandRun.of("verify", "--spec", spec.toString(), "--out", temp.resolve("passed").toString(), "--exec",
+        "python3 \"" + spec.resolveSibling("lock.py") + '"', "--exec-timeout", "5m"), 0, passed);
+    Files.copy(spec.resolveSibling("Lock.cfg"), temp.resolve("Lock.cfg"));
+    assertRun(CommandRun.of("verify", "--spec", without(spec, "holders = {} /\\ ").toString(), "--out",
+        temp.resolve("failed").toString()), 1, "MutualExclusion is violated after 2 steps");
   }
 }
