@@ -116,7 +116,7 @@ class ReportsTest {
   @Test
   void the_comparison_table_in_the_documentation_has_every_measurement_and_product_of_the_report() throws IOException {
     measureEverything();
-    String page = Files.readString(Path.of("README.md"));
+    String page = Files.readString(Path.of("../../docs/performance.md"));
     Stream<Peer> columns = Stream.of(Peer.values()).filter(peer -> peer != Peer.ROLLCALL);
     assertThat(page).contains(columns.map(Peer::title).collect(Collectors.joining(" | ")))
         .doesNotContain("| Failed trials");
