@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,16 @@ class ArchitecturePageTest {
             .map(file -> file.resolveSibling("package-info.java")).distinct())
             .isNotEmpty().allSatisfy(description -> assertThat(description).content().startsWith("/**"));
       }
+    }
+  }
+
+  @Test
+  void the_readme_of_the_conformance_directory_lists_each_of_its_folders() throws IOException {
+    Path directory = ROOT.resolve("conformance");
+    List<String> listed = Page.read(directory.resolve("README.md")).column("Folders", 0);
+    try (Stream<Path> entries = Files.list(directory)) {
+      assertThat(entries.filter(Files::isDirectory).map(folder -> directory.relativize(folder).toString()))
+          .containsExactlyInAnyOrderElementsOf(listed);
     }
   }
 
