@@ -31,6 +31,20 @@ class TestingExamplesTest {
   }
 
   @Test
+  void another_member_leads_when_the_leader_crashes() {
+    try (TestCluster cluster = new TestCluster()) {
+      cluster.start(3, (builder, store) -> {
+        ClusterMember member = builder.start();
+        member.election("reports").whileLeading(() -> System.out.println(member.node() + " leads"));
+        return member;
+      });
+      TestNode first = cluster.awaitLeader("reports");
+      first.crash();
+      assertThat(cluster.awaitLeader("reports")).isNotEqualTo(first);
+    }
+  }
+
+  @Test
   void the_sample_test_catches_an_unfenced_stale_write() {
     assertThatThrownBy(() -> assertNoStaleReport(reporter(false))).isInstanceOf(AssertionError.class)
         .hasMessageContaining("not sorted");
