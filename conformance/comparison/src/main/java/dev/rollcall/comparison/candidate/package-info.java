@@ -1,4 +1,7 @@
-/** The child process that campaigns and writes with one product. Start with {@code Candidate}. */
+/**
+ * The child process that takes part in an election and performs the leader's writes, using one of the compared
+ * products. Start with {@code Candidate}.
+ */
 @NullMarked
 package dev.rollcall.comparison.candidate;
 

@@ -1,4 +1,7 @@
-/** Turns observations into Markdown and JSON, without processes or clocks. Start with {@code Results}. */
+/**
+ * Turns the measurements into Markdown and JSON reports. It starts no processes and reads no clocks. Start with
+ * {@code Results}.
+ */
 @NullMarked
 package dev.rollcall.comparison.result;
 

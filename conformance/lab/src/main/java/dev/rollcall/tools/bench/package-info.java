@@ -3,6 +3,6 @@
  * prints results. Start with {@code FailoverCommand} and {@code Failover}.
  *
  * <p>Do not rename the components or {@code is...} methods of result records: they name the fields of the JSON reports.
- * Wall-clock results depend on the machine, unless the settings determine them.
+ * Measured times depend on the machine, except those that follow from the configured timeouts and intervals.
  */
 package dev.rollcall.tools.bench;

@@ -1,19 +1,22 @@
 /**
- * The one judge of whole members: scenarios, schedules, interleavings and real threads record the same events here.
+ * Records the history of a test with complete members, and checks it against the guarantees. Scenarios, fault
+ * schedules, interleavings and tests on real threads all record the same events, and share this checker.
  * Start with {@link dev.rollcall.tools.history.Guarantee}, which lists what is checked,
  * {@link dev.rollcall.tools.history.Application}, which records one member's calls and callbacks, and
  * {@link dev.rollcall.tools.history.HistoryChecker}, which has the rules.
  *
- * <p>Some guarantees have exceptions, such as an expired lease or a drain that has timed out. A simulation derives them
- * from its own clocks, faults and store, so that a faulty member cannot excuse a violation:
+ * <p>Some guarantees have exceptions, such as an expired lease or a drain that has timed out. A simulation decides
+ * whether an exception applies from its own clocks, faults and store. It does not ask the member, because a faulty
+ * member could then hide a violation:
  *
  * <ul>
- *   <li>A lease expires by the last heartbeat that the store confirmed. Neither {@code leave()}, {@code close()} nor
- *       {@code leaseLost} excuses an overlap.
- *   <li>A drain or a start times out by the machine's clock.
+ *   <li>A lease's expiry is computed from the last heartbeat that the store confirmed. A call of {@code leave()},
+ *       {@code close()} or {@code leaseLost} does not make overlapping roles acceptable.
+ *   <li>The timeout of a drain or a start is measured on the simulated machine's clock.
  *   <li>A granted activation need not start if its epoch ended while an earlier callback was past its timeout.
  *   <li>A killed process may still run callbacks, but may start nothing once its loop has ended.
- *   <li>The refusal of a lock or a campaign needs a cause in the application's calls, the lease or the node's record.
+ *   <li>A lock or a campaign may be refused only if the application's calls, the lease or the node's record explain
+ *       it.
  *   <li>A lock's {@code lost()} may be late while its process is paused or suspended.
  * </ul>
  *

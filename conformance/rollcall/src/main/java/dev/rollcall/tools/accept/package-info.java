@@ -1,2 +1,5 @@
-/** What {@code verify --accept} does in Rollcall's own source tree, beyond the engine's pins and traces. */
+/**
+ * Updates the files that {@code verify --accept} generates only in Rollcall's own source tree, in addition to the
+ * engine's pins and traces. Start with {@code ProjectFiles}.
+ */
 package dev.rollcall.tools.accept;

@@ -1,5 +1,5 @@
 /**
- * Repeats a step on the runtime's other code paths, under sequences of store failures: {@code StepPaths} alone, and
- * {@code GroupCheck} in a group with another step.
+ * Reruns a step on the runtime's optimized code paths, under sequences of store failures. Start with {@code StepPaths},
+ * which runs a single step. {@code GroupCheck} runs two steps in one transaction.
  */
 package dev.rollcall.tools.faults;

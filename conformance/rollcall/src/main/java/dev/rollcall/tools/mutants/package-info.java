@@ -1,5 +1,5 @@
 /**
- * Deliberately faulty variants of membership, actors and elections, all of which verification must kill. Start with
- * {@code ProductionMutants}.
+ * Deliberately faulty variants of the membership, actor and election code. Verification must kill each of them. Start
+ * with {@code ProductionMutants}.
  */
 package dev.rollcall.tools.mutants;

@@ -1,2 +1,5 @@
-/** Temporary stores for jobs that run on a shared cluster and must leave no keys behind. */
+/**
+ * Temporary stores for checks that run on a shared FoundationDB cluster and must leave no keys behind. Start with
+ * {@code FdbStores}.
+ */
 package dev.rollcall.tools.scratch;

@@ -1,5 +1,5 @@
 /**
- * Tests during an exploration that the checks kill mutants of the implementation. Start at
- * {@link dev.rollcall.conformance.explore.mutant.VariantCheck}.
+ * Runs mutants of the implementation during an exploration, to test that the checks kill them. Start at {@link
+ * dev.rollcall.conformance.explore.mutant.VariantCheck}.
  */
 package dev.rollcall.conformance.explore.mutant;

@@ -3,6 +3,6 @@
  * reloaded with each copy of TLC. Start at {@link dev.rollcall.conformance.tlc.Distributed}.
  *
  * <p>TLC 2.18's own distributed mode can miss errors. Its workers evaluate properties only on steps to new states,
- * remember successors that they dropped, and lose states when they fail. Its server ignores ASSUME.
+ * treat successors that they dropped as already seen, and lose states when they fail. Its server ignores ASSUME.
  */
 package dev.rollcall.conformance.tlc.distributed;

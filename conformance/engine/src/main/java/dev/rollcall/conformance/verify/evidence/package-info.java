@@ -1,5 +1,5 @@
 /**
- * The rules by which a run fails because it checked too little: of actions, store writes, witnesses and theorems. Each
- * is applied to the findings of jobs or simulations.
+ * Rules that fail a run which checked too little. They require that every action, store write, witness and theorem was
+ * tested, and are applied to the results of the jobs and simulations. Start with {@code ActionEvidence}.
  */
 package dev.rollcall.conformance.verify.evidence;

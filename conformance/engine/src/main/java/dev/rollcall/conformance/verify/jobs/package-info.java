@@ -1,5 +1,5 @@
 /**
- * The units of work of a run, their findings and problems, and the cache of their results. The jobs here run TLC or Z3,
- * or replay traces.
+ * The jobs of a run, their results and problems, and the result cache. A job runs TLC or Z3, or replays traces. Start
+ * with {@code SpecJobs}, which has the TLC jobs; {@code Problems} decides which jobs still run after a failure.
  */
 package dev.rollcall.conformance.verify.jobs;

@@ -1,5 +1,6 @@
 /**
- * The parts of a plan: where a run reads and writes, what was edited, and how thoroughly and in which order models are
- * checked.
+ * The inputs from which a run is planned: its files and directories, the edits of the spec, the order of the models,
+ * and the description of an external program under test. Start with {@code SetPolicy}, which says how thoroughly each
+ * set of models is checked.
  */
 package dev.rollcall.conformance.verify.plan;
