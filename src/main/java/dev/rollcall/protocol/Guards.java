@@ -24,7 +24,7 @@ public final class Guards {
   public static final Guard<Attempt> LEASE =
       new Guard<>("lease", Refusal.NO_LIVE_LEASE, a -> a.process().lease().isLive(a.now()));
 
-  /** The node reaches a quorum. TLA+: {@code HasQuorum}. */
+  /** The node can reach a quorum of nodes. TLA+: {@code HasQuorum}. */
   public static final Guard<Attempt> QUORUM = new Guard<>("quorum", Refusal.NO_QUORUM, Attempt::hasQuorum);
 
   /** The store names the node as primary. */

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process's time-limited right to act, measured on its own clocks. A lease is measured from before its heartbeat
- * transaction began, so it expires no later than other processes expect. Immutable.
+ * A process's time-limited right to act, measured on its own clocks. A lease starts at a clock reading taken before its
+ * heartbeat transaction began, so it expires no later than other processes expect. Immutable.
  *
  * <p>The lease expires as soon as either the monotonic clock or the wall clock passes its end. The wall clock is needed
  * because the monotonic clock may stop while a machine is suspended. A wrong wall clock can shorten the lease, but

@@ -4,9 +4,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An action that a member takes only on request. It needs no task of its own.
+ * An action that a member takes only on request. The runtime has one shared task for all such actions.
  *
- * <p>TLA+: an action of {@code Requests} that is enabled only if {@code Faults} contains the name of its request.
+ * <p>TLA+: an action of {@code Requests}. It is enabled only if the constant {@code Faults} contains the name of its
+ * request.
  */
 public abstract class RequestedAction extends ProtocolAction {
   private final String request;
@@ -25,8 +26,9 @@ public abstract class RequestedAction extends ProtocolAction {
   }
 
   /**
-   * Returns the condition that completes a request, whether this action or another one establishes it. The action is
-   * retried until then. Without one, a request ends when the action is performed, or refused by a guard.
+   * Returns the condition under which a request is complete. The action is retried until the condition holds, even if
+   * another action makes it true. If there is no condition, a request ends when the action is performed, or refused by
+   * a guard.
    */
   public Optional<Predicate<ProcessState>> postcondition() {
     return Optional.empty();

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The traces that cover every transition of a model that TLC has checked. They are the same in each run. */
+/**
+ * Has TLC check a model, and generates traces that together cover every transition. The traces are the same in each
+ * run.
+ */
 final class ModelTraces {
   private final CoveringTraces covering = new CoveringTraces();
   private final CoveringSuite suite;
@@ -55,7 +58,7 @@ final class ModelTraces {
     offered = conformance.factory().takesChoices() ? List.of() : ModelSteps.of(run).instances();
   }
 
-  /** Returns a replayer that tries every step of the model where it is disabled. */
+  /** Returns a replayer that tries each of the model's steps in the states where the spec disables it. */
   Replayer replayer() {
     return new Replayer(factory, offered).assumingUnobserved();
   }
@@ -75,8 +78,9 @@ final class ModelTraces {
   }
 
   /**
-   * Replays the traces in order, up to the first divergence. Most traces begin with transitions that an earlier one has
-   * covered. These are executed, but not exported and compared again. Refusals are tested once per state.
+   * Replays the traces in order, and stops at the first divergence. Most traces begin with transitions that an earlier
+   * trace has covered. The system executes those steps, but they are not exported and compared again. Refusals are
+   * tested once per state.
    */
   Optional<SharedCheck.Failed> replayAll(ActionCoverage coverage) throws IOException {
     BitSet compared = new BitSet();
@@ -101,7 +105,10 @@ final class ModelTraces {
     return IntStream.range(0, walk.length()).map(walk::edge);
   }
 
-  /** Exports a trace as JSON from the given state on, and replays that. A divergence refers to the whole trace. */
+  /**
+   * Writes the trace from state {@code start} onwards as JSON, and replays that JSON. The step number of a divergence
+   * is relative to the whole trace.
+   */
   private Optional<Diverged> replayFrom(int start, Trace trace, String name, ActionCoverage coverage)
       throws IOException {
     List<TraceState> rest = trace.states().stream().skip(start).map(state -> state.at(state.index() - start)).toList();

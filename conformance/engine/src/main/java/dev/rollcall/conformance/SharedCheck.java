@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The result of checking a whole model, from which the test of each action derives its own. */
+/** The result of one check of a whole model. The generated tests, one per action, all derive their results from it. */
 sealed interface SharedCheck {
 
   /**
@@ -33,7 +33,7 @@ sealed interface SharedCheck {
    */
   record Failed(Optional<Diverged> diverged, AssertionError error) implements SharedCheck {}
 
-  /** Explores the model beside the implementation. */
+  /** Explores the model, and runs each of its transitions on the implementation. */
   static SharedCheck explore(Conformance conformance, TestFailures failures) {
     Optional<Failed> saved = failures.replaySaved();
     if (saved.isPresent()) {
@@ -68,7 +68,7 @@ sealed interface SharedCheck {
     if (failed.isPresent()) {
       return failed.get();
     }
-    // A file has its own constants, so the model's steps may not exist in it.
+    // A trace file has its own constants, so do not try the model's steps on it: they may not exist there.
     Replayer replayer = new Replayer(conformance.factory()).assumingUnobserved();
     for (Path file : files) {
       TraceSource source = TraceSource.file(file);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes the command that runs one test method again.
+ * Builds the command line that runs one test method again.
  *
  * @param test {@code Class#method}; empty if the check runs outside a test
  */
@@ -28,7 +28,7 @@ record TestCommand(Optional<String> test) {
           .flatMap(method -> Arrays.stream(method.getAnnotations()))
           .anyMatch(annotation -> TESTS.contains(annotation.annotationType().getSimpleName()));
     } catch (NoClassDefFoundError e) {
-      // A caller's other methods may use an optional dependency.
+      // Reflection fails if another method of that class refers to an optional dependency that is missing.
       return false;
     }
   }

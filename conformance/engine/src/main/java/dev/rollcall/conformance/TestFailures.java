@@ -25,13 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Describes the failures of one test method. Each saves its trace, and says how to run it alone. Immutable. */
+/**
+ * Builds the failure messages of one test method. For each failure, it saves the trace, and adds the command that
+ * reproduces only that failure. Immutable.
+ */
 final class TestFailures {
   /** The system property that selects the test of one trace. */
   static final String ONLY_TRACE = "rollcall.trace";
   /** The system property that names a saved trace, which is replayed before TLC starts. */
   private static final String REPLAY = "rollcall.replay";
-  /** The note of a saved trace that names the check which saved it. */
+  /** The key of the header note in a saved trace that names the check which saved it. */
   private static final String SAVED_BY = "saved-by";
   private static final Path DIRECTORY = Path.of("target", "rollcall", "failures");
   private static final Set<Check> REPLAYABLE = Set.of(Check.TRANSITION, Check.REFUSAL, Check.LIVE_WALK);
@@ -55,7 +58,10 @@ final class TestFailures {
     this.models = models;
   }
 
-  /** Replays the trace that {@code rollcall.replay} names, if this check saved it, and returns its divergence. */
+  /**
+   * Replays the trace file given in {@code rollcall.replay}, and returns its divergence, if any. Ignores a file that
+   * another check saved.
+   */
   Optional<SharedCheck.Failed> replaySaved() {
     String file = System.getProperty(REPLAY);
     if (file == null) {
@@ -124,7 +130,7 @@ final class TestFailures {
     return new AssertionError(name + " diverges; " + save(report, fileFor(name, report.text()), again, text));
   }
 
-  /** Returns a report's first paragraph, and its note, which may qualify the failure. */
+  /** Returns a report's first paragraph, followed by its note, which may be needed to understand the failure. */
   private static String headline(DivergenceReport report) {
     String text = report.text();
     return (text.substring(0, text.indexOf("\n\n") + 1) + report.failure().diverged().details().note()).strip();
@@ -154,7 +160,10 @@ final class TestFailures {
     }
   }
 
-  /** Returns the command that replays the saved trace, or the whole test's command if that would miss the failure. */
+  /**
+   * Returns the command that replays the saved trace. If a replay would not reproduce the failure, returns the command
+   * that reruns the whole test.
+   */
   private String replaying(DivergenceReport report, Path file) {
     try {
       return replay(report.failure().trace()).isPresent() ? command.with(REPLAY, file.toString()) : command.alone();
@@ -169,7 +178,7 @@ final class TestFailures {
         ? Optional.of(diverged) : Optional.empty();
   }
 
-  /** The hash keeps two failures in one model from overwriting each other. */
+  /** Returns the file for a failure's trace. A hash in its name keeps two failures of one model apart. */
   private static Path fileFor(String name, String failure) {
     String stem = name.replace(ItfWriter.SUFFIX, "").replace(' ', '-');
     return DIRECTORY.resolve(stem + "-" + Hash.of(failure).substring(0, HASH_DIGITS) + ItfWriter.SUFFIX)

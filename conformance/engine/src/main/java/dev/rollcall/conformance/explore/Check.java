@@ -11,16 +11,16 @@ public enum Check {
   /** A step with an unknown commit outcome takes effect exactly once, whether or not the commit was applied. */
   UNKNOWN_OUTCOME("unknown outcomes"),
   /**
-   * A step with an unknown commit outcome takes effect exactly once, even if others run before it is resolved. Needs a
-   * hand-written {@link ExplorableSystem}.
+   * A step with an unknown commit outcome takes effect exactly once, even if other processes take steps before the
+   * outcome is resolved. Needs a hand-written {@link ExplorableSystem}.
    */
   LATE_SETTLEMENT("late settlements"),
   /**
-   * An object that is never copied or restored still matches the spec on long walks through the state graph. Skipped
-   * with SYMMETRY or a VIEW, and above 100,000 states.
+   * The implementation also matches the spec on long walks through the state graph, during which its objects are never
+   * copied or restored. Skipped with SYMMETRY or a VIEW, and above 100,000 states.
    */
   LIVE_WALK("live walks"),
-  /** A step changes nothing if a store failure is injected at any of its store calls. */
+  /** A step that fails on an injected store failure, at any of its store calls, changes nothing. */
   TORN_STEP("torn steps");
 
   private final String title;

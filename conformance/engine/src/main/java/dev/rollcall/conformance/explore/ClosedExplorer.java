@@ -106,7 +106,7 @@ public final class ClosedExplorer implements AutoCloseable {
     }
   }
 
-  /** Creates an explorer. It takes the place of TLC in reporting transitions to the listener. */
+  /** Creates an explorer. It reports each transition to the listener, as TLC otherwise would. */
   ClosedExplorer(ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions checks, Options options,
       Optional<TransitionListener> listener) {
     this.model = model;
@@ -149,7 +149,10 @@ public final class ClosedExplorer implements AutoCloseable {
     workers.forEach(ClosedWorker::close);
   }
 
-  /** After an interrupt, workers may still be using their systems. The wait is bounded, because a step may hang. */
+  /**
+   * Waits for the workers, which may still be using their systems after an interrupt. The wait has a limit, because a
+   * step may hang.
+   */
   private void awaitWorkers() {
     boolean isInterrupted = Thread.interrupted();
     try {
@@ -190,7 +193,7 @@ public final class ClosedExplorer implements AutoCloseable {
             return;
           }
           for (int i = from; i < Math.min(states.length, from + BATCH); i++) {
-            // The interrupt flag is no signal to stop, because the system under test may set or clear it.
+            // Check the pool instead of the interrupt flag, because the system under test may set or clear that flag.
             if (pool.isShutdown()) {
               return;
             }

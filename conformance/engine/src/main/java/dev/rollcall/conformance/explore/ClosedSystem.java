@@ -40,8 +40,8 @@ public interface ClosedSystem extends ExplorableSystem {
 
   /**
    * Returns the invariants that were violated between the latest step's commit and its reply. The spec has no such
-   * state, and it depends on the step, so it is checked even if the step leads to a known state.
-   * {@link #violatedInvariants} must not be empty if this is not.
+   * intermediate state. It depends on the step and not only on the target state, so it is checked even if the target
+   * was visited before. Whenever this list is not empty, {@link #violatedInvariants} must not be empty either.
    */
   default List<InvariantViolation> violatedInFlight() {
     return List.of();

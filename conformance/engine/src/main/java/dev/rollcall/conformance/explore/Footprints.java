@@ -6,16 +6,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Records all inputs of a deterministic system's steps, so that a store failure need only run once for each
- * distinct input. Exploration runs every failure on a system without footprints.
+ * Records which parts of the state each step of a deterministic system reads or writes: the step's <em>footprint</em>.
+ * Exploration then injects a store failure only once for each distinct content of that footprint, instead of in every
+ * state. Without footprints, it injects every failure in every state.
  *
- * <p>The state consists of numbered <em>cells</em>, such as a stored key or the memory of a process. The answer of
- * {@link ExplorableSystem#mayHappenMeanwhile} must not depend on the state.
+ * <p>The state is divided into numbered <em>cells</em>, such as a stored key or the memory of a process. A system with
+ * footprints must answer {@link ExplorableSystem#mayHappenMeanwhile} independently of its state.
  */
 public interface Footprints {
-  /** The cells that some executions have read or written. */
+  /** The cells that a step has read or written in its recorded executions. */
   interface Footprint {
-    /** Returns the cells, which the caller must not modify. A new key in a recorded range is among them. */
+    /**
+     * Returns the cells, which the caller must not modify. They include keys that were later added to a recorded range.
+     */
     BitSet cells();
 
     /** Returns a number that increases whenever an execution accesses something new. */
@@ -28,12 +31,18 @@ public interface Footprints {
    */
   long[] cells();
 
-  /** Returns whether the cell holds a unique token, which only the execution that wrote it can recognize. */
+  /**
+   * Returns whether the cell holds a unique token, such as a commit receipt. Its value matters only to the execution
+   * that wrote it.
+   */
   boolean holdsToken(int cell);
 
   Footprint newFootprint();
 
-  /** Adds the accesses of steps to these footprints, until the next call. May be called while a step waits. */
+  /**
+   * Records the accesses of all following steps in these footprints, until the next call. May be called while a step
+   * waits for its commit outcome.
+   */
   void recordInto(List<Footprint> footprints);
 
   /** Performs a step without the harness's additional checks, whose reads would enlarge its footprint. */

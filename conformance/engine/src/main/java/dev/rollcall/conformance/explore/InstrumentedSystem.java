@@ -1,11 +1,11 @@
 package dev.rollcall.conformance.explore;
 
 /**
- * A system that lets exploration look inside its steps. The objects that it hands out act on this system, and belong to
- * its thread.
+ * A system that gives exploration access to the internals of its steps: their store writes, the data that they access,
+ * and their alternative code paths. The returned objects act on this system, and must be used on its thread.
  */
 public interface InstrumentedSystem extends ExplorableSystem {
-  /** Marks a factory of such systems, so that a run can say beforehand what it will cover. */
+  /** Marks a factory of instrumented systems, so that a run knows its coverage before it starts any system. */
   interface Factory extends ExplorableSystem.Factory {}
 
   StoreEffects effects();

@@ -6,8 +6,9 @@ import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import java.util.Optional;
 
 /**
- * The code paths of a system's steps that {@link ExplorableSystem#perform} does not take, such as a batch. They are
- * compared with the plain step, which exploration compares with the spec.
+ * The alternative code paths for a system's steps, such as running a step in a batch. {@link ExplorableSystem#perform}
+ * does not take them. Their results are compared with that of the ordinary step, which exploration in turn compares
+ * with the spec.
  */
 public interface OtherPaths {
   /**

@@ -16,14 +16,14 @@ public interface StoreEffects {
   boolean isOwn(String action);
 
   /**
-   * Makes a step the latest one, although another instance of the system has executed it. The system must be in the
-   * step's source state.
+   * Restores the state after a step that another instance of the system has executed, and treats that step as this
+   * system's latest. The system must be in the step's source state.
    *
-   * @param after the snapshot that the step left
+   * @param after the snapshot taken after the step
    */
   void restoreStep(ActionInstance step, Object after);
 
-  /** Returns at least those of the system's violations that depend on the latest step's writes. */
+  /** Returns the violations that depend on the latest step's writes. May include other violations. */
   List<InvariantViolation> violatedByWrites();
 
   /**

@@ -48,7 +48,7 @@ public record StoreFault(Kind kind, int call) {
       counts.computeIfAbsent(action, key -> new long[StoreFault.Kind.values().length])[kind.ordinal()]++;
     }
 
-    /** Counts failures that need not run, because a failure with the same input has passed. */
+    /** Counts failures that were not injected, because the step has already handled them with the same input. */
     public void skip(long failures) {
       skipped += failures;
     }

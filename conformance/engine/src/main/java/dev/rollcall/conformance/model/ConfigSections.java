@@ -81,8 +81,8 @@ final class ConfigSections {
   }
 
   /**
-   * Refuses words after the value of a constant or a section, which is where a misspelt keyword leaves its properties.
-   * A configuration that replaces the value would drop them.
+   * Rejects extra words after the value of a constant or a section. A misspelt keyword and the properties under it
+   * would be parsed as such words, and a configuration that overrides the value would silently drop them.
    */
   void requireSeparateEntries() {
     sections.forEach((keyword, entries) -> {

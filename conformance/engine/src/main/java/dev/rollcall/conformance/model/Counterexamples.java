@@ -74,7 +74,10 @@ public final class Counterexamples {
     return String.join("\n", lines);
   }
 
-  /** Formats the variables that tell an initial state from the model's others. Empty if there is only one. */
+  /**
+   * Formats the variables whose values differ between the model's initial states, with their values in {@code first}.
+   * Returns an empty list if there is only one initial state.
+   */
   public static List<String> initialChoices(TlcRun model, TraceState first) {
     try {
       return Tlc.evaluate(model.withoutProperties(), spec -> {

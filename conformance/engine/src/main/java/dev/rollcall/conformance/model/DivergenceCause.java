@@ -21,11 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where to look for the cause of a divergence. Commands, JUnit tests and the report all get it from here. Immutable.
+ * The likely cause of a divergence: the false guards and the action at fault. The commands, the JUnit tests and the
+ * HTML report all use this class. Immutable.
  *
  * @param guards the guards of the specification that forbid the step; empty if it is allowed, or TLC cannot tell
- * @param action the action at fault. Empty if the step had the specified effect and only violates a property, because
- *     it may have exposed a fault of other code, such as a fence
+ * @param action the action at fault. Empty if the step matched the spec but a property is violated, because the bug may
+ *     then be in other code, such as a fence
  */
 public record DivergenceCause(List<FalseConjunct> guards, Optional<String> action) {
   /** @param model the trace's model, in which TLC evaluates the guards */

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Relates the action names of a {@link TlcDump} to those of the engine, which splits the next-state relation further.
- * For {@code Next == \E t \in open : Close(t)}, TLC writes only "Next". Immutable.
+ * Maps the action names in a {@link TlcDump} to the engine's action names, which are more specific. For
+ * {@code Next == \E t \in open : Close(t)}, TLC writes only "Next", where the engine has "Close". Immutable.
  */
 final class DumpActions {
   private static final String UNNAMED = "UnnamedAction";
@@ -35,13 +35,16 @@ final class DumpActions {
     }
   }
 
-  /** Returns the labels that a step may denote: first those with its name and parameters, then those inside it. */
+  /**
+   * Returns the actions that a step of the dump may denote. Those with the same name and parameters come first,
+   * followed by those that the named definition uses.
+   */
   List<ActionLabel> denotedBy(TlcDump.Step step, List<ActionLabel> labels) {
     String name = unqualified(step.action());
     Map<Boolean, List<ActionLabel>> byHasName =
         labels.stream().collect(Collectors.partitioningBy(label -> unqualified(label.action()).equals(name)));
     Set<String> used = usedBy(name);
-    // The configuration may replace the actions of a group, so its text does not limit them.
+    // A definition that only groups actions may denote any action, because the configuration can override its parts.
     boolean isGroup = name.equals(UNNAMED) || (wordsByDefinition.containsKey(name) && !actions.contains(name));
     return Stream.concat(byHasName.get(true).stream().filter(label -> hasParameters(label, step)),
         byHasName.get(false).stream().filter(label -> isGroup || used.contains(unqualified(label.action())))).toList();

@@ -12,7 +12,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists input files through symbolic links, as TLC and the JVM read them. {@code Files.walk} stops at a link. */
+/**
+ * Lists the files below a directory, following symbolic links as TLC and the JVM do. {@code Files.walk} does not by
+ * default.
+ */
 public final class FileTree {
   private FileTree() {}
 

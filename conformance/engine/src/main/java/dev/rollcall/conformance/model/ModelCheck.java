@@ -136,7 +136,7 @@ public final class ModelCheck {
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
-  /** Returns transition counts by action; empty if the model is no evidence of conformance or liveness. */
+  /** Returns transition counts by action; empty unless the model checks conformance or liveness. */
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
     SortedMap<String, Long> taken = new TreeMap<>();
     if (model.conformance() || model.liveness()) {

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads and writes pins. A pin is the recorded result that a model must reproduce: counts, depth, state graph digest
- * and spec hash. Pins are stored by model name in {@code pins.json}. A pin that is stored in the manifest instead is
- * updated in place. Stateless.
+ * and spec hash. Pins are stored by model name in {@code pins.json}. If a manifest entry contains its pin itself, the
+ * pin is updated there. Stateless.
  */
 public final class Pins {
   public static final String FILE = "pins.json";

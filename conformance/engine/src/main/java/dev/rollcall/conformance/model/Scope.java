@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The part of a manifest that a run checks. It is selected by the names of systems and models; no name selects
- * everything. A system brings all of its entries. A model brings the entries that have its module and configuration,
- * and the proofs that cover it.
+ * The part of a manifest that a run checks. It is selected by the names of systems and models; without any name,
+ * everything is selected. A system's name selects all of its entries. A model's name selects the model, the entries
+ * with the same module and configuration, and the proofs that cover it.
  *
  * @param names the selected systems and models
  * @param whole all entries
@@ -88,7 +88,7 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
         .map(system -> selected.systems().contains(system) ? system + " (other checks)" : system).toList();
   }
 
-  /** Finds the systems that an entry belongs to. Proofs and mutants name none, so their modules decide. */
+  /** Finds the systems that an entry belongs to. Proofs and mutants have no "system" field, so their modules decide. */
   private static final class Owners {
     private final Manifest manifest;
     private final Path specDir;
@@ -99,14 +99,19 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
       this.specDir = specDir;
     }
 
-    /** Tries the entry's module, and then those that it uses, nearest first. An entry that fits none belongs to all. */
+    /**
+     * Looks for systems that use the entry's module, and then for those that use its dependencies, nearest first. If
+     * there are none, the entry belongs to all systems.
+     */
     List<String> of(Configured entry) {
       return entry instanceof OfSystem declared ? List.of(declared.system())
           : files(entry).stream().map(this::ofModule).filter(systems -> !systems.isEmpty()).findFirst()
               .orElseGet(manifest::systems);
     }
 
-    /** Returns the systems with a model of this module, or else those with a model that uses it. */
+    /**
+     * Returns the systems that have a model with this root module or, if there are none, a model that depends on it.
+     */
     private List<String> ofModule(Path module) {
       List<Model> using = filter(manifest.models(), model -> files(model).contains(module));
       List<Model> loading = filter(using, model -> files(model).get(0).equals(module));

@@ -29,7 +29,7 @@ public final class SpecVariables {
   private static final Set<String> DETERMINED = Set.of("'", "UNCHANGED");
   private static final Set<String> UNCHANGED = Set.of("UNCHANGED");
 
-  /** The results of {@link #mentioned}, which each variable needs again. */
+  /** Caches the results of {@link #mentioned}, which are needed once per variable. */
   private final Map<Set<String>, IdentityHashMap<Expression, Set<Symbol>>> cached = new HashMap<>();
 
   private SpecVariables() {}
@@ -123,7 +123,10 @@ public final class SpecVariables {
     return apply.args().stream().skip(hasCondition ? 1 : 0);
   }
 
-  /** Returns the variables and parameters in a formula. If operators are given, only those in their operands. */
+  /**
+   * Returns the variables and parameters in a formula. If {@code under} names operators, returns only those that occur
+   * in an operand of such an operator.
+   */
   private Set<Symbol> mentioned(Expression formula, Set<String> under) {
     IdentityHashMap<Expression, Set<Symbol>> known = cached.computeIfAbsent(under, any -> new IdentityHashMap<>());
     Set<Symbol> found = known.get(formula);

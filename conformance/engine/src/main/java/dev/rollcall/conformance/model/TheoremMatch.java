@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
  * Matches theorems with the properties that were checked in one TLC configuration, by their names. Immutable.
  *
  * <p>A configuration is evidence for a conclusion of {@code Hypotheses /\ Spec => Properties} if its constants satisfy
- * the hypotheses, and it checks the conclusion without overriding its name. Its SPECIFICATION must be {@code Spec} or a
- * conjunct of it, or its INIT and NEXT those of {@code Spec}. Other overrides count as bounds.
+ * the hypotheses, and it checks the conclusion without overriding its name. It must also check the same behaviours:
+ * either its SPECIFICATION is {@code Spec} or a conjunct of it, or its INIT and NEXT are those of {@code Spec}.
+ * Overrides of other names are allowed, and are treated as bounds of the model.
  */
 public final class TheoremMatch {
   private final Map<String, Map<String, String>> sections;

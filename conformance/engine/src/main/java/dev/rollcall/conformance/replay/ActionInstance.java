@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** An action with its parameters, which a system can be asked to perform. Immutable. */
+/** An action with values for its parameters: one step that can be requested from a system under test. Immutable. */
 public final class ActionInstance {
   private final String action;
   private final Map<String, Value> params;
-  /** Null until first used. A replay looks the text up in every state that lists its enabled steps, or never. */
+  /** Caches {@link #step()}; null until first used. A replay needs the text either in most states or not at all. */
   private volatile String step;
 
   /**
@@ -34,8 +34,8 @@ public final class ActionInstance {
   }
 
   /**
-   * Returns the spec steps that the adapter omits. Considers only actions that the adapter lists with other parameter
-   * values. Even if the spec never enables such a step, a test must check that the implementation refuses it.
+   * Returns those of the {@code offered} steps that the adapter does not list, although it lists their action with
+   * other parameter values. Even if the spec never enables such a step, the implementation must be shown to refuse it.
    */
   public static List<ActionInstance> unlisted(SystemUnderTest in, Collection<ActionInstance> offered) {
     Set<ActionInstance> listed = new HashSet<>(in.instances());

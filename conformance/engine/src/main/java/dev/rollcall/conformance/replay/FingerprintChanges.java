@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Finds the innermost differences between two fingerprints, descending into records, maps and iterables. */
+/**
+ * Finds the innermost differences between two {@linkplain SystemUnderTest#fingerprint snapshots of a system},
+ * descending into records, maps and iterables.
+ */
 final class FingerprintChanges {
   private final List<String> found = new ArrayList<>();
 

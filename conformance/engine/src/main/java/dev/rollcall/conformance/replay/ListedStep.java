@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A step as a trace lists it among the enabled ones. The trace format has only its text, such as
- * {@code Put(k = 1, v = a)}, in which strings have no quotes. So a string that contains {@code ", x = "} reads as two
- * parameters.
+ * A step from a trace's list of enabled steps, parsed from text such as {@code Put(k = 1, v = a)}. The trace format
+ * does not quote strings there, so a string that contains {@code ", x = "} is misread as two parameters.
  *
  * @param params each parameter with its value, such as {@code k = 1}
  */
@@ -20,7 +19,7 @@ record ListedStep(String action, List<String> params) {
             List.of(BETWEEN_PARAMS.split(text.substring(open + 1, text.length() - 1), -1)));
   }
 
-  /** Returns whether the other step is this one, possibly with more parameters. */
+  /** Returns whether the other step has the same action, and at least this step's parameters with the same values. */
   boolean isPartOf(ListedStep other) {
     return action.equals(other.action) && other.params.containsAll(params);
   }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shortens a failing prefix by removing loops, the steps between two visits to the same spec state. A loop may cause
- * the failure, so it is removed only if a replay without it fails in the same way. The result is still a behaviour of
- * the spec, but not always the shortest one. Thread-safe if the replayer is.
+ * Shortens a trace that ends in a divergence by removing loops. A loop consists of the steps between two visits to the
+ * same spec state. A loop may cause the failure, so it is removed only if a replay without it fails in the same way.
+ * The result is still a behaviour of the spec, but not always the shortest one. Thread-safe if the replayer is.
  */
 public final class PrefixShrinker {
   private final Replayer replayer;

@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One replay of a path, which checks that the system under test refuses the steps that the spec disables. The first
- * pass tries every disabled step in each state. That is not enough if the system's internal state cannot be inspected:
- * one refused step may wrongly change that state, and the next may undo the change. Each later pass therefore starts a
- * new system and tries only one disabled step every few states. Not thread-safe.
+ * Selects which disabled steps are tried during one replay of a trace, called a pass. The system under test must refuse
+ * each of them.
+ *
+ * <p>The first pass tries every disabled step in each state. That is not enough if the system's internal state cannot
+ * be inspected: one refused step may wrongly change that state, and the next may undo the change. Each later pass
+ * therefore starts a new system and tries only one disabled step every few states. Not thread-safe.
  */
 public final class RefusalPass {
   /**
@@ -23,7 +25,7 @@ public final class RefusalPass {
 
   private final int offset;
   private final int index;
-  /** The maximum number of disabled steps per state, grouped by state index modulo {@link #SPACING}. */
+  /** For each state index modulo {@link #SPACING}, the largest number of disabled steps in any such state. */
   private final int[] widths = new int[SPACING];
   private final List<String> tried = new ArrayList<>();
   private int position;

@@ -1,8 +1,8 @@
 package dev.rollcall.conformance.replay;
 
 /**
- * Thrown if the database under a replay fails, although the trace has not caused it. That says nothing about the
- * implementation, so it ends the run instead of counting as a divergence.
+ * Thrown if the database used for a replay fails, and the failure is not part of the trace. Such an outage says nothing
+ * about the implementation, so it aborts the run and does not count as a divergence.
  */
 public final class StoreOutageException extends RuntimeException {
   private static final long serialVersionUID = 1L;

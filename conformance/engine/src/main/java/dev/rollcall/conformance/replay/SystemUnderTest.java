@@ -38,8 +38,8 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
-   * Announces the disabled steps that are tried next, in this order, until one fails its check. A remote system can
-   * send them in one round trip. The default ignores the hint.
+   * Announces which disabled steps the engine will try next. It tries them in this order, and stops at the first that
+   * fails its check. A remote system can send them in one round trip. The default ignores the hint.
    */
   default void expectRefusals(List<ActionInstance> steps) {}
 
@@ -120,7 +120,7 @@ public interface SystemUnderTest extends AutoCloseable {
       return Optional.empty();
     }
 
-    /** Says how to make the {@link #variables} match the spec's, for the message that they differ. */
+    /** Returns the advice to print if the {@link #variables} differ from the spec's. */
     default String adviceOnVariables() {
       return "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
           + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"";
@@ -130,12 +130,13 @@ public interface SystemUnderTest extends AutoCloseable {
      * Returns a new system in its initial state, which shares no mutable state with other systems.
      *
      * @param header the trace's header, with its constants
-     * @param first the spec's initial state, for names and sizes; it must not be copied into the system
+     * @param first the spec's initial state, from which the adapter may read names and sizes, such as the set of nodes.
+     *     It must not be copied into the system
      * @throws UnreplayableTraceException if the trace belongs to another spec
      */
     SystemUnderTest start(TraceHeader header, TraceState first);
   }
 
-  /** A violated property of the spec: its TLA+ name, and an explanation of which objects violate it and how. */
+  /** A violated property of the spec: its TLA+ name, and a text that says which objects violate it and how. */
   record InvariantViolation(String name, String explanation) {}
 }

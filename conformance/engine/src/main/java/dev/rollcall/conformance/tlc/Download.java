@@ -5,8 +5,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Internal: a jar that is not bundled, and that some specifications need. The engine never downloads one: it only says
- * how to get and use it.
+ * Internal: a jar that some specifications need, but that is not bundled. The engine never downloads it; it only prints
+ * instructions to get and use it.
  */
 public record Download(String file, String url) {
   public static final Download TLC =
@@ -14,10 +14,13 @@ public record Download(String file, String url) {
   public static final Download COMMUNITY_MODULES = new Download("CommunityModules-deps.jar",
       "https://github.com/tlaplus/CommunityModules/releases/latest/download/CommunityModules-deps.jar");
 
-  /** Belongs to the process, like the choice of TLC's jar: it describes how to start this process again. */
+  /** Formats the instructions for using the jars. It is static, because it describes how to restart this process. */
   private static volatile Function<List<Download>, String> usage = Download::usageInJava;
 
-  /** Replaces the instructions for Java programs with a command that repeats this process with the given jars. */
+  /**
+   * Sets how to build the command that restarts this process with the given jars. Messages then show that command
+   * instead of the instructions for Java programs.
+   */
   public static void setCommand(Function<List<Download>, String> command) {
     usage = jars -> "  " + command.apply(jars);
   }

@@ -6,7 +6,7 @@ public interface ProgressListener {
   void onProgress(Progress progress);
 
   /**
-   * Receives a description of work during which the search's counters stand still, such as a liveness check. It may be
+   * Receives a description of work that does not advance the search's counters, such as a liveness check. It may be
    * called often, and from any thread.
    */
   default void onPhase(String description) {}

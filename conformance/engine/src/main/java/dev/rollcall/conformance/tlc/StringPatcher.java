@@ -7,8 +7,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Passes the strings that TLC fingerprints, writes and reads through {@code engine.StringEscapes}. Unlike those of
- * {@link ClassPatcher}, these sites are optional, because a specification in ASCII does not need them.
+ * Patches TLC so that strings pass through {@code engine.StringEscapes} when it fingerprints, writes or reads them.
+ * Unlike the patches of {@link ClassPatcher}, these are optional, because a specification in ASCII does not need them.
  */
 final class StringPatcher extends ClassVisitor {
   private static final String ESCAPES =

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A THEOREM, read as {@code Hypotheses /\ Spec => Properties}. One of another form has no premises, so nothing matches
- * it. Immutable.
+ * A THEOREM, read as {@code Hypotheses /\ Spec => Properties}. A theorem of any other form has no premises, so no model
+ * or proof counts as evidence for it. Immutable.
  *
  * @param name the name, if any, and the location
  * @param premises the definitions that the left side implies, by name; {@code [][Next]_v} appears as {@link #always}
  * @param hypotheses the value of each constant conjunct on the left, in the configuration that was loaded
- * @param conclusions the conjuncts on the right: the name of a property, {@link #always} an invariant, or source text
+ * @param conclusions the conjuncts on the right. Each is the name of a property, the name of an invariant formatted by
+ *     {@link #always}, or source text
  */
 public record Theorem(
     String name, String statement, Set<String> premises, List<Boolean> hypotheses, List<String> conclusions) {
@@ -20,7 +21,7 @@ public record Theorem(
     return "[]" + definition;
   }
 
-  /** Returns the text with which the name of a theorem at this place ends. */
+  /** Returns the suffix of a theorem's name, which gives its file and line. */
   public static String location(String file, int line) {
     return "(" + file + ", line " + line + ")";
   }

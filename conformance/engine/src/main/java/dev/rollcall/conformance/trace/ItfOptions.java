@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public record ItfOptions(String action, String params, Set<String> ignored) {
 
-  /** The default options, which treat every variable of the trace as a variable of the spec. */
+  /** The default options, which compare every variable of the trace and ignore none. */
   public static final ItfOptions DEFAULT = new ItfOptions("", "", Set.of());
 
   public ItfOptions {

@@ -8,7 +8,8 @@ import java.util.Map;
 
 /**
  * The counterexample that TLC 1.8.0 writes with {@code -dumpTrace json}. It is not yet a {@link Trace}: it has no
- * constants, and only the specification can resolve {@linkplain TlcJson its values}. Immutable.
+ * constants, and {@linkplain TlcJson its values} are ambiguous until they are matched with the states of the
+ * specification. Immutable.
  *
  * @param name the name to show in error messages
  * @param steps in order; the last step of a lasso leads back to an earlier state
@@ -25,7 +26,7 @@ public record TlcDump(String name, State initial, List<Step> steps, boolean stut
   /** A state with its number, which TLC counts from 1. */
   public record State(int number, Map<String, Value> vars) {}
 
-  /** A step, under the name of the innermost definition into which TLC has split the next-state relation. */
+  /** A step. TLC splits the next-state relation into definitions, and {@code action} names the innermost one. */
   public record Step(State from, String action, Map<String, Value> params, State to) {}
 
   /** Returns whether a file is a dump, even a damaged one. The file's name is irrelevant. */

@@ -37,7 +37,7 @@ final class TlcDumpReader {
     try {
       return !in.read(this::findItfStates) && hasCounterexample;
     } catch (TraceFormatException e) {
-      // The reader of the format reports the damage.
+      // The file is malformed. The reader for its format will report the error.
       return hasCounterexample;
     }
   }
@@ -53,7 +53,7 @@ final class TlcDumpReader {
       }
       hasCounterexample |= key.equals(TlcDump.COUNTEREXAMPLE);
       if (in.next() == JsonToken.START_ARRAY && (key.equals("state") || key.equals("action"))) {
-        // Other files have such fields too, so require the tuples of a dump.
+        // Other JSON files may have fields with these names. Only a dump has arrays as their elements.
         while (in.next() != JsonToken.END_ARRAY) {
           hasCounterexample |= in.token() == JsonToken.START_ARRAY;
           in.skip();

@@ -12,9 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Compares TLA+ values with TLC's JSON, which cannot be decoded on its own: an array is a set or a sequence, and a key
- * is a string or the TLA+ text of any other value. Nor can it be reproduced, because the order of elements depends on
- * the order in which that run of TLC first saw each string. Stateless.
+ * Tests whether a TLA+ value matches the JSON that TLC wrote. Stateless.
+ *
+ * <p>That JSON cannot be decoded, because it is ambiguous: an array is a set or a sequence, and a key is a string or
+ * the TLA+ text of any other value. Encoding the value and comparing the texts does not work either, because TLC orders
+ * elements by when that run first saw each string.
  */
 public final class TlcJson {
   private static final Pattern PUNCTUATION = Pattern.compile(
@@ -25,7 +27,7 @@ public final class TlcJson {
   /**
    * Returns whether TLC may write a value as the given JSON.
    *
-   * @param json has a sequence for each array, and a record for each object
+   * @param json the parsed JSON, with a sequence for each array and a record for each object
    */
   public static boolean matches(Value value, Value json) {
     if (json instanceof Value.Seq array) {
@@ -63,7 +65,7 @@ public final class TlcJson {
     return text.equals(value.toString()) || (value instanceof Value.Str string && text.equals(quoted(string.value())));
   }
 
-  /** Matches a function with the texts of its arguments and results, which alternate. */
+  /** Returns whether a function matches its printed entries. The texts alternate between argument and result. */
   private static boolean areEntries(Map<Value, Value> function, List<String> texts) {
     return texts.size() == 2 * function.size() && inAnyOrder(function.entrySet(),
         IntStream.range(0, function.size()).mapToObj(i -> Map.entry(texts.get(2 * i), texts.get(2 * i + 1))).toList(),
@@ -110,7 +112,10 @@ public final class TlcJson {
         && IntStream.range(0, ordered.size()).allMatch(i -> matches.test(ordered.get(i), written.get(i)));
   }
 
-  /** Pairs the elements greedily. That suffices, as TLC rejects a set with lookalikes such as a set and a sequence. */
+  /**
+   * Matches the elements greedily. That suffices, because TLC rejects a set whose elements could have the same JSON,
+   * such as a set and a sequence.
+   */
   private static <V, W> boolean inAnyOrder(Collection<V> values, Collection<W> written, BiPredicate<V, W> matches) {
     if (values.size() != written.size()) {
       return false;

@@ -33,8 +33,8 @@ public final class CodeMutants {
   private CodeMutants() {}
 
   /**
-   * Tests the mutants in one model after another, smallest first, and stops in the state that kills the last one. Uses
-   * the same models as the mutation tests of a quick run.
+   * Tests the mutants in one model after another, smallest first, and stops as soon as all mutants are killed. Uses the
+   * same models as the mutation tests of a quick run.
    *
    * @param traces traces to replay on the mutants first; the unmutated code must pass them
    * @throws BadSpecException if the spec does not parse
@@ -80,7 +80,7 @@ public final class CodeMutants {
         .toList();
   }
 
-  /** Returns the checks of a quick run, without those that can kill none of the mutants. */
+  /** Returns the checks of a quick run, omitting those that cannot kill any of the mutants. */
   private static ExploreOptions checksFor(List<Variant> mutants, Manifest.Model model) {
     ExploreOptions quick = SetPolicy.of(ModelSet.QUICK).checksOf(model);
     Set<Check> needed = EnumSet.copyOf(ClosedExplorer.CHECKS);
@@ -90,9 +90,9 @@ public final class CodeMutants {
   }
 
   /**
-   * Returns whether the unmutated code conforms, in the whole model or up to the last kill. A part of a graph has no
-   * pinned digest, so {@link ModelExploration#run} has compared each of its steps with TLC. Outdated counts do not
-   * matter here.
+   * Returns whether the unmutated code conforms, either in the whole model or in the part explored until the last
+   * mutant was killed. A partial graph cannot be compared by digest, so {@link ModelExploration#run} has then compared
+   * each step with TLC. Differences from the pinned counts are ignored.
    */
   private static boolean conforms(ModelExploration explored) {
     Exploration found = explored.exploration();

@@ -35,7 +35,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The jobs of a {@link Verification} that explore the implementation in a model. Thread-safe. */
+/**
+ * Runs the exploration jobs of a {@link Verification}. Each job checks the implementation against every transition of
+ * one model. Thread-safe.
+ */
 final class Explorations {
   private final VerifyOptions options;
   private final Systems systems;
@@ -56,7 +59,8 @@ final class Explorations {
       ProgressListener progress) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     Optional<ClosedModel> read = digest.isEmpty() ? Optional.empty() : read(options, model, factory.sets());
-    // With several threads, timing decides which of the symmetric states is explored, and what a sample contains.
+    // Only a full run uses several threads. With more than one, timing decides which of several symmetric states is
+    // explored, and so which states are sampled.
     int threads = policy.isExhaustive() ? Math.min(model.workers(), options.threads()) : 1;
     ModelExploration explored = ModelExploration.run(options.specDir(), model,
         read.map(closed -> new KnownSpec(digest.orElseThrow(), closed)), threads, factory, checks,

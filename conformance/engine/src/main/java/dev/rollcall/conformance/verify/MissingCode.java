@@ -37,7 +37,10 @@ final class MissingCode {
     this.systems = systems;
   }
 
-  /** Loads one model for each edited module, and reports the first whose implementation lacks something. */
+  /**
+   * Loads one model for each edited module. Reports the first model with an action or variable that the implementation
+   * lacks.
+   */
   Optional<Problem> find(Manifest manifest, List<Change> changes) throws IOException {
     List<String> edited = changes.stream().map(Change::name).toList();
     List<Manifest.Model> models = changes.stream().map(Change::module).distinct()
@@ -81,7 +84,7 @@ final class MissingCode {
     return missing.isEmpty() ? Optional.empty() : Optional.of(describe(missing));
   }
 
-  /** A port that lacks a variable has broken its contract, which its exploration reports as bad input. */
+  /** Skips ports. A port that lacks a variable violates its contract, and its exploration reports that as bad input. */
   private static Optional<String> missingVariables(ClosedModel read, ExplorableSystem.Factory factory) {
     if (factory instanceof Port) {
       return Optional.empty();
@@ -93,7 +96,10 @@ final class MissingCode {
             + String.join(", ", missing) + "\n" + factory.adviceOnVariables());
   }
 
-  /** A step without a name goes by that of the next-state relation. It needs a definition, as the model check says. */
+  /**
+   * Returns whether the action has a definition of its own. An unnamed step gets the name of the next-state relation.
+   * The model check reports such steps, so they do not count as missing code.
+   */
   private boolean isNamed(Manifest.Model model, String action) {
     return Tlc.evaluate(model.runIn(options.specDir()), Evaluator::spec).actions().stream()
         .anyMatch(each -> each.name().equals(action) && each.unnamedAt().isEmpty());
@@ -102,7 +108,7 @@ final class MissingCode {
   private static boolean lacks(ExplorableSystem.Factory factory, ClosedModel model, String action) {
     try (ExplorableSystem system = factory.start(model.header(), model.first())) {
       if (system instanceof ClosedSystem closed && !hasStep(closed, action)) {
-        // A known action has no step either if one of its parameters has no value in this model.
+        // An action also has no steps if a parameter ranges over an empty set. Call it to find out if it is unknown.
         system.perform(action, Map.of());
       }
       return false;

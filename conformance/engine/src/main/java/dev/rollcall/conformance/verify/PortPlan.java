@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The plan for a {@link Port}, which is explored and replays traces. */
+/** The plan for a {@link Port}, an external program. It is checked only by exploration and trace replay. */
 final class PortPlan extends Plan {
   private final Port port;
 
@@ -20,13 +20,18 @@ final class PortPlan extends Plan {
     this.port = port;
   }
 
-  /** A port's replay is no cheaper than a small model, because TLC must load the configuration of each trace. */
+  /**
+   * Returns only the selected witnesses. For a port, replaying a trace costs as much as exploring a small model,
+   * because TLC must load the trace's configuration.
+   */
   @Override
   List<Manifest.Witness> committedWitnesses() {
     return scope().selected().witnesses();
   }
 
-  /** Like proofs and mutants, these traces test the spec, and belong to the run of the system's own code. */
+  /**
+   * Returns none. Like proofs and mutants, these traces test the spec, so they run only with the Java implementation.
+   */
   @Override
   List<Manifest.Configured> regressionTraces() {
     return List.of();
@@ -49,7 +54,9 @@ final class PortPlan extends Plan {
     return List.of();
   }
 
-  /** A port has no mutants, and the optional models that it lacks may be the only ones with an action. */
+  /**
+   * Returns none. A port has no mutants, and some actions may fire only in optional models that it does not support.
+   */
   @Override
   List<String> fullyCheckedSystems() {
     return List.of();
@@ -75,7 +82,7 @@ final class PortPlan extends Plan {
     return Optional.empty();
   }
 
-  /** The program has crashed or broken its contract. */
+  /** Rethrows the exception as bad input, because the program has crashed or violated its contract. */
   @Override
   Problem unreplayable(String subject, UnreplayableTraceException e) {
     throw e;

@@ -87,7 +87,7 @@ public final class RunPage {
     this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
     this.own = Optional.of(model);
     List<Path> modules = ModuleFiles.of(specDir, model.rootModule());
-    // The page only quotes the modules, so TLC may never parse them.
+    // Warn about a file that contains no module. The page only quotes the files, so TLC may never report it.
     modules.stream().flatMap(module -> SyntaxErrors.withoutModule(module).stream())
         .forEach(error -> model.messages().accept(TlcMessage.warning(error.message())));
     this.text = new SpecText(modules);
@@ -135,7 +135,7 @@ public final class RunPage {
     return own.map(TlcRun::rootModule).or(() -> manifest.entry(entry).map(Manifest.Configured::module));
   }
 
-  /** Adds the violated properties, those of the root cause first, and the definition of the first. */
+  /** Adds the violated properties, starting with those of the root cause. Also adds the definition of the first one. */
   private void addViolated(JsonNode verdict, Manifest selected) {
     String answer = verdict.at("/answer/text").asText();
     List<ViolatedProperty> violated =
@@ -143,7 +143,8 @@ public final class RunPage {
             .sorted(Comparator.comparing(property -> !answer.contains(" " + property.name() + " is violated")))
             .toList();
     page.put("violated", violated);
-    // Several modules may define a name such as TypeOK, so prefer those of the failures. A simulation has none.
+    // Several modules may define a name such as TypeOK, so search the modules of the failing models first. A failed
+    // simulation has no such module.
     List<String> modules = own.map(model -> List.of(model.rootModule())).orElseGet(() -> Stream
         .concat(failingModules.stream(), selected.models().stream().map(Manifest.Model::module)).distinct().toList());
     violated.stream().findFirst().flatMap(first -> PropertyComments.statementOf(first.name(), specDir, modules))

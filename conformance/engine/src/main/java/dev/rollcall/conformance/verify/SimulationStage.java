@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * A stage that tests the whole implementation in a simulation, including the code that chooses the verified steps. It
- * runs in every set. Its result may depend only on the class path, the spec, the witnesses, the set and the selected
- * systems.
+ * A stage that runs the whole implementation in a simulation. Unlike exploration, it also tests the code that decides
+ * when to take each step. It runs for every model set.
+ *
+ * <p>Its result is cached, so it may depend only on the class path, the spec, the witnesses, the model set and the
+ * selected systems.
  */
 public interface SimulationStage {
   String name();
@@ -24,12 +26,15 @@ public interface SimulationStage {
     return Optional.empty();
   }
 
-  /** Returns the specifications that this stage loads besides those of the manifest, to list their errors early. */
+  /**
+   * Returns the specifications that this stage loads besides those of the manifest, so that errors in them can be
+   * reported early.
+   */
   default List<TlcRun> specifications(VerifyOptions options) throws IOException {
     return List.of();
   }
 
-  /** Returns the part of this stage that tests some of the manifest's systems. By default, that is all of it. */
+  /** Returns the part of this stage that tests the given systems. The default is the whole stage. */
   default SimulationStage shareOf(Set<String> systems) {
     return this;
   }
@@ -45,8 +50,8 @@ public interface SimulationStage {
   /**
    * @param failure a one-line summary, followed by details; empty if the stage passed. If the summary says
    *     {@code PROPERTY is violated}, reports mark that property
-   * @param missed for each witness that was not reached, the first step that was not taken. Each needs the line
-   *     {@code WITNESS: REASON} in {@code missed-by-STAGE.txt} beside the traces, if that file exists
+   * @param missed for each witness that was not reached, the first step that was not taken. If the trace directory has
+   *     a file {@code missed-by-STAGE.txt}, it must explain each such witness in a line {@code WITNESS: REASON}
    * @param taken the actions that the implementation took while it followed the witnesses
    */
   record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed, Set<String> taken) {

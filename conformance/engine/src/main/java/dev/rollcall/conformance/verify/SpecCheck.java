@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rejects a spec that does not parse or omits a variable, before every job fails on it. */
+/**
+ * Rejects a spec that does not parse, or in which an action leaves a variable undetermined. It runs before the jobs,
+ * which would otherwise all fail with the same error.
+ */
 final class SpecCheck {
   private final Plan plan;
   private final VerifyOptions options;
@@ -48,10 +51,10 @@ final class SpecCheck {
   }
 
   /**
-   * Looks for omitted variables in the modules that an edit reaches, without waiting for TLC to find one. The manifest
-   * must opt in, because TLC accepts an omission in a branch that is never taken.
+   * Checks, without a state search, that no action in the modules affected by an edit leaves a variable undetermined.
+   * The manifest must enable this check, because it is stricter than TLC, which ignores branches that are never taken.
    *
-   * @throws BadSpecException if there are any
+   * @throws BadSpecException if a variable is omitted
    */
   void requireNoOmissionsInEdits() throws IOException {
     if (!plan.scope().whole().actionsNeedEvidence() || !plan.edits().exist()) {
@@ -69,9 +72,10 @@ final class SpecCheck {
   }
 
   /**
-   * Lists all omitted variables after an error of TLC, which reports only the first, and without its line.
+   * Lists all variables that an action leaves undetermined. Called after TLC has failed, because TLC reports only the
+   * first omission, and not its line.
    *
-   * @throws BadSpecException if there are any
+   * @throws BadSpecException if a variable is omitted
    */
   void requireNoOmissions() throws IOException {
     requireNoOmissionsIn(roots().toList());

@@ -56,7 +56,7 @@ public final class ClusterEffects implements StoreEffects {
     return writes.violatedRules();
   }
 
-  /** Omits the variables of other layers than the action's, because no step may write their keys. */
+  /** Returns no variables for an action of another layer, because that action may not write this layer's keys. */
   @Override
   public Set<String> storedVariables(String action) {
     return isOwn(action) ? stored : Set.of();

@@ -5,7 +5,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.List;
 
-/** What the last step of a cluster wrote to the store. Not thread-safe. */
+/** Records what the last step of a simulated cluster wrote to the store. Not thread-safe. */
 public final class StepWrites {
   private final SimulatedCluster cluster;
   private final StoreDiff diff;
@@ -18,7 +18,7 @@ public final class StepWrites {
     this.diff = new StoreDiff(cluster.keys());
   }
 
-  /** Records that the action has led from this store to the current one. */
+  /** Records the action of the step that just ran, and the store's contents before it. */
   public void record(String action, MemorySnapshot before) {
     lastAction = action;
     beforeLastStep = before;

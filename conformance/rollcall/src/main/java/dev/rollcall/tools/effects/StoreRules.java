@@ -28,7 +28,10 @@ final class StoreRules {
   static final String KEPT = "OtherDataIsKept";
   /** Rule: a step must make all required bookkeeping writes, such as a commit receipt or a change log entry. */
   static final String COMPLETE = "WritesAreComplete";
-  /** Rule: a step must write only declared kinds of key, because effect mutants and {@code doctor} know no others. */
+  /**
+   * Rule: a step must write only declared kinds of key, because {@code EffectMutants} and the {@code doctor} command
+   * handle no others.
+   */
   static final String DECLARED = "KeysAreDeclared";
 
   private static final Set<KeyKind> NEED_RECEIPT = Set.of(Kinds.NODE, Kinds.PRIMARY, Kinds.SUSPICION);

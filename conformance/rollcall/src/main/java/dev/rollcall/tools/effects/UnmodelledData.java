@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Creates sample store entries, one for each kind of data that the model never writes. Exploration starts with these
- * entries in the store, so that effect mutants can delete them, which {@code StoreRules} or {@code LayerRule} must
- * detect.
+ * entries in the store, so that a mutant has something to delete. {@code StoreRules} or {@code LayerRule} must then
+ * detect the deletion.
  */
 public final class UnmodelledData {
   private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);

@@ -27,7 +27,10 @@ final class FailingStore extends ForwardingStore {
   private final ForwardingStore stale;
   private int staleFrom;
 
-  /** @param staleFrom the transaction from which speculation misses the latest write, until a commit is confirmed */
+  /**
+   * @param staleFrom the index of the first transaction whose speculative reads miss the latest write. Reads are
+   *     current again once a commit has been confirmed
+   */
   FailingStore(SharedStore shared, int staleFrom, FaultScript script) {
     super(shared.store());
     this.staleFrom = staleFrom;

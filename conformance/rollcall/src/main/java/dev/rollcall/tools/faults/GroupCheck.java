@@ -43,14 +43,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Checks that two steps in one {@link StepGroup} equal the same steps in sequence, also if the store fails. It pairs
- * the steps that the runtime groups, enabled or not, on two names. A pair is repeated only if one of its steps has a
- * new result on its own. Not thread-safe.
+ * Checks that running two steps in one {@link StepGroup} has the same effect as running them in sequence, even if the
+ * store fails. Not thread-safe.
+ *
+ * <p>It pairs all steps that the runtime may group, whether enabled or not, for two different actors or elections. The
+ * same pair is tested again in another state only if one of its steps, run alone, has a different result there.
  */
 public final class GroupCheck implements OtherPaths {
   static final String PROPERTY = "GroupIsSequence";
 
-  /** One conflict repeats a speculative transaction, and two split the group. */
+  /**
+   * The failures to inject. After one conflict, the runtime retries a speculative transaction; after two, it splits the
+   * group.
+   */
   private static final List<FaultScript> SCRIPTS = List.of(FaultScript.inOrder(), FaultScript.inOrder(Fault.CONFLICT),
       FaultScript.inOrder(Fault.CONFLICT, Fault.CONFLICT), FaultScript.inOrder(Fault.UNKNOWN_COMMITTED),
       FaultScript.inOrder(Fault.UNKNOWN_NOT_COMMITTED), FaultScript.always(Fault.unavailableAt(1)));
@@ -60,7 +65,10 @@ public final class GroupCheck implements OtherPaths {
     Optional<List<Result>> perform(NodeContext context, ProcessState process, List<Step> steps);
   }
 
-  /** A step and its result on its own. A queue visit serves one attempt, so only its purpose is kept. */
+  /**
+   * A step, with the result of running it alone. A {@code QueueVisit} can be used for only one attempt, so this record
+   * keeps its purpose, from which each run creates a new one.
+   */
   private record Candidate(String text, Step step, Purpose purpose, List<Result> alone) {}
 
   private final ExplorableSystem system;
@@ -109,7 +117,8 @@ public final class GroupCheck implements OtherPaths {
     List<Result> sequence = pair.stream().flatMap(each -> run(plain, process, List.of(each)).stream()).toList();
     List<Object> after = stored(context);
     for (int i = 0; i <= SCRIPTS.size(); i++) {
-      // The last round has no failure but a stale read version, on which queues and limits may rightly differ.
+      // The last round injects no failure, but uses a stale read version. Steps that use wait queues or placement
+      // limits may legitimately have another result then, so they keep a current one.
       boolean isStale = i == SCRIPTS.size() && pair.stream().noneMatch(each -> each.purpose != null
           || each.step.action() instanceof PlaceActor || each.step.action() instanceof HandOverActors);
       FailingStore store = new FailingStore(reset(), isStale ? 0 : FailingStore.NEVER, SCRIPTS.get(i % SCRIPTS.size()));
@@ -130,7 +139,10 @@ public final class GroupCheck implements OtherPaths {
     return Optional.empty();
   }
 
-  /** Returns what a failed group must report. It cannot trust a refusal, which may rest on an unapplied write. */
+  /**
+   * Returns the outcome that a step must report if its group meets the given failure. After an unknown commit outcome,
+   * a refusal becomes a conflict, because it may have been caused by a write of the group that was never applied.
+   */
   private static ActorOutcome under(StoreFault.Kind failure, ActorOutcome inSequence) {
     return switch (failure) {
       case CONFLICT -> inSequence;
@@ -149,7 +161,7 @@ public final class GroupCheck implements OtherPaths {
     if (!ofElections) {
       steps.add(new Step(actions.action(ReleaseActor.class), here, epoch));
       for (NodeId target : cluster.nodes()) {
-        // With room for one actor, the first step can disable the second.
+        // Limit the target to one actor, so that the first step of a pair can disable the second.
         Stream.<ActorAction>of(actions.action(PlaceActor.class), actions.action(HandOverActors.class))
             .forEach(move -> steps.add(new Step(new Limits(Map.of(target, 1L)).on(move), Map.of(name, target), 0)));
       }
@@ -161,7 +173,7 @@ public final class GroupCheck implements OtherPaths {
     }).toList();
   }
 
-  /** Runs a group like the runtime, which retries its halves after a conflict. */
+  /** Runs a group as the runtime does: after a conflict, it splits the group and retries each half. */
   private List<Result> run(NodeContext context, ProcessState process, List<Candidate> group) {
     List<Step> steps = group.stream().map(each -> each.purpose == null ? each.step
         : each.step.with(new QueueVisit(each.step.targets().keySet().iterator().next(),

@@ -24,21 +24,29 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Runs an enabled step as the runtime does: with prefetched reads, on a speculative read version, and on read versions
- * that empty commits supply. A second failure hits the transaction after the first failure, which retries the step,
- * resolves its outcome or is an empty commit. Not thread-safe.
+ * Reruns an enabled step on the code paths that the runtime uses to save time: prefetched reads, a speculative (cached)
+ * read version, and read versions obtained from empty commits. Not thread-safe.
+ *
+ * <p>It also injects sequences of two failures. The second failure hits the transaction that follows the first one.
+ * That transaction is a retry of the step, the resolution of its outcome, or an empty commit.
  */
 public final class StepPaths implements OtherPaths, DelayedStore.Timer {
-  /** Property: whatever fails, a step is either performed once, or refused because of the failure without an effect. */
+  /**
+   * Property: under any failures, a step either takes effect exactly once, or is refused because of a failure and has
+   * no effect.
+   */
   static final String ONCE = "OutcomeMatchesEffect";
-  /** Property: a step issues all its reads together. */
+  /** Property: a step declares all its reads, so that they are fetched in one round trip. */
   static final String DECLARED = "ReadsAreDeclared";
 
   private static final DelayedStore.Latency LATENCY = new DelayedStore.Latency(Duration.ofNanos(2), Duration.ZERO);
   private static final StepResult CONFLICT = StepResult.refused(Refusal.CONFLICT.name());
   private static final List<Fault> OF_COMMITS =
       List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT);
-  /** After the first failure comes a second one, or an outage at each store call in turn. */
+  /**
+   * The failure sequences. Each begins with a failed commit. Then comes nothing, another failed commit, or an outage at
+   * each store call in turn.
+   */
   private static final List<FaultScript> SCRIPTS = OF_COMMITS.stream().flatMap(first -> Stream.<FaultScript>concat(
       Stream.of(next -> next == 0 ? first : Fault.unavailableAt((int) next - 1), FaultScript.inOrder(first)),
       OF_COMMITS.stream().map(second -> FaultScript.inOrder(first, second)))).toList();
@@ -52,7 +60,9 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
 
   private record End(StepResult result, Object state) {}
 
-  /** @param localState returns all that belongs to one process, as a value */
+  /**
+   * @param localState returns the complete local state of a process, as a value
+   */
   public StepPaths(ExplorableSystem system, ProcessDriver driver, Protocol protocol, IntFunction<Object> localState) {
     this.system = system;
     this.driver = driver;
@@ -63,13 +73,14 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
 
   @Override
   public Optional<InvariantViolation> violatedBy(ActionInstance step, Object from, FaultCounts counts) {
-    // Such a step leaves no receipt, so a conflict in its retry can hide its effect.
+    // An idempotent step writes no receipt. If its retry conflicts, it may report a conflict although it took effect.
     boolean isRepeatable =
         protocol.actions().stream().anyMatch(each -> each.isRepeatable() && each.name().equals(step.action()));
     SharedStore shared = cluster.shared();
     system.restore(from);
     Object before = stateSeenBy(step);
-    // Failure votes name further keys to read, which a process without a view cannot declare.
+    // Allow a second round trip if there are failure votes. They refer to more keys, which a process without a view
+    // cannot declare in advance.
     int budget = cluster.registry().hasSuspicions() ? 2 : 1;
     roundTrips = 0;
     End once = run(step, from, new DelayedStore(shared.store(), () -> LATENCY, this), false);
@@ -81,7 +92,8 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
         run(step, from, new FailingStore(shared, FailingStore.NEVER, FaultScript.always(Fault.UNAVAILABLE)), false));
     for (boolean isSlow : List.of(false, true)) {
       for (FaultScript script : SCRIPTS) {
-        // The first transaction is never stale: it could miss the process's own heartbeat, which no store allows.
+        // The first transaction is never stale: it could then miss the process's own heartbeat, which no real store
+        // allows.
         FailingStore store = new FailingStore(shared, isSlow ? 1 : FailingStore.NEVER, script);
         End end = run(step, from, store, isSlow);
         store.struck().forEach(fault -> counts.count(step.action(), fault.kind()));
@@ -115,7 +127,10 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
     return 0;
   }
 
-  /** Counts the reads. Beginning and committing wait for each half of their round trips separately. */
+  /**
+   * Counts the round trips of reads. Only a read sleeps for a whole round trip; beginning and committing sleep twice
+   * for half of one.
+   */
   @Override
   public void sleep(long nanos) {
     roundTrips += nanos == LATENCY.roundTrip().toNanos() ? 1 : 0;

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Numbers the cells of a cluster's state, and records which of them a step accesses. Each process has one cell for its
- * memory, clock and connection, and one for what it answers to probes. Each link and each stored key has one too. Not
- * thread-safe.
+ * Divides a cluster's state into numbered cells, and records which cells a step accesses. Each process has two cells:
+ * one for its memory, clock and store connection, and one for its answers to probes. Each network link and each stored
+ * key has one cell. Not thread-safe.
  */
 final class AccessRecorder implements AccessListener {
   private final int processes;
@@ -31,7 +31,7 @@ final class AccessRecorder implements AccessListener {
   private final List<Bytes> keys = new ArrayList<>();
   private final Map<Bytes, Integer> cellOfKey = new HashMap<>();
   private List<Footprint> footprints = List.of();
-  /** The number of steps in progress. What the checks read between steps is no input. */
+  /** The number of steps in progress. Reads between steps come from the checks, and are not recorded. */
   private int depth;
 
   private final class Accesses implements Footprint {
@@ -131,7 +131,9 @@ final class AccessRecorder implements AccessListener {
     return depth > 0 && !footprints.isEmpty();
   }
 
-  /** A step that changes a process may also change its answers. */
+  /**
+   * Records both cells of the process, because a step that changes its memory may also change its answers to probes.
+   */
   @Override
   public void onProcess(int process) {
     if (isRecording()) {

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Records which cells of a cluster its steps access, and hashes them. A cluster reports to only one instance.
- * Not thread-safe.
+ * Records which parts (cells) of a simulated cluster's state each step accesses, and hashes their values. A cluster can
+ * have only one such recorder. Not thread-safe.
  */
 public final class ClusterFootprints implements Footprints {
   private static final int MAX_LOCAL_STATES = 100_000;
@@ -36,7 +36,10 @@ public final class ClusterFootprints implements Footprints {
   private final BitSet tokens = new BitSet();
   private final RecentCache<MemorySnapshot, long[]> stores = new RecentCache<>(this::cellsOf);
   private final Map<Bytes, KeyCell> keys = new HashMap<>();
-  /** Numbers the local states, least recently used first. One that was evicted gets a new number, and new classes. */
+  /**
+   * Assigns a number to each distinct local state, as an LRU cache. An evicted state gets a new number if it recurs, so
+   * its steps are checked again.
+   */
   private final Map<Object, Long> locals = new LinkedHashMap<>(16, 0.75f, true);
   private long numbered;
   // The latest local state of each process, and its number. Comparing with it is faster than hashing.
@@ -66,7 +69,9 @@ public final class ClusterFootprints implements Footprints {
     }
   }
 
-  /** @param localState returns all that belongs to one process, as a value */
+  /**
+   * @param localState returns the complete local state of a process, as a value
+   */
   public ClusterFootprints(ExplorableSystem system, ProcessDriver driver, IntFunction<Object> localState) {
     this.system = system;
     this.driver = driver;
@@ -105,14 +110,17 @@ public final class ClusterFootprints implements Footprints {
       cells[recorder.cellOfProcess(process)] = numberOf(process);
       long own = cluster.process(process).incarnation();
       long pending = cluster.pendingIncarnation(process);
-      // A sum, because a probe cannot tell for which of the two reasons an incarnation answers.
+      // Add the two hashes, because a probe cannot tell whether an incarnation is the current or the pending one.
       cells[recorder.cellOfAnswers(process)] = CanonicalHash.mix(own) + CanonicalHash.mix(pending == own ? 0 : pending);
     }
     cluster.partitioned().forEach(link -> cells[recorder.cellOf(link)] = 1);
     return cells;
   }
 
-  /** Returns whether the cell is a receipt. A step only compares that with the fresh token of its own commit. */
+  /**
+   * Returns whether the cell is a commit receipt. A step only compares a receipt with the unique token of its own
+   * commit, so other values make no difference.
+   */
   @Override
   public boolean holdsToken(int cell) {
     return tokens.get(cell);

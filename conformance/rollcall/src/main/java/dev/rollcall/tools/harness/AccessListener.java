@@ -7,14 +7,14 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.util.Set;
 
-/** Is notified of each part of a {@link SimulatedCluster} that is read or written. By default it ignores them. */
+/** Receives a callback for each read or write of a part of a {@link SimulatedCluster}. The defaults do nothing. */
 public interface AccessListener {
-  /** Steps nest, because others can run while one waits for its commit outcome. */
+  /** Marks the start of a step. Steps can nest, because other steps may run while one waits for its commit outcome. */
   default void beginStep() {}
 
   default void endStep() {}
 
-  /** Returns whether accesses matter now. If so, the cluster bypasses its caches. */
+  /** Returns whether accesses are being recorded. If so, the cluster bypasses its caches, which would hide reads. */
   default boolean isRecording() {
     return false;
   }

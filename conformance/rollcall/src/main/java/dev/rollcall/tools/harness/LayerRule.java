@@ -16,9 +16,11 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Checks that a step writes no key of another layer, except for the journal, which all layers share. It examines the
- * calls and not their result, so clearing an absent key also counts. No model therefore needs the data of one layer to
- * show that the actions of another preserve it. Not thread-safe.
+ * Checks that a step writes only the keys of its own protocol layer: membership, actors or elections. The journal is
+ * exempt, because all layers share it. Not thread-safe.
+ *
+ * <p>The check looks at the store calls and not at their effect, so clearing an absent key counts as a write. A model
+ * therefore does not need to contain another layer's data to show that its actions preserve that data.
  */
 final class LayerRule {
   static final String NAME = "WritesStayInLayer";
@@ -54,8 +56,9 @@ final class LayerRule {
   }
 
   /**
-   * Runs a step, during which other steps may run. A violation is thrown, because exploration evaluates invariants only
-   * in new states, and it is thrown after the step, so that the implementation cannot catch it.
+   * Runs a step, during which other steps may run. A violation is reported by an exception and not as an invariant,
+   * because exploration evaluates invariants only in new states. The exception is thrown after the step, so that the
+   * implementation cannot catch it.
    *
    * @throws AssertionError if the step wrote a key of another layer through a {@linkplain #checked checked} store
    */
@@ -74,7 +77,7 @@ final class LayerRule {
     }
   }
 
-  /** Returns a store whose writes count as those of the step in progress. */
+  /** Wraps a store so that its writes are checked against the layer of the step in progress. */
   Store checked(Store store) {
     return new InterceptedStore(store, CheckedTransaction::new);
   }

@@ -12,10 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Records the outdated values on which the outcome of a step rests. Not thread-safe. */
+/** Records the keys from which a step read outdated values that may have affected its outcome. Not thread-safe. */
 public final class OutdatedReads {
   private final Set<Bytes> committed = new TreeSet<>();
-  /** The reads of the latest transaction. A step that does not retry has trusted them, even without a commit. */
+  /**
+   * The outdated reads of the latest transaction. Unless the step retries, it has relied on them, even without a
+   * commit.
+   */
   private final Set<Bytes> latest = new TreeSet<>();
   private boolean hasOccurred;
 
@@ -63,7 +66,9 @@ public final class OutdatedReads {
     return Stream.concat(committed.stream(), latest.stream()).distinct().map(Keys::describe).toList();
   }
 
-  /** Returns whether any transaction of the step read an outdated value, such as one that resolved an outcome. */
+  /**
+   * Returns whether any transaction of the step read an outdated value, including one that resolved an unknown outcome.
+   */
   public boolean hasOccurred() {
     return hasOccurred;
   }

@@ -74,7 +74,10 @@ public final class SimulatedCluster {
       MemorySnapshot store, MemorySnapshot stale, List<ProcessState> processes, List<Long> clocks,
       Set<Set<NodeId>> partitioned, Set<Integer> cut) {}
 
-  /** @param incarnations those in the process's view, which the equality of views ignores */
+  /**
+   * @param incarnations the incarnations of the members in the process's view. They are listed separately, because the
+   *     view's {@code equals} ignores them
+   */
   private record LocalState(ProcessState memory, List<Long> incarnations, long clock, boolean isCut) {}
 
   /** @param shared an empty store; closed with the cluster */
@@ -199,7 +202,10 @@ public final class SimulatedCluster {
     return !partitioned.isEmpty() && partitioned.contains(link);
   }
 
-  /** Runs steps while a process waits for the outcome of a commit, which would give it this incarnation. */
+  /**
+   * Runs other steps while a process waits for the outcome of a commit. {@code incarnation} is the incarnation that the
+   * process has if the commit was applied.
+   */
   void whileWaiting(int process, long incarnation, Runnable steps) {
     NodeRecord record = registry().record(nodeOf(process));
     pendingIncarnations[process] = record != null && record.incarnation() == incarnation ? incarnation : 0;
@@ -207,7 +213,7 @@ public final class SimulatedCluster {
       steps.run();
     } finally {
       pendingIncarnations[process] = 0;
-      accesses.onProcess(process); // The resolution continues with the process's memory.
+      accesses.onProcess(process); // Resolving the outcome reads the process's memory again.
     }
   }
 
@@ -277,8 +283,8 @@ public final class SimulatedCluster {
 
   /**
    * Returns whether the process should first try its step on a stale snapshot. The extra attempt doubles the cost, so
-   * larger models make it in only 1 of 64 states. The attempt must not change the outcome, so what decides this is
-   * not recorded as an input of the step.
+   * larger models make it in only 1 of 64 states. The state that this method reads is not recorded as an input of the
+   * step, because the extra attempt must not change the outcome.
    */
   boolean speculates(int process) {
     long hash = 31L * shared.stale().size() + process;

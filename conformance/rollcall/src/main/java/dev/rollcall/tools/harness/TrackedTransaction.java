@@ -9,7 +9,7 @@ import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reports each key and range that a transaction accesses. A prefetch is no access. Not thread-safe. */
+/** Reports each key and range that a transaction accesses. A prefetch does not count as an access. Not thread-safe. */
 public abstract class TrackedTransaction extends ForwardingTransaction {
   public enum Access { READ, SNAPSHOT_READ, WRITE }
 

@@ -32,8 +32,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Connects an adapter's simulated cluster to exploration: it bounds the search, injects store failures, and hands out
- * the objects that look inside a step. {@link MembershipSystem} can be read without it. Not thread-safe.
+ * Base class that makes a simulated cluster explorable. It evaluates the model's CONSTRAINTs, injects store failures,
+ * and gives access to the writes and reads of each step. {@link MembershipSystem} can be understood without reading
+ * this class. Not thread-safe.
  */
 public abstract class ClusterAdapter extends SpecAdapter implements InstrumentedSystem, Transactional {
   private final ProcessDriver driver;
@@ -45,7 +46,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   private final Set<Bytes> otherKeys = new HashSet<>();
   private final Map<String, BooleanSupplier> constraints = new TreeMap<>();
   private Optional<ActionProperties> actionProperties = Optional.empty();
-  /** In a mutant, the action that gives up nothing before it commits. */
+  /** In a mutant, the action whose process keeps its roles while its commit is in flight; otherwise empty. */
   private String lacksInFlight = "";
 
   @SuppressWarnings("this-escape") // The callbacks that it registers run only after construction.
@@ -72,7 +73,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
     return cluster.localState(process);
   }
 
-  /** Returns whether a subclass maps this store key to a TLA+ variable. The unmodelled state excludes such keys. */
+  /** Returns whether a subclass maps this store key to a TLA+ variable. Such keys are not part of the hidden state. */
   protected boolean isProjected(Bytes key) {
     return false;
   }
@@ -115,7 +116,10 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
     return constraints.get(constraint).getAsBoolean();
   }
 
-  /** Sets the formulas for {@link #violatedByStep}. A run that is compared with TLC's graph needs none. */
+  /**
+   * Sets the action properties that {@link #violatedByStep} evaluates. They are not needed if the exploration is
+   * compared with TLC's state graph, because TLC has then checked them.
+   */
   public final void checkStepsWith(ActionProperties formulas) {
     actionProperties = Optional.of(formulas);
   }
@@ -157,8 +161,8 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   }
 
   /**
-   * Compares nodes instead of processes, because a node's second process would supersede the first and overwrite its
-   * commit receipt. The first could then not resolve an unknown commit outcome.
+   * Allows only steps of other nodes, not of other processes of the same node. A node's second process would supersede
+   * the first and overwrite its commit receipt. The first could then not resolve an unknown commit outcome.
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {

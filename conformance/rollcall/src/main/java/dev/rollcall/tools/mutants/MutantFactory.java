@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Starts the systems of another factory with a fault that lies outside their actions. Thread-safe. */
+/**
+ * Wraps another factory to create a mutant whose bug is outside the action classes, for example in its store access.
+ * Thread-safe.
+ */
 public final class MutantFactory extends MembershipFactory {
   private final MembershipFactory original;
   private final Consumer<SharedStore> ofStore;
@@ -32,7 +35,7 @@ public final class MutantFactory extends MembershipFactory {
     return new MutantFactory(original, shared -> shared.wrapConnections(wrapper), system -> {});
   }
 
-  /** Returns a mutant whose processes give up nothing before they commit the action. */
+  /** Returns a mutant whose processes keep their roles and leases until the action's commit is confirmed. */
   public static ExplorableSystem.Factory withoutInFlight(MembershipFactory original, String action) {
     return new MutantFactory(original, shared -> {}, system -> system.removeInFlight(action));
   }

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sources from which {@code scripts/rollcall} compiled the running classes. The build records their checksums,
- * because a file can be saved before this JVM has started.
+ * The sources from which {@code scripts/rollcall} compiled the running classes. The build records their checksums.
+ * Computing them at JVM startup would miss an edit made between the build and the start.
  *
  * @param directories the source directories, relative to {@code home}
  * @param checksums the output of {@code sha256sum}, run in {@code home}
  */
 record CompiledSources(Path home, List<String> directories, Path checksums) {
-  /** Returns empty if the script did not start this JVM, as in the archive, which has no sources. */
+  /** Returns empty if the script did not start this JVM, for example in the release archive, which has no sources. */
   static Optional<CompiledSources> ofThisProcess() {
     return Optional.ofNullable(System.getProperty("rollcall.checksums"))
         .map(file -> new CompiledSources(Path.of(System.getProperty("rollcall.home", ".")),

@@ -97,7 +97,10 @@ final class DeepExploration {
     return Rollcall.VIOLATION;
   }
 
-  /** Gives each system an evaluator of the action properties, and removes what it checks from {@code unchecked}. */
+  /**
+   * A factory that gives each system an evaluator of the action properties. It removes the properties that the system
+   * checks from {@code unchecked}.
+   */
   record Checking(ExplorableSystem.Factory plain, Supplier<ActionProperties> evaluators, Set<String> unchecked)
       implements ExplorableSystem.Factory {
     @Override

@@ -24,12 +24,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The {@code --exec} program as a port of membership, and what it may leave out. Closing this ends the program. */
+/**
+ * Treats the {@code --exec} program as an implementation of the membership protocol, and defines which parts it may
+ * omit. Closing this object ends the program.
+ */
 final class MembershipPort implements AutoCloseable {
   static final String SYSTEM = "membership";
   private static final Set<String> ENVIRONMENT = Set.of("NodeCrash", "CloneProcess", "CutStore", "HealStore",
       "CreatePartition", "HealPartition", "LeaseEnds", "FindSilent");
-  /** All other traces name their nodes n1, n2 and so on, and existing ports rely on that. */
+  /**
+   * The only witness whose nodes are not named n1, n2 and so on. It is optional, because existing ports rely on such
+   * names.
+   */
   private static final String LONG_IDS = "LongIdsAreDistinct";
 
   private final ExecOptions exec;

@@ -88,7 +88,7 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
     return Optional.of(directory.resolve(name));
   }
 
-  /** Copies the files of a library that no revision has, such as downloaded modules and compiled classes. */
+  /** Copies the library's files that Git does not track, such as downloaded modules and compiled classes. */
   private void addUntracked(Path root, Path library) throws IOException, InterruptedException {
     for (String name : Git.output(root, "ls-files", "-z", "--others", "--", "./" + library).orElse("").split("\0")) {
       Path copy = directory.resolve(name);

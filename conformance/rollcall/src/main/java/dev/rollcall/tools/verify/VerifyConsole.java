@@ -57,7 +57,10 @@ final class VerifyConsole {
     }
   }
 
-  /** A fail-fast run is about to explain the failure, but any other may continue for minutes. */
+  /**
+   * Prints a failure as soon as it is found. A fail-fast run prints only its first line, because the full explanation
+   * follows shortly. Other runs print all of it, because they may continue for minutes.
+   */
   void failed(String cause) {
     if (!details) {
       ConsoleProgress.clearLine();

@@ -4,12 +4,15 @@ import dev.rollcall.conformance.explore.Footprints;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** The {@linkplain Footprints#cells cells} of one state. All tokens count as equal. Immutable. */
+/**
+ * The hashed values of the {@linkplain Footprints#cells cells} in one state. Unique tokens, such as commit receipts,
+ * all count as the same value. Immutable.
+ */
 final class CellValues {
   private static final long ANY_TOKEN = 1;
 
   private final long[] exact;
-  /** Each value is mixed with its cell's number, so that a sum of values identifies them all. */
+  /** Each value is hashed together with its cell's number, so that a sum of these values is a hash of those cells. */
   private final long[] values;
 
   private CellValues(long[] exact, long[] values) {
@@ -80,7 +83,7 @@ final class CellValues {
     return hash;
   }
 
-  /** Returns the cells in which the states differ by more than a token. */
+  /** Returns the cells in which the two states differ, ignoring the values of tokens. */
   BitSet differences(CellValues other) {
     return differences(values, other.values);
   }

@@ -16,8 +16,8 @@ import java.util.Set;
  * Records which guards of the spec were tested. A guard counts as tested once it is the only false guard of a refused
  * step. An implementation could omit an untested guard and still pass. Not thread-safe.
  *
- * <p>Conditions that mention the next state do not count as guards, nor do those inside a CASE or a universal
- * quantifier that mentions it.
+ * <p>A condition does not count as a guard if it mentions a primed variable, or is part of a CASE or a universal
+ * quantifier that does.
  */
 public final class GuardCoverage {
   /** For each action and guard, whether it was ever the only false guard of a refused step. */

@@ -20,23 +20,28 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs each store failure once for each distinct input. Not thread-safe.
+ * Avoids injecting the same store failure into a step twice with the same input. Not thread-safe.
  *
- * <p>A step's <em>class</em> in a state is the values of its footprint: the cells that any of its executions has
- * accessed. Steps are deterministic, so an execution has the same result and makes the same changes in all states of a
+ * <p>A step's <em>footprint</em> is the set of {@linkplain Footprints cells} that any of its executions has accessed.
+ * Two states are in the same <em>class</em> for a step if they agree on those cells. Steps are deterministic, so a step
+ * has the same result and makes the same changes in all states of a class. Each failure is therefore injected once per
  * class. When a footprint grows, the classes of its step are discarded.
  *
- * <p>A <em>pair</em> is a step that waits for the outcome of its commit, and another step that runs meanwhile. Usually
- * the other step accesses no cell in which the waiting step differs from a finished one (if the commit was applied) or
- * from none (if not). It then behaves as in the serial execution, and matters only through its changes to the cells
- * that the resolution accesses. So a pair runs once for each class of the waiting step and each such change. Any other
- * pair runs once for each combination of both steps' classes.
+ * <p>A <em>pair</em> consists of a step that waits for the outcome of its commit, and another step that runs during the
+ * wait. The other step can notice the wait only in cells where the state differs from the serial execution. In the
+ * serial execution, the waiting step has finished if its commit was applied, and has not started otherwise. Usually the
+ * other step accesses no such cell. It then matters only through its changes to the cells that the waiting step
+ * accesses afterwards. Such a pair runs once for each class of the waiting step and each distinct change. Any other
+ * pair runs once for each combination of the two steps' classes.
  *
- * <p>Executions are compared cell by cell, because equal variables in one state would say nothing about the rest of a
- * class. This never reports a divergence: after any difference, the caller runs the plain check, which decides.
+ * <p>Executions are compared cell by cell, because equal spec variables in one state would prove nothing about the
+ * other states of its class. This class never reports a divergence. If it finds a difference, the caller runs the
+ * ordinary check, which decides.
  */
 public final class StepClasses {
-  /** The classes and pairs to remember, in about 200 MB. Forgetting them only repeats work. */
+  /**
+   * The maximum number of cached classes and pairs, which take about 200 MB. Evicting them only causes repeated work.
+   */
   public static final int MAX_ENTRIES = 1_000_000;
   private static final List<StoreFault> UNKNOWN =
       List.of(StoreFault.UNKNOWN_NOT_COMMITTED, StoreFault.UNKNOWN_COMMITTED);
@@ -57,9 +62,9 @@ public final class StepClasses {
     /** The part of the footprint that is accessed to resolve an applied commit. */
     final Footprint resolution = footprints.newFootprint();
     final Map<Long, StepClass> classes = new HashMap<>();
-    /** The size of the footprint to which the classes belong. */
+    /** The size that the footprint had when the cached classes were computed. */
     int size;
-    /** Its class in the state that is being checked, or null until needed. */
+    /** The step's class in the state that is being checked, or null until needed. */
     StepClass atStart;
     // Caches the answers of mayHappenMeanwhile, by the number of the other step.
     final BitSet asked = new BitSet();
@@ -76,7 +81,10 @@ public final class StepClasses {
       return state.changes.touch(footprint.cells()) ? lookUp(state) : atStart;
     }
 
-    /** If the footprint grows later, the returned class is still valid for this state, and no other will find it. */
+    /**
+     * Returns the step's class in a state. If the footprint grows later, the class stays valid for this state, but is
+     * no longer returned for others.
+     */
     private StepClass lookUp(State state) {
       if (size != footprint.size()) {
         size = footprint.size();
@@ -101,13 +109,13 @@ public final class StepClasses {
     }
   }
 
-  /** What is known about one step with one input. */
+  /** The cached results of one step for one class of states. */
   private static final class StepClass {
     /** The effect of the step without a failure. */
     final Changes changes;
-    /** The number of single failures with which the step has passed. */
+    /** The number of single store failures that the step has handled correctly, or {@code NOT_PASSED}. */
     long failures = NOT_PASSED;
-    /** One for each unknown outcome; empty until needed. */
+    /** One entry for a commit that was not applied, and one for a commit that was; empty until needed. */
     List<Wait> waits = List.of();
     /** The cells of the footprint that the step does not access with this input; null until needed. */
     BitSet ignored;
@@ -121,12 +129,15 @@ public final class StepClasses {
     }
   }
 
-  /** How a class of steps waits for an unknown outcome. */
+  /** The cached results of a step, in one class of states, for one kind of unknown commit outcome. */
   private static final class Wait {
     final StoreFault fault;
-    /** Whether the step ends as it does without the failure, if nothing runs meanwhile. */
+    /** Whether the step ends in the same state as without the failure, if no other step runs during the wait. */
     boolean endsAlike;
-    /** The cells in which another step could notice the wait. Empty if the step commits nothing, and never waits. */
+    /**
+     * The cells in which the state during the wait differs from the serial execution. Absent if the step commits
+     * nothing, and so never waits.
+     */
     Optional<BitSet> visible = Optional.empty();
     /** The sorted inputs of the pairs that have passed. */
     long[] passed = {};
@@ -150,14 +161,18 @@ public final class StepClasses {
     }
   }
 
-  /** The state that is being checked, or one of its successors. Execution reaches a successor only when needed. */
+  /**
+   * The state that is being checked, or one of its successors. A successor's cells are predicted from the cached
+   * changes, and its step is executed only when needed.
+   */
   private final class State {
     final CellValues values;
     /** How it differs from the state that is being checked. */
     final Changes changes;
     /** The step that leads to a successor; otherwise null. */
     final Step step;
-    // What execution has left, or null until then. These values have the snapshot's tokens.
+    // The snapshot and cell values after the step was really executed; null until then. Unlike the predicted values,
+    // these have the same tokens as the snapshot.
     Object snapshot;
     CellValues executed;
 
@@ -190,7 +205,8 @@ public final class StepClasses {
 
   /**
    * @param counts receives the failures that are run or skipped here
-   * @param maxEntries once a state has left more classes and pairs, at least half are forgotten
+   * @param maxEntries the cache limit for classes and pairs. If it is exceeded, at least half are evicted before the
+   *     next state is checked
    */
   public StepClasses(ExplorableSystem system, Footprints footprints, FaultCounts counts, int maxEntries) {
     this.system = system;
@@ -200,7 +216,8 @@ public final class StepClasses {
   }
 
   /**
-   * Checks the single failures of an enabled step, unless they have passed in its class.
+   * Injects each single store failure into an enabled step, unless the step has already handled them in a state of the
+   * same class.
    *
    * @param check runs and counts the failures, and throws if one is not handled
    */
@@ -224,8 +241,9 @@ public final class StepClasses {
   }
 
   /**
-   * Returns the indexes of the enabled steps whose late resolution equals a serial execution, whichever step runs
-   * meanwhile. The caller must give the other enabled steps to {@link LateResolutionCheck}.
+   * Returns the indexes of the enabled steps that pass the check of late resolution: whichever step runs while their
+   * commit outcome is unknown, the result equals a serial execution. The caller must check the other enabled steps with
+   * {@link LateResolutionCheck}.
    */
   public BitSet resolveLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     begin(from);
@@ -244,7 +262,7 @@ public final class StepClasses {
       return;
     }
     if (entries > maxEntries) {
-      // Most classes are refusals, which take only one execution to learn again.
+      // Evict the classes without waits first. Most are refusals, which take only one execution to recompute.
       forget(known -> known.waits.isEmpty());
       if (entries > maxEntries / 2) {
         forget(known -> true);
@@ -266,7 +284,7 @@ public final class StepClasses {
     return steps.computeIfAbsent(instance.step(), any -> new Step(instance));
   }
 
-  /** Returns empty if an execution throws, which the plain check will then report. */
+  /** Returns empty if an execution throws. The ordinary check then reports the exception. */
   private <T> Optional<T> attempt(Supplier<T> executions) {
     try {
       return Optional.of(executions.get());
@@ -286,7 +304,10 @@ public final class StepClasses {
     return changes;
   }
 
-  /** Returns the class of an enabled step, after running each unknown outcome once with nothing in between. */
+  /**
+   * Returns the class of an enabled step. On first use, runs the step once with each kind of unknown commit outcome,
+   * with no other step during the wait.
+   */
   private StepClass withWaits(Step step) {
     StepClass known = step.classIn(start);
     if (known.waits.isEmpty()) {
@@ -321,7 +342,7 @@ public final class StepClasses {
         if (wait.hasPassed(inputOfPair(step, wait, other, before))) {
           skipped++;
         } else if (isSerial(step, wait, other, before)) {
-          // The execution may have enlarged a footprint, and with it the input.
+          // Compute the input again, because the execution may have enlarged a footprint.
           wait.pass(inputOfPair(step, wait, other, before));
           entries++;
           run.add(wait.fault);
@@ -335,14 +356,17 @@ public final class StepClasses {
     return true;
   }
 
-  /** Hashes all that a pair depends on besides the waiting step's class. {@code before} is the other step's state. */
+  /**
+   * Hashes everything that a pair's result depends on, apart from the waiting step's class. {@code before} is the state
+   * in which the other step runs in the serial execution.
+   */
   private long inputOfPair(Step step, Wait wait, Step other, State before) {
     Changes changes = other.classIn(before).changes;
     if (accessesAny(wait.visible.orElseThrow(), other, before)) {
-      // Cells have the other numbers, so this differs from each hash of changes.
+      // Use a negative number, which no cell has, so that this hash differs from every hash of changes.
       return CellValues.mix(-2 - other.number, before.values.hash(other.footprint.cells()));
     }
-    // Without the commit, the serial execution runs the whole step after the other one.
+    // If the commit was not applied, the whole step runs after the other one, so its whole footprint matters.
     return changes.hash((wait.isApplied() ? step.resolution : step.footprint).cells());
   }
 

@@ -92,7 +92,8 @@ public record Successors(Transition wanted, Map<Map<String, Value>, Transition> 
   public Optional<Transition> choice(SystemUnderTest system, Optional<Mismatch> mismatch) {
     boolean isElsewhere = mismatch.isPresent() && mismatch.get().kind() == Kind.STATE_DIFFERS
         && mismatch.get().details().violations().isEmpty();
-    // The mismatch lacks the violations between a commit and its reply, which count if the step was a valid choice.
+    // Check the invariants again: the mismatch omits violations between a commit and its reply, which do count if the
+    // system made a valid choice.
     return isElsewhere && !allowed.isEmpty() && system.violatedInvariants().isEmpty()
         ? Optional.ofNullable(allowed.get(system.project())) : Optional.empty();
   }

@@ -121,7 +121,7 @@ public final class VariantCheck {
       return variants;
     }
 
-    /** Returns whether there are mutants, and none is left. */
+    /** Returns whether there is at least one mutant, and all are killed. */
     public boolean areAllKilled() {
       return !variants.isEmpty() && variants.stream().allMatch(this::isKilled);
     }

@@ -53,7 +53,7 @@ public final class Answers {
   private final Manifest manifest;
   private final Manifest selected;
   private final DefinitionEdits edits;
-  /** The edits that only adapt UNCHANGED, as a new variable requires of most actions. */
+  /** The edits that change only an UNCHANGED clause. Adding a variable requires such an edit in most actions. */
   private final List<Change> adaptations;
   private final List<Change> decisions;
   private final String acceptCommand;
@@ -130,7 +130,10 @@ public final class Answers {
     return new Answer(sideOf(kind), String.join("\n", head), cause.trace());
   }
 
-  /** Describes the root cause in full, for a single module. Its other kinds of problem need no explanation. */
+  /**
+   * Describes the root cause in full, for a run on a single module without a manifest. Returns no answer unless the
+   * cause is a violation, a divergence or an edit during the run.
+   */
   public static Answer ofModule(List<Problem> problems) throws IOException {
     if (problems.isEmpty()) {
       return Answer.NONE;
@@ -174,8 +177,9 @@ public final class Answers {
   }
 
   /**
-   * Lists all missing evidence, however much, because each omission would cost another run. Groups it by the first line
-   * of its remedy. Later lines may differ, as entries to paste do, and each is shown once.
+   * Lists all missing evidence without truncation, because the user would need another run to see each omitted item.
+   * Items are grouped by the first line of their remedy. Further lines, such as manifest entries to paste, are shown
+   * once per group.
    */
   private List<String> missingEvidence(List<Problem> problems, JobFindings found) {
     Map<List<String>, List<List<String>>> byRemedy = new LinkedHashMap<>();
@@ -204,7 +208,7 @@ public final class Answers {
     return models.isEmpty() ? List.of() : wrapped("The implementation conforms in " + joinFirst(models) + ".");
   }
 
-  /** Names each decision. Leaves out their places if there are many. */
+  /** Lists the edited definitions. Omits their source locations if there are many. */
   private List<String> changedDefinitions() {
     List<String> lines = new ArrayList<>();
     if (!decisions.isEmpty()) {
@@ -225,7 +229,10 @@ public final class Answers {
         .orElseGet(() -> guards.stream().flatMap(guard -> guard.variables().stream()).collect(Collectors.toSet()));
   }
 
-  /** Formats each step as one line with the variables that it changes. Lines may be cut off, so some come first. */
+  /**
+   * Formats each step as one line with the variables that it changes. The variables in {@code first} come first,
+   * because long lines are truncated.
+   */
   private List<String> steps(Trace trace, Set<String> first) {
     List<String> lines = new ArrayList<>();
     manifest.entry(trace.header().model())

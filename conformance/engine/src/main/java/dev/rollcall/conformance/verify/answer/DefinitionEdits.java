@@ -41,7 +41,7 @@ final class DefinitionEdits {
         .flatMap(this::describe).toList();
   }
 
-  /** Returns whether an edit is known to have changed only what its definition lists as UNCHANGED. */
+  /** Returns whether an edit is known to have changed nothing but the UNCHANGED clauses of its definition. */
   boolean changesOnlyUnchanged(Change change) {
     return !change.isNew() && acceptedCode(change).map(DefinitionEdits::withoutUnchanged)
         .filter(withoutUnchanged(currentCode(change))::equals).isPresent();
@@ -61,7 +61,10 @@ final class DefinitionEdits {
     return Stream.concat(Stream.of(heading), difference(old.orElse(List.of()), currentCode(change)));
   }
 
-  /** Tries the index, and then the commit that last recorded the hashes, since the edit may have been committed. */
+  /**
+   * Finds a definition's accepted text in Git's index. If the edit is already staged or committed, uses the commit that
+   * last changed {@code definitions.json}.
+   */
   private Optional<List<String>> acceptedCode(Change change) {
     return acceptedCode(change, INDEX).or(() -> git("rev-list", "--max-count=1", "HEAD", "--", Definitions.FILE)
         .flatMap(commit -> acceptedCode(change, commit)));
@@ -90,7 +93,7 @@ final class DefinitionEdits {
         .toList();
   }
 
-  /** Returns both versions from the first line that differs to the last. */
+  /** Returns a diff of two versions, without their common leading and trailing lines. */
   private static Stream<String> difference(List<String> old, List<String> now) {
     int shorter = Math.min(old.size(), now.size());
     int head = 0;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says what a run could not tell about a spec edit. None of it fails the run. Stateless. */
+/** Warns about the parts of a spec edit that the run could not check. The warnings never fail the run. Stateless. */
 public final class EditWarnings {
   private EditWarnings() {}
 
@@ -27,7 +27,7 @@ public final class EditWarnings {
     return MessageRow.of(byWitness);
   }
 
-  /** Warns if an action was edited, and yet each model that uses the edit has its pinned state graph. */
+  /** Warns if an action was edited, but the state graph of every affected model still equals its pin. */
   public static List<MessageRow> unseenEdit(
       SpecEdits edits, List<Manifest.Model> models, JobFindings found, Optional<String> widerCommand) {
     if (edits.changes().isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Finds the comments and formulas of the properties of a verdict, for the report. Stateless. */
+/** Finds the comment and formula of each property in a verdict, for the HTML report. Stateless. */
 public final class PropertyComments {
   private PropertyComments() {}
 
@@ -22,7 +22,7 @@ public final class PropertyComments {
   record Comment(String text, String place) {}
 
   /**
-   * Returns the comments by property. A name has several if different modules define it.
+   * Returns the comments by property. A property has several comments if several modules define its name.
    *
    * @param moduleOf finds the module of a model or proof
    */

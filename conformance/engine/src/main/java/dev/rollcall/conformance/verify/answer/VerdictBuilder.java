@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Collects the results of a run, of a manifest or of a single module, and builds its verdict. It checks nothing, and
- * reads and writes no file. Not thread-safe.
+ * Collects the results of a run and builds its verdict. The run may cover a whole manifest or a single module. It
+ * checks nothing, and reads and writes no file. Not thread-safe.
  */
 public final class VerdictBuilder {
   private final long startNanos = System.nanoTime();
@@ -132,7 +132,10 @@ public final class VerdictBuilder {
     models.replaceAll(row -> row.name().equals(name) ? row.failed() : row);
   }
 
-  /** Discards the coverage, which is incomplete if a run has stopped early, and leaves only this note. */
+  /**
+   * Marks the run as stopped early. Discards its coverage, which is incomplete, and replaces all notes on skipped
+   * checks with the given one.
+   */
   public void markStopped(Verdict.NotRun rest) {
     specTaken.clear();
     neverTaken.clear();

@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Requires each protocol action of one system to be explored, to meet store failures, to be enabled in a liveness model
- * and to be taken by whole members. A run counts what it did itself. For a larger set it relies on the pins, even stale
- * ones, because the run of that set repeats this check on its own results. Immutable.
+ * Checks that each protocol action of one system has four kinds of evidence. It must be explored, be tested with
+ * injected store failures, be enabled in a liveness model, and be taken by complete members in a simulation. Immutable.
+ *
+ * <p>For the models of this run, the check uses the run's own results. For the models of larger sets, it trusts the
+ * pins, even stale ones, because a run of those sets repeats the check on fresh results.
  */
 public final class ActionEvidence {
   private enum Requirement {
@@ -44,14 +46,14 @@ public final class ActionEvidence {
   }
 
   /**
-   * A requirement that models meet.
+   * A kind of evidence that comes from models rather than from a simulation.
    *
-   * @param isChecked whether this run has met it for an action
-   * @param checks whether a model meets it for the actions that it enables
+   * @param isChecked whether this run has produced the evidence for an action
+   * @param checks whether a model produces the evidence for the actions that it enables
    */
   private record OfModels(Requirement requirement, Predicate<String> isChecked, Predicate<Manifest.Model> checks) {}
 
-  /** A check of an action that only a larger set has. */
+  /** A check of an action that this run omits, and that runs in the given larger model set. */
   public record Deferred(String check, ModelSet set) {}
 
   private final Manifest manifest;
@@ -69,13 +71,19 @@ public final class ActionEvidence {
     this.found = found;
   }
 
-  /** Returns the evidence that no model of any set has, and the invalid exemptions from it. */
+  /**
+   * Reports the evidence that no model of any set provides. Also reports exemptions that are stale or have an unknown
+   * name.
+   */
   public List<Problem> missingInModels() {
     return ofModels().flatMap(each -> missing(each.requirement, each.isChecked,
         action -> largerSet(each, action).isPresent()).stream()).toList();
   }
 
-  /** Members follow the same witnesses in every set, so nothing is left to a larger one. */
+  /**
+   * Reports the actions that no simulation took. This is never deferred to a larger model set, because simulations
+   * follow the same witnesses in every set.
+   */
   public List<Problem> missingInSimulation(Set<String> taken) {
     return missing(Requirement.MEMBERS, taken::contains, action -> false);
   }
@@ -124,7 +132,10 @@ public final class ActionEvidence {
     return found.explorations().stream().anyMatch(explored -> explored.faulted().contains(action));
   }
 
-  /** A quick model can be left to the standard set too, because a quick run only samples its store failures. */
+  /**
+   * Returns the next larger set that provides the evidence. It may come from a quick model, because a quick run injects
+   * only a sample of that model's store failures, and a standard run injects all.
+   */
   private Optional<ModelSet> largerSet(OfModels required, String action) {
     return Stream.of(ModelSet.STANDARD, ModelSet.FULL).filter(larger -> !set.includes(larger))
         .filter(larger -> enabling(action, larger).anyMatch(required.checks)).findFirst();

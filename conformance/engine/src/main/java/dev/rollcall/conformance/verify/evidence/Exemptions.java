@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The exemptions of one system from one kind of evidence. A check skips what they {@linkplain #contains contain}, ends
- * each of its messages with {@link #advice}, and reports the {@linkplain #invalid invalid} ones. Immutable.
+ * The manifest's exemptions for one system and one kind of evidence. A check uses this class in three ways: it skips
+ * the names that are {@linkplain #contains exempt}, ends each failure message with the {@link #advice}, and reports the
+ * {@linkplain #invalid invalid} exemptions. Immutable.
  */
 public final class Exemptions {
   private final String system;
@@ -47,7 +48,10 @@ public final class Exemptions {
     return listed.stream().anyMatch(each -> each.name().equals(name));
   }
 
-  /** Returns two lines with the entry to paste. The manifest rejects it until the user has written the reason. */
+  /**
+   * Returns two lines that show how to add an exemption, with the entry to paste. The entry is invalid until the user
+   * fills in the reason.
+   */
   String advice(String name) {
     return "If this evidence cannot exist, give the reason in \"exemptions\" of " + Manifest.FILE + ":\n{\"name\": \""
         + name + "\", \"system\": \"" + system + "\", \"from\": \"" + from + "\", \"reason\": \"...\"}";

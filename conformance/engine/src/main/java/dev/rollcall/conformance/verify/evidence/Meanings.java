@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Loads and caches the {@link Meaning} of manifest entries. If an entry does not load, the methods throw as
- * {@link Tlc#evaluate} does. Not thread-safe.
+ * Loads and caches the {@link Meaning} of manifest entries, which consists of their theorems and the hashes of their
+ * formulas. If an entry does not load, the methods throw as {@link Tlc#evaluate} does. Not thread-safe.
  */
 public final class Meanings {
   private final Path specDir;
@@ -27,7 +27,10 @@ public final class Meanings {
     this.cache = cache;
   }
 
-  /** Returns the meaning of the entry's module under any configuration, which saves parsing it for each entry. */
+  /**
+   * Returns the meaning of the entry's module, possibly loaded with another entry's configuration. This avoids parsing
+   * the module once per entry.
+   */
   public Meaning ofModule(Manifest.Configured entry) throws IOException {
     Meaning known = byModule.get(entry.module());
     return known == null ? of(entry) : known;
@@ -46,7 +49,10 @@ public final class Meanings {
         () -> Tlc.evaluate(entry.runIn(specDir), Evaluator::meaning));
   }
 
-  /** A meaning names each theorem by its line, which a comment can change. */
+  /**
+   * The key includes the theorems' line numbers. They are part of the cached result, and editing a comment can shift
+   * them.
+   */
   private String key(Manifest.Configured entry) {
     return new CacheKeys(specDir).of(entry, "meaning", ModuleFiles.of(specDir, entry.module())
         .stream().map(module -> ModuleFiles.outline(module).theoremLines()).toList());

@@ -15,13 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Requires a simulation to reach every witness, unless a file beside the traces has the line
- * {@code NAME: REASON}. Accepting a run removes lines, but never adds one: a miss can be the only sign of a bug.
+ * Checks that a simulation reaches every witness scenario. A witness is exempt if the file {@code missed-by-STAGE.txt}
+ * in the trace directory has a line {@code NAME: REASON}. {@code --accept} removes exemptions that are no longer
+ * needed, but never adds one, because a missed witness can be the only sign of a bug.
  *
- * <p>Earlier releases needed no file, and wrote only names. Both still pass, and the verdict notes it.
+ * <p>Earlier releases did not require the file, and wrote names without reasons. A run still passes without the file or
+ * with such a file, and the verdict then has a note.
  */
 public final class MissedWitnesses {
-  /** The subject of all problems. No entry of a manifest has this name. */
+  /** The {@link Problem#subject} of every problem that this class reports. No manifest entry has this name. */
   public static final String SUBJECT = "reached witnesses";
 
   private final String stage;

@@ -22,9 +22,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the variables that an action overwrites: each of its branches assigns a value that does not mention the old
- * one. The action cannot be asked to preserve them. An update such as EXCEPT does not count, and neither does an
- * assignment inside an INSTANCE. Not thread-safe.
+ * Finds the variables that an action overwrites, meaning that each of its branches assigns a value that does not
+ * mention the old one. The coverage goal of preserving such a variable does not apply to the action. An update such as
+ * EXCEPT does not count as overwriting, and neither does an assignment inside an INSTANCE. Not thread-safe.
  */
 public final class Overwrites {
   private final Path specDir;
@@ -32,7 +32,7 @@ public final class Overwrites {
   private final Manifest manifest;
   private final Map<String, Goals> byModel = new HashMap<>();
 
-  /** The {@linkplain EffectCoverage#preserving coverage goals} that a specification excludes. */
+  /** The {@linkplain EffectCoverage#preserving coverage goals} that a specification makes impossible. */
   record Goals(Set<String> names) {}
 
   public Overwrites(Path specDir, ResultCache cache, Manifest manifest) {

@@ -56,12 +56,15 @@ public final class TheoremEvidence {
       try {
         kind.add(new Source(entry, new TheoremMatch(config, checked == null ? required(entry, config) : checked)));
       } catch (IllegalArgumentException e) {
-        // A malformed configuration is no evidence. The run that includes it reports the error.
+        // Ignore a malformed configuration. A run that includes its entry reports the error.
       }
     }
   }
 
-  /** Returns the properties that must hold for the entry to pass. A proof without "left" may leave any to TLC. */
+  /**
+   * Returns the properties that must hold for the entry to pass. A proof whose entry has no "left" field guarantees
+   * none, because it may leave any property to TLC.
+   */
   private static List<String> required(Configured entry, String config) {
     return ConfigFile.of(config).properties().stream()
         .filter(
@@ -118,7 +121,10 @@ public final class TheoremEvidence {
     return new TheoremRow(theorem.name(), theorem.statement(), status, provedIn, checkedIn, elsewhere);
   }
 
-  /** Removes the conclusions that the sources check from {@code open}. Returns the names of those that check any. */
+  /**
+   * Removes from {@code open} the theorem's conclusions that the sources check. Returns the names of the sources that
+   * check at least one.
+   */
   private List<String> discharge(Theorem theorem, List<Source> sources, Set<String> open) throws IOException {
     List<String> names = new ArrayList<>();
     for (Source source : sources) {
@@ -131,18 +137,24 @@ public final class TheoremEvidence {
     return names;
   }
 
-  /** Returns whether the entry's module has the theorem, so that names mean the same, and its hypotheses are true. */
+  /**
+   * Returns whether the theorem applies to the entry. The entry's module must include the theorem, so that its names
+   * refer to the same definitions, and the entry's constants must satisfy the hypotheses.
+   */
   private boolean isInstance(Configured entry, Theorem theorem) throws IOException {
     return theoremsOf(entry, !theorem.hypotheses().isEmpty())
         .anyMatch(own -> own.name().equals(theorem.name()) && !own.hypotheses().contains(false));
   }
 
-  /** @param evaluatesHypotheses whether the entry's own constants matter, so that it must be loaded itself */
+  /**
+   * @param evaluatesHypotheses whether to load the entry's own configuration, because hypotheses depend on its
+   *     constants
+   */
   private Stream<Theorem> theoremsOf(Configured entry, boolean evaluatesHypotheses) throws IOException {
     try {
       return (evaluatesHypotheses ? meanings.of(entry) : meanings.ofModule(entry)).theorems().stream();
     } catch (SpecErrorException | IllegalArgumentException e) {
-      // An entry that does not load is no evidence. The run that includes it reports the error.
+      // Ignore an entry that fails to load. A run that includes it reports the error.
       return Stream.empty();
     }
   }

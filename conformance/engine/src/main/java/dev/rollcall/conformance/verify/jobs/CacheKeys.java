@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 
 /**
  * Computes the cache key of a job by hashing all inputs that its result depends on. Hundreds of jobs share their
- * modules and configuration, so an instance reads those once, and only a new one sees an edit. Not thread-safe.
+ * modules and configuration, so an instance reads those files only once. Create a new instance to detect an edit. Not
+ * thread-safe.
  */
 public final class CacheKeys {
-  /** What an accepted change records. Results are compared with these files, and do not depend on them. */
+  /** The files that {@code --accept} writes. They are not part of any key, because no job's result depends on them. */
   private static final Set<String> RECORDED = Set.of(Pins.FILE, Claims.FILE, Definitions.FILE);
 
   private final Path specDir;
@@ -73,7 +74,10 @@ public final class CacheKeys {
     return Hash.of(tlc, unpinned, spec, Hash.of(others));
   }
 
-  /** Narrows a key for a result that cites line numbers, which a comment can change. */
+  /**
+   * Extends a key with the modules' exact text. Used for a result that cites line numbers, which even a comment can
+   * shift.
+   */
   public String withLines(String key, Manifest.Configured entry) {
     return Hash.of(key,
         moduleBytes.computeIfAbsent(entry.module(), module -> Hash.of(ModuleFiles.of(specDir, module).toArray())));

@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Committed witness traces that a spec edit may have outdated, sorted by a trial replay. A divergence counts only if
- * TLC still produces its trace, so TLC is not loaded while the implementation conforms.
+ * The result of a trial replay of committed witness traces, which a spec edit may have outdated. A divergence counts
+ * only if TLC confirms that the current spec still produces the trace. If nothing diverges, TLC is not loaded.
  *
  * @param conforming the traces that the implementation follows
  * @param summary the counts of those traces
- * @param diverging a trace from which it diverges, and which TLC has confirmed
+ * @param diverging a trace from which the implementation diverges, and which TLC has confirmed
  */
 public record CommittedWitnesses(List<Path> conforming, ReplaySuite.Summary summary, Optional<Path> diverging) {
   private record Suspect(Manifest.Witness witness, Trace trace, Diverged diverged) {}
@@ -56,11 +56,11 @@ public record CommittedWitnesses(List<Path> conforming, ReplaySuite.Summary summ
           steps += result.steps();
         }
       } catch (ChildProcessException e) {
-        // A program that hangs would cost its timeout for each trace.
+        // Stop here: if the program hangs, each further trace would wait for the timeout again.
         break;
       } catch (RuntimeException e) {
-        // An adapter may fail in any way on a trace with the old variables or constants. Exploration reports the
-        // adapter's own faults.
+        // Skip the trace: it may have outdated variables or constants, on which an adapter can fail in any way.
+        // Exploration reports real bugs in the adapter.
       }
     }
     Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
@@ -68,7 +68,10 @@ public record CommittedWitnesses(List<Path> conforming, ReplaySuite.Summary summ
     return new CommittedWitnesses(conforming, summary, firstConfirmed(suspects, files).map(files.witnesses()::file));
   }
 
-  /** One edit can outdate every trace, so TLC follows only the shortest of those that diverge in the same way. */
+  /**
+   * Returns the first diverging trace that TLC confirms. One edit can outdate every trace, so of the traces that
+   * diverge in the same way, TLC checks only the shortest.
+   */
   private static Optional<Manifest.Witness> firstConfirmed(List<Suspect> suspects, RunFiles files) {
     Witnesses tlc = new Witnesses(files.specDir(), files.workDir().resolve("witnesses"));
     List<Suspect> open = new ArrayList<>(suspects);

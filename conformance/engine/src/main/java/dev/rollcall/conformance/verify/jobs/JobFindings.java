@@ -45,7 +45,9 @@ public record JobFindings(
       return true;
     }
 
-    /** Returns whether the result may contain line numbers of the spec, so that even a comment outdates it. */
+    /**
+     * Returns whether the result may contain line numbers of the spec, so that even editing a comment invalidates it.
+     */
     default boolean citesLines() {
       return !messages().isEmpty();
     }
@@ -69,7 +71,7 @@ public record JobFindings(
    * @param refused the number of refused steps, by action and reason
    * @param kills for each mutant and check, the first step at which the check killed the mutant
    * @param effects how well the exploration tested each action's store writes
-   * @param faulted the actions that met an injected store failure
+   * @param faulted the actions that were tested with an injected store failure
    */
   public record Explored(
       String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
@@ -83,9 +85,10 @@ public record JobFindings(
   /**
    * The result of a {@link TraceRegression}.
    *
-   * @param renewed the witnesses whose traces it has written
+   * @param renewed the witnesses whose traces were rewritten for the edited spec
    * @param traces the hash of those files
-   * @param blocked for each witness that can no longer be followed, the action at which it ends
+   * @param blocked for each witness whose steps the edited spec no longer allows, the first action that could not be
+   *     taken
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
   public record Regression(List<String> renewed, String traces, Map<String, String> blocked, boolean isSpecError,
@@ -181,7 +184,7 @@ public record JobFindings(
     return all;
   }
 
-  /** Returns the properties that hold, by the name of each model and proof that has passed. */
+  /** Returns, for each model and proof that has passed, the properties that it established. */
   public Map<String, Collection<String>> established() {
     Map<String, Collection<String>> properties = new TreeMap<>();
     models.stream().map(Model::row).filter(Verdict.ModelRow::explored)
@@ -191,7 +194,10 @@ public record JobFindings(
     return properties;
   }
 
-  /** Returns the number of transitions of each action, summed over the models with conformance. */
+  /**
+   * Returns the number of transitions of each action, summed over the models against which the implementation is
+   * checked.
+   */
   public Map<String, Long> taken() {
     Map<String, Long> taken = new TreeMap<>();
     models.stream().filter(Model::conformance)

@@ -7,7 +7,7 @@ import java.util.List;
  * A reason why a verification fails. Immutable.
  *
  * @param subject the name of the affected model, proof, mutant or other entry; may be empty
- * @param heading names the subject in a list of problems, unless the description does; may be empty
+ * @param heading a prefix that names the subject when problems are listed; empty if the description already names it
  * @param description a one-line summary, followed by details or the remedy
  * @param trace the path of the counterexample; may be empty
  */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects the problems of a run, and alone decides what still runs after them.
+ * Collects the problems of a run, and is the only class that decides which checks still run after a problem.
  *
  * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files do not stop the
  * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
@@ -17,12 +17,17 @@ import java.util.function.Consumer;
  * first proof. Thread-safe.
  */
 public final class Problems {
-  /** Work that a problem can make pointless before the run stops. */
+  /** The kinds of work that an earlier problem may cause to be skipped, even though the run continues. */
   public enum Activity {
     SEARCH_FOR_VIOLATION, PROOF, OTHER_JOB, SIMULATION,
-    /** Requires that the checks have exercised every action and mutant. A failed check ends before it has. */
+    /**
+     * The check that every action and mutant was exercised. Skipped after a failure, which leaves the coverage
+     * incomplete.
+     */
     COVERAGE,
-    /** Requires evidence for each guard and theorem, which any check that did not pass may have had. */
+    /**
+     * The check that each guard and theorem has evidence. Skipped if a check that could have provided it did not pass.
+     */
     EVIDENCE
   }
 
@@ -69,7 +74,7 @@ public final class Problems {
     isAborted = true;
   }
 
-  /** Ends a fail-fast run with the problems that it has, even if they are only missing evidence. */
+  /** Ends a fail-fast run if it has any problem, including missing evidence, which normally does not stop it. */
   public synchronized void stopIfFailFast() {
     isCutShort = failFast && !all.isEmpty();
   }
@@ -126,8 +131,8 @@ public final class Problems {
   }
 
   /**
-   * Returns the problems, with likely root causes first. If TLC found a violation, omits any suggestion to leave a
-   * property unproved.
+   * Returns the problems, with likely root causes first. If TLC found a violation, omits the problems that suggest
+   * leaving a property to TLC instead of proving it.
    */
   public synchronized List<Problem> all() {
     return all.stream().filter(problem -> !(problem.kind() == Kind.UNPROVABLE && hasAnyUpTo(Kind.VIOLATED)))

@@ -39,7 +39,9 @@ public final class ResultCache {
     this.capacity = capacity;
   }
 
-  /** Computes a missing result, and stores it unless an edit has changed its key meanwhile. */
+  /**
+   * Returns the cached result, or computes it. A new result is stored only if no edit changed its key in the meantime.
+   */
   public <T> T findOrCompute(Supplier<String> key, Class<T> type, Supplier<T> computation) throws IOException {
     String hash = key.get();
     Optional<T> cached = find(hash, type);

@@ -104,7 +104,10 @@ public final class SpecJobs {
     return !definitions.isEmpty() && definitions.contains(mutants.definitionOf(mutant));
   }
 
-  /** Returns whether an edit of these definitions has removed the mutant's line or property. */
+  /**
+   * Returns whether editing these definitions has removed the text that the mutant changes, or the property that it
+   * must violate.
+   */
   public boolean isOutdated(Manifest.Mutant mutant, Set<String> definitions) {
     return (mutatesAny(mutant, definitions) || definitions.contains(mutant.violates())) && !mutants.fits(mutant);
   }

@@ -83,7 +83,7 @@ public final class SuiteReplayer {
         : List.of(Problem.Kind.DIVERGED.of(name, described(name, summary)).withTrace(prefix(name)));
   }
 
-  /** Counts a suite that has been replayed. */
+  /** Adds the counts and the report row of a suite that has already been replayed. */
   public void add(String name, String note, ReplaySuite.Summary summary) {
     coverage.add(summary.coverage());
     rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),

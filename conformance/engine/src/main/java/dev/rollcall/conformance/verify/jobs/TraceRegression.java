@@ -39,12 +39,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Uses committed traces as regression tests of an edited spec. TLC takes the steps of witnesses and of mutants'
- * counterexamples on the unmutated spec, and checks the properties on them and on each step that leaves them. It also
- * writes each witness with its new values and enabled steps, for the implementation to replay.
+ * Uses committed traces as regression tests of an edited spec. The traces are the witnesses and the stored
+ * counterexamples of spec mutants. TLC takes their steps in the unmutated spec. It checks the properties along each
+ * trace, and on every other step that is enabled in one of its states. Each witness is also rewritten with its new
+ * values and enabled steps, so that the implementation can replay it.
  *
- * <p>An instance has all traces of one module and configuration, because loading those takes longer than following a
- * trace. Immutable.
+ * <p>One instance handles all traces of one module and configuration, because loading a model takes longer than
+ * following a trace. Immutable.
  */
 public final class TraceRegression {
   private final RunFiles files;
@@ -95,7 +96,10 @@ public final class TraceRegression {
         entry, trace.states().stream().skip(1).map(TraceState::step).toList(), Optional.of(trace)));
   }
 
-  /** A witness's configuration may also list a property that is meant to be false, such as the negated scenario. */
+  /**
+   * Returns the properties that are expected to hold. A witness's configuration may list others that are meant to be
+   * false, such as the negation of its scenario.
+   */
   private static Set<String> claimedProperties(Manifest manifest, Configurations configs) {
     Set<String> claimed = new HashSet<>();
     manifest.mutants().forEach(mutant -> claimed.add(mutant.violates()));
@@ -104,7 +108,7 @@ public final class TraceRegression {
     return claimed;
   }
 
-  /** Returns the entry that stands for the module and configuration. */
+  /** Returns the first trace's entry. All traces of this instance have its module and configuration. */
   public Manifest.Configured first() {
     return traces.get(0).entry;
   }
@@ -183,7 +187,10 @@ public final class TraceRegression {
       stepsByState.put(state.fingerprint(), List.copyOf(steps));
     }
 
-    /** Takes the steps of a trace, until one is disabled or ambiguous, or has left the model's bounds. */
+    /**
+     * Takes the steps of a trace in the recorded graph. Stops if a step is disabled, has an ambiguous result, or leaves
+     * the model's bounds.
+     */
     List<TraceState> follow(List<TraceState> committed) {
       List<TraceState> followed = new ArrayList<>();
       List<Transition> exits = List.of();
@@ -205,7 +212,10 @@ public final class TraceRegression {
       return followed;
     }
 
-    /** Of several outcomes, only the committed one is known to be the one that the implementation chooses. */
+    /**
+     * If a step has several successors, picks the one that matches the committed trace. Only that one is known to be
+     * the implementation's choice.
+     */
     private static Optional<StateHandle> choose(List<StateHandle> candidates, TraceState old) {
       return only(candidates).or(() -> only(candidates.stream()
           .filter(state -> state.values().entrySet().containsAll(old.vars().entrySet())).toList()));

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /**
- * Orders models so that the likeliest failure is found first: new models, the one that failed last, and then the others
- * by their pinned size. It never decides whether a model is checked. Immutable.
+ * Orders models so that the likeliest failure is found first: first new models, then the model that failed most
+ * recently, and then the others by their pinned size. It affects only the order, never which models are checked.
+ * Immutable.
  */
 public final class ModelOrder {
   private static final String FAILED_LAST = "failed-last.txt";
@@ -22,7 +23,7 @@ public final class ModelOrder {
     failedLast = !isFresh && Files.exists(file) ? Files.readString(file) : "";
   }
 
-  /** Records the model of the likeliest cause, for later runs. */
+  /** Records the model that most likely caused a failure, so that later runs check it first. */
   public static void recordFailure(RunFiles files, Manifest.Model failed) throws IOException {
     Files.writeString(Files.createDirectories(files.workDir()).resolve(FAILED_LAST), failed.name());
   }
@@ -39,7 +40,10 @@ public final class ModelOrder {
     return suspectsFirst().thenComparingLong(Manifest.Model::transitions);
   }
 
-  /** The models beyond the quick set follow in descending size, so that all threads finish at about the same time. */
+  /**
+   * Orders the quick models by ascending size. The other models follow in descending size, so that all threads finish
+   * at about the same time.
+   */
   public Comparator<Manifest.Model> forExploration() {
     return suspectsFirst().thenComparingLong(
         model -> model.set() == ModelSet.QUICK ? model.transitions() : Long.MAX_VALUE - model.transitions());

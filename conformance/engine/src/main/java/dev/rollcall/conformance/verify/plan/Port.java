@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A child process that takes the place of a system's own implementation in a verification. The run then has
- * only the models, witnesses and walks that apply to the program. Its results are never cached, because the files on
- * which it depends are unknown. Thread-safe.
+ * An external program, possibly in another language, that is verified in place of a system's Java implementation. It
+ * runs as a child process. The run then has only the models, witnesses and walks that apply to the program. Its results
+ * are never cached, because the files on which it depends are unknown. Thread-safe.
  */
 public final class Port implements ExplorableSystem.Factory {
   private final String name;
@@ -42,8 +42,10 @@ public final class Port implements ExplorableSystem.Factory {
   /**
    * What a port may leave out. Everything else is mandatory.
    *
-   * @param environment the only actions that it need not refuse where they are disabled
-   * @param optionalWitnesses the witnesses that are left out if the program fails on their {@code reset}
+   * @param environment the actions that the port may declare as environment actions. It does not have to refuse these
+   *     where they are disabled
+   * @param optionalWitnesses the witnesses that are skipped if the program fails to {@code reset} itself with their
+   *     constants
    * @param assumptions see {@link ExplorableSystem.Factory#assumptions}; they are never checked on a port
    */
   public record Contract(Set<String> environment, List<OptionalPart> optionalParts, Set<String> optionalWitnesses,
@@ -85,7 +87,7 @@ public final class Port implements ExplorableSystem.Factory {
   @Override
   public ExplorableSystem start(TraceHeader header, TraceState first) {
     ExplorableSystem system = program.start(header, first);
-    // Each reset has its own declaration, which would exempt these actions from all guards.
+    // Check after every reset: the program declares its environment actions anew, and their guards are never tested.
     requireAllowed("environment", program.environment(), contract.environment());
     return system;
   }
@@ -119,8 +121,8 @@ public final class Port implements ExplorableSystem.Factory {
   }
 
   /**
-   * Removes the entries that say nothing about the port: those that concern only the specification, and those that need
-   * an optional part that it lacks. Also removes the optional witnesses that it cannot start.
+   * Removes the manifest entries that do not apply to the port: those that check only the specification, and those that
+   * need an optional part that the port lacks. Also removes the optional witnesses that it cannot start.
    *
    * @throws UnreplayableTraceException if that removes a model that was selected by name
    */

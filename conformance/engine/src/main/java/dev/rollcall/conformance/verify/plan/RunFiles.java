@@ -4,7 +4,7 @@ import dev.rollcall.conformance.trace.ItfWriter;
 import java.nio.file.Path;
 
 /**
- * Where a run reads and writes.
+ * The directories and files that a run reads and writes.
  *
  * @param specDir directory of the spec and its manifest, or the module if there is no manifest
  * @param tracesDir directory of the committed witness traces
@@ -20,7 +20,10 @@ public record RunFiles(Path specDir, Path tracesDir, Path outDir) {
     return workDir().resolve("renewed").resolve(name + ItfWriter.SUFFIX);
   }
 
-  /** Returns the file with a witness's steps on an edited spec. Unlike a regenerated trace, it may end early. */
+  /**
+   * Returns the file for the trace that results from taking a witness's steps in an edited spec. Unlike a regenerated
+   * trace, it may end before it reaches the witness's scenario.
+   */
   public Path followedWitness(String name) {
     return workDir().resolve("followed").resolve(name + ItfWriter.SUFFIX);
   }

@@ -9,11 +9,11 @@ import dev.rollcall.conformance.prove.CrossCheck.Effort;
 /**
  * How thoroughly a set of models is checked.
  *
- * @param effort of the proofs' cross-checks
+ * @param effort how thoroughly TLC cross-checks the proofs
  * @param samples whether larger models get only a sample of the store failures
  * @param isExhaustive whether the run takes no shortcuts, and also tests the engine and the proofs
- * @param wider the set whose cached results also serve this one. Its spec mutants are tested after a spec edit,
- *     because a surviving one would otherwise be found only in CI
+ * @param wider a set that includes this one, and whose cached results this one may reuse. After a spec edit, the spec
+ *     mutants of that set are tested too, because otherwise only CI would find a surviving one
  */
 public record SetPolicy(Effort effort, boolean samples, boolean isExhaustive, ModelSet wider) {
   /** The number of states up to which a model counts as small. */
@@ -34,7 +34,7 @@ public record SetPolicy(Effort effort, boolean samples, boolean isExhaustive, Mo
 
   public ExploreOptions checksOf(Manifest.Model model) {
     if (isExhaustive) {
-      // The quick models run every failure, which is a check on the classes of steps.
+      // The quick models inject every failure, even redundant ones. That tests the logic that skips them elsewhere.
       return model.set() == ModelSet.QUICK ? ExploreOptions.ALL : ExploreOptions.ALL.skippingEqualWork();
     }
     boolean isSampled = samples && model.distinct() > SMALL_MODEL;

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How the part of the spec that a run checks was edited since its results were accepted.
+ * The edits of the spec since its results were last accepted, limited to the run's scope.
  *
  * @param changes the edited definitions
  * @param rootModules the root modules of the models whose modules or configuration were edited
@@ -33,7 +33,10 @@ public record SpecEdits(Path specDir, List<Change> changes, Set<String> rootModu
     return !changes.isEmpty() || !rootModules.isEmpty();
   }
 
-  /** Returns whether an edit may reach a root module. If no definition has changed, any edit may. */
+  /**
+   * Returns whether the edits may affect a root module. If there are edits but no definition has changed, as after a
+   * change of configuration, they may affect every module.
+   */
   public boolean mayAffect(String module) {
     return exist() && (changes.isEmpty() || rootModules.contains(module) || changeDefinitionsOf(module));
   }
