@@ -147,7 +147,7 @@ public final class Explorer implements TransitionListener {
         if (!factory.unobserved().isEmpty()) {
           return trackPossibleStates(run, result);
         }
-        // TLC reports the exception that stopped it as an error in the spec.
+        // TLC reports the exception that stops it after the last kill as a spec error. Report a cancellation instead.
         Optional<Outcome> cut = isStoppedAtKill ? Optional.of(new Outcome.Cancelled())
             : result.passed() ? exploreDetours(run, result.stats().seconds()) : Optional.empty();
         Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty(), run.progress());
@@ -175,8 +175,8 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
-    // The search may merge paths that end in equal internal states. The exception is a bug that appeared only in a walk
-    // without snapshots: it depends on state that snapshots do not capture.
+    // The search may merge paths that end in equal internal states, except for a bug that appeared only in a walk
+    // without snapshots. Such a bug depends on state that snapshots do not capture.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
     run.progress().onPhase("searching for a shorter counterexample");
     return new CounterexampleSearch(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
@@ -392,7 +392,7 @@ public final class Explorer implements TransitionListener {
 
   private static Mismatch withSymmetryNote(Mismatch mismatch) {
     return mismatch.withNote("The configuration uses SYMMETRY or a VIEW, so that TLC keeps only some of the initial"
-        + " states. Start the implementation in the one above, as with @SpecInit, or leave them out.");
+        + " states. Start the implementation in the one above, as with @SpecInit, or remove SYMMETRY and VIEW.");
   }
 
   private void begin(StateHandle at, ExplorableSystem system) {

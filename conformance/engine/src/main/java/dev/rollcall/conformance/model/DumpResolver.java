@@ -25,8 +25,8 @@ import java.util.TreeSet;
 
 /**
  * Turns a {@link TlcDump} into a trace by taking its steps in the specification. Every value of the trace comes from
- * the specification; the dump only selects among the successors of each state. If several actions explain a step that
- * TLC does not name, the first one in the specification is taken.
+ * the specification; the dump only selects among the successors of each state. If the dump does not name a step's
+ * action, and several actions lead to the same state, the first one in the specification is used.
  */
 public final class DumpResolver {
   private final TlcDump dump;
@@ -47,7 +47,8 @@ public final class DumpResolver {
   /**
    * Returns the behaviour that a dump describes. A lasso ends with the step that closes its loop.
    *
-   * @param ignored variables to omit. They may disable steps, so a trace that omits any lists no enabled steps
+   * @param ignored variables to omit. Guards may depend on them, so the trace lists no enabled steps if any variable is
+   *     omitted
    * @throws TraceFormatException if the dump is not a behaviour of the model
    * @throws BadSpecException if TLC cannot load the model, or evaluate a step of the dump
    */
@@ -86,7 +87,7 @@ public final class DumpResolver {
     }
   }
 
-  /** Takes the first action that the step may denote and that leads to its state. */
+  /** Takes the first action that matches the step's name and leads to the step's target state. */
   private StateHandle take(TlcDump.Step step, StateHandle from) {
     List<StateHandle> others = new ArrayList<>();
     for (ActionLabel action : actions.denotedBy(step, spec.actions(from))) {
@@ -161,6 +162,7 @@ public final class DumpResolver {
 
   private String advice() {
     return "This file from -dumpTrace json was read with " + model.rootModule() + ".tla and "
-        + model.configFile().getFileName() + ": name those that TLC checked with --spec FILE.tla --cfg FILE.cfg";
+        + model.configFile().getFileName()
+        + ". If TLC checked other files, give them with --spec FILE.tla --cfg FILE.cfg";
   }
 }

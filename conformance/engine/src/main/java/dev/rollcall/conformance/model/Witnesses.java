@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the shortest trace that reaches a witness scenario. TLC checks the claim that the scenario never occurs, and
- * its counterexample is the trace. TLC uses one worker, so the trace is deterministic. Thread-safe.
+ * Finds the shortest trace that reaches a witness, which is a scenario that must be reachable. TLC checks the claim
+ * that the scenario never occurs, and its counterexample is the trace. TLC uses one worker, so the trace is
+ * deterministic. Thread-safe.
  */
 public final class Witnesses {
   private static final Pattern SUBSCRIPT = Pattern.compile("]_(\\w+|<<[^>]*>>)");
@@ -95,7 +96,7 @@ public final class Witnesses {
           "---- MODULE Never ----\nEXTENDS " + witness.module() + "\nNever == " + never + "\n====\n");
       return ModelCheck.query(specDir, "Never", directory, config.checkingOnly("Never", isState));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write the question for " + witness.name() + " below " + workDir, e);
+      throw new UncheckedIOException("cannot write the TLC model for " + witness.name() + " below " + workDir, e);
     }
   }
 

@@ -22,11 +22,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Replays a trace on a new system under test, and compares the system's variables with the spec's after each step. The
- * system receives only steps, never state.
+ * Replays a trace on a new system under test. After each step, it compares the system's variables with the spec's, and
+ * checks the system's invariants. The system is only told which steps to take; no state is copied into it.
  *
- * <p>A trace contains only allowed steps, so it cannot reveal a missing guard by itself. If a state lists its enabled
- * steps, the replayer therefore tries all other steps, and the system must refuse them.
+ * <p>A trace contains only steps that the spec allows, so following it cannot reveal a missing guard. The replayer
+ * therefore also tries the disabled steps in each state that lists its enabled ones, and the system must refuse them.
  *
  * <p>Keeps one state in memory, unless the trace must be {@linkplain RefusalPass repeated}. Thread-safe if the factory
  * is.
@@ -56,7 +56,8 @@ public final class Replayer {
 
   /**
    * Returns a replayer that accepts {@linkplain SystemUnderTest.Factory#unobserved unobserved} variables, and assumes
-   * that they have the trace's values. That is true if the steps determine them, or if the system is steered.
+   * that they have the trace's values. That holds if the steps determine their values, or if the system always chooses
+   * the successor state that the replayer asks for.
    */
   public Replayer assumingUnobserved() {
     return new Replayer(factory, offered, true);
@@ -190,7 +191,8 @@ public final class Replayer {
     }
 
     /**
-     * Closes the trace's loop with a step from the last state to the loop's first state, unless those states are equal.
+     * If the trace is a lasso, takes the step from its last state back to the first state of the loop. No step is
+     * needed if those states are equal.
      */
     private void close(TraceState loop, StepCheck check) {
       boolean isNamed = loop.index() > 0 && loop.hasAction();
@@ -199,7 +201,7 @@ public final class Replayer {
         throw new UnreplayableTraceException(
             "the trace loops back to state " + loop.index()
                 + ", but does not name the action that leads there from here"
-                + (isNamed ? ", and " + loop.step() + " does not" : "")
+                + (isNamed ? ", and " + loop.step() + " does not lead there" : "")
                 + ". Write that state once more at the end, with its action, or remove \"loop\"");
       }
     }
@@ -208,8 +210,9 @@ public final class Replayer {
       for (VariableDifference difference : mismatch.details().differences()) {
         if (isUnserializable(difference.expected())) {
           throw new UnreplayableTraceException("variable " + difference.variable()
-              + " cannot be compared, as its tool did not write all of its value: " + difference.expected()
-              + ". Bound the spec's types so that it can, or leave the variable out with ItfOptions.ignoring");
+              + " cannot be compared, because the trace has only part of its value: " + difference.expected()
+              + ". Bound the spec's types so that the tool can write the whole value, or leave the variable out with"
+              + " ItfOptions.ignoring");
         }
       }
       return Diverged.at(state, mismatch);

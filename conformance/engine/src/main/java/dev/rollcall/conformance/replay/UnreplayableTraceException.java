@@ -42,8 +42,8 @@ public class UnreplayableTraceException extends RuntimeException {
 
     /** Creates the exception for a step that has no name in the spec, at the source location {@code place}. */
     public UnknownActionException(UnknownActionException unnamed, String place) {
-      super("the step at " + place + " has no name: it is written out in the next-state relation. Define it there,"
-          + " as in `Close(t) == ...`, and put the name in its place; or give the adapter an action "
+      super("the step at " + place + " has no name: it is written out in the next-state relation. Move it into"
+          + " a definition, such as `Close(t) == ...`, and use that name instead; or give the adapter an action "
           + unnamed.action + " that stands for all such steps");
       this.action = unnamed.action;
     }
@@ -60,7 +60,7 @@ public class UnreplayableTraceException extends RuntimeException {
     /** Creates the exception from a parameter's expected and actual values. Pass "nothing" for a missing value. */
     public BadParameterException(String action, String parameter, String expected, Object found) {
       super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found " + found
-          + ". Quantify it around the action in Next, and record it in traces, under this name");
+          + ". Use this parameter name in the action's quantifier in Next, and in the traces");
     }
   }
 
@@ -73,8 +73,9 @@ public class UnreplayableTraceException extends RuntimeException {
 
     public UnaskedStepException(ActionInstance step) {
       super("the spec takes " + step
-          + ", but the adapter does not list it among the steps to be asked for, and so would not"
-          + " be asked for it where the spec disables it. Widen the sets of its parameters, such as @In(\"...\")");
+          + ", but the adapter does not list it among its steps, so nothing would check that the"
+          + " implementation refuses it where the spec disables it. Widen the sets of its parameters,"
+          + " such as @In(\"...\")");
     }
   }
 

@@ -124,6 +124,6 @@ class ForeignReplayTest {
                 + " here. Write that state once more");
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, open + "2}"))
         .isInstanceOf(UnreplayableTraceException.class)
-        .hasMessageContaining("from here, and dim does not. Write");
+        .hasMessageContaining("from here, and dim does not lead there. Write");
   }
 }

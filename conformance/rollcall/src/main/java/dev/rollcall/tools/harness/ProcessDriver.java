@@ -52,7 +52,7 @@ import java.util.stream.IntStream;
 public final class ProcessDriver {
   /** Maximum attempts to resolve an unknown commit outcome. The embedded store needs one. */
   private static final int MAX_SETTLE_ATTEMPTS = 10;
-  /** The same limit for a script that fails one attempt at each store call. */
+  /** The higher limit for a step with injected failures, where a script may fail one attempt for each store call. */
   private static final int MAX_SCRIPTED_ATTEMPTS = 200;
 
   /**
@@ -122,7 +122,7 @@ public final class ProcessDriver {
     return cluster;
   }
 
-  /** Returns a store whose writes count as those of the step in progress, and so must stay in its layer. */
+  /** Wraps a store so that its writes are checked against the layer of the step in progress; see {@code LayerRule}. */
   public Store withinStep(Store store) {
     return layerRule.checked(store);
   }
@@ -239,12 +239,15 @@ public final class ProcessDriver {
     return new FaultedStep(through(failing, false, step), failing.struck() > before);
   }
 
-  /** Returns whether the current step is a repetition with injected failures. */
+  /** Returns whether the current step is being rerun on a wrapper of the store, usually to inject failures. */
   public boolean isUnderFault() {
     return wrapper != null;
   }
 
-  /** Runs a step on a wrapper of the shared store. If that is slow, empty commits supply the read versions. */
+  /**
+   * Runs a step on a wrapper of the shared store. If {@code slow} is set, the step gets its read versions from empty
+   * commits, as the runtime does after the store was slow to provide one.
+   */
   public StepResult through(Store store, boolean slow, Supplier<StepResult> step) {
     wrapper = store;
     currentStore = store;
@@ -267,7 +270,8 @@ public final class ProcessDriver {
       StepOutcome first = put(process, step.perform(context, before, target));
       if (first instanceof StepOutcome.OutcomeUnknown unknown) {
         if (!unknown.process().equals(step.inFlight(before))) {
-          throw new IllegalStateException(step.name() + " left its state in flight while its outcome is unknown");
+          throw new IllegalStateException(
+              step.name() + " has an unknown outcome, but its process is not in the state that inFlight() returns");
         }
         runConcurrentSteps(process, unknown.ifApplied().incarnation());
       }

@@ -109,7 +109,7 @@ public final class CounterexampleSearch {
 
   private Divergence markIfUnrepeatable(Divergence best) {
     return isRepeatable ? best
-        : markNotMinimal(best, "the implementation does not always do the same on the same path");
+        : markNotMinimal(best, "the implementation does not always behave the same way on the same path");
   }
 
   private Optional<Divergence> extend(MovePath path, Move last) {

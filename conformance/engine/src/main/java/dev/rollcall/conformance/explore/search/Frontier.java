@@ -238,8 +238,8 @@ public final class Frontier {
 
     private void take(ActionInstance instance) {
       if (!(system.perform(instance.action(), instance.params()) instanceof StepResult.Performed)) {
-        throw new IllegalStateException(instance + " was performed once, and is refused when done again: the system"
-            + " is not deterministic, or its snapshots do not hold all that can change");
+        throw new IllegalStateException(instance + " was performed before, but is refused on replay: the system"
+            + " is not deterministic, or its snapshots omit some mutable state");
       }
     }
 

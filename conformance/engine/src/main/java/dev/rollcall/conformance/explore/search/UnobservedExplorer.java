@@ -226,7 +226,7 @@ public final class UnobservedExplorer {
   private Divergence confirmed(Divergence found, MoveChain path) {
     return follow(path.initial, path.moves(), new RefusalPass())
         .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + Divergences.length(found)
-            + " does not recur on a new instance, so the implementation is not deterministic in what is not observed."
+            + " does not recur on a new instance, so the implementation is not deterministic in its unobserved state."
             + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
   }
 

@@ -14,9 +14,9 @@ import java.util.function.BiPredicate;
 /**
  * The test coverage of each action's store writes, merged over all explored models of a system. Immutable.
  *
- * <p>Equal state graphs show that an action preserves data only if that data exists. So each action must be taken while
- * another node is alive, and each stored variable of its layer that it leaves unchanged must once have a non-initial
- * value.
+ * <p>An action that wrongly deletes data still matches the spec in states where that data does not exist. So each
+ * action has coverage goals. It must be taken at least once while another node is alive. For each stored variable of
+ * its layer that it leaves unchanged, it must also be taken while that variable has a non-initial value.
  */
 public final class EffectFindings {
   private static final String MODEL = "a model with \"mutants\": true in " + Manifest.FILE;
@@ -48,14 +48,15 @@ public final class EffectFindings {
   /**
    * Reports missed coverage goals, surviving mutants and wrong exemptions.
    *
-   * @param excludes whether the specification of a model, the first argument, excludes a goal
-   * @param hasAllModels whether no larger set can add a goal or mutant. Only then can a name be reported as unknown
+   * @param excludes takes a model and a goal, and returns whether the model's specification makes the goal impossible
+   * @param hasAllModels whether the run includes every model that can add a goal or mutant. Only then is an exemption
+   *     with an unknown name reported
    */
   public List<String> missing(BiPredicate<String, String> excludes, boolean hasAllModels) {
     List<String> problems = new ArrayList<>();
     coverage.situations().keySet().stream().filter(goal -> isMissing(goal) && isRequired(goal, excludes))
         .forEach(goal -> problems.add("the implementation of " + system + " never took " + goal
-            + " in this set, so an extra write would go unnoticed\nShow it in " + MODEL
+            + " in this set, so an extra write would go unnoticed\nCover it in " + MODEL
             + ", unless a guard or an invariant excludes it.\n" + exemptions.advice(goal)));
     coverage.mutants().keySet().stream().filter(this::isMissing)
         .forEach(mutant -> problems.add("implementation mutant " + mutant + " (" + system + ") " + SURVIVED

@@ -152,7 +152,7 @@ abstract class ScriptedProcess {
     Schedule.Entry entry = new Schedule.Entry(run.fleet().time().now(), fault, List.of(node()), argument);
     run.log("* " + entry);
     if (!run.steps().apply(entry)) {
-      throw new IllegalStateException(entry + " found nothing to do");
+      throw new IllegalStateException(entry + " was skipped, because it does not apply in this state");
     }
   }
 

@@ -46,7 +46,7 @@ public record FailedSchedules(MemberActions actions, String options, Path direct
   }
 
   public static void print(SimulationResult result) {
-    System.out.println("Timeline in s, * is a fault or a request, - one that found nothing to do:");
+    System.out.println("Timeline in s; * marks a fault or request, and - marks one that was skipped:");
     result.timeline().forEach(System.out::println);
     result.violations().forEach(violation -> System.out
         .println("     VIOLATED at " + VirtualTime.seconds(violation.at()) + ": " + violation));
