@@ -39,7 +39,7 @@ class GitAttributesTest {
   @Test
   void results_are_marked_as_generated_but_claims_are_not() throws Exception {
     for (String file : List.of("tla/pins.json", "tla/definitions.json", "tla/mutants/counterexamples.json",
-        "conformance/traces/ZombieReturns.itf.json")) {
+        "conformance/traces/ZombieReturns.itf.json", "conformance/traces/README.md")) {
       assertThat(isGenerated(file)).as(file).isTrue();
     }
     for (String file : List.of("tla/claims.json", "tla/models.json", "conformance/traces/missed-by-members.txt")) {

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Lists the keys that each action reads and writes, for review: an additional read can cause new conflicts. Takes every
- * enabled step in every state of some traces, so an action needs no scenario of its own. Not thread-safe.
+ * Lists the keys that each action reads and writes, for review: an additional read can cause new conflicts. It runs
+ * every enabled step in every state of the given traces, so an action needs no trace of its own. Not thread-safe.
  */
 final class FootprintTable {
   private final Map<String, Map<Access, Set<String>>> byAction = new TreeMap<>();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Names the keys of a step by the roles of their parts, as in {@code suspicions/target/self}. */
+/** Names a key with each node id replaced by the node's role in the step, as in {@code suspicions/target/self}. */
 final class KeyRoles {
   private final SimulatedCluster cluster;
   private final NodeId self;

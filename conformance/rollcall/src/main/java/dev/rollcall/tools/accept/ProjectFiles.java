@@ -25,6 +25,7 @@ public final class ProjectFiles {
   private static final String KINDS = FOOTPRINTS + "/kinds.txt";
 
   private final Path specDir;
+  private final Path tracesDir;
   private final WitnessFiles witnesses;
 
   /**
@@ -33,6 +34,7 @@ public final class ProjectFiles {
    */
   public ProjectFiles(Path specDir, Path tracesDir) {
     this.specDir = specDir;
+    this.tracesDir = tracesDir;
     this.witnesses = new WitnessFiles(tracesDir);
   }
 
@@ -47,10 +49,15 @@ public final class ProjectFiles {
     Configurations configurations = Configurations.in(specDir);
     scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
     texts.putAll(footprints(scope));
+    Path index = specDir.resolveSibling(TraceIndex.FILE);
+    // A directory given with --traces gets no index. The index lists all systems, whatever the scope.
+    if (index.toAbsolutePath().normalize().equals(tracesDir.toAbsolutePath().normalize().resolve("README.md"))) {
+      texts.put(index, TraceIndex.of(scope.whole(), witnesses));
+    }
     return texts;
   }
 
-  /** A table needs all witness traces of its system, so a single model has none. */
+  /** Returns only the tables of systems that ran completely, because a table needs all their witness traces. */
   Map<Path, String> footprints(Scope scope) throws IOException {
     Path directory = specDir.resolveSibling(FOOTPRINTS);
     Map<Path, String> texts = new LinkedHashMap<>();
@@ -71,7 +78,7 @@ public final class ProjectFiles {
     return Kinds.all().stream().map(KeyKind::toString).sorted().toList();
   }
 
-  /** Warns of each kind of stored key that was declared since a change was last accepted as a whole. */
+  /** Returns a warning for each kind of stored key that was added since the last unscoped {@code --accept}. */
   public List<MessageRow> newKinds() throws IOException {
     Path file = specDir.resolveSibling(KINDS);
     List<String> accepted = Files.exists(file) ? TextFile.lines(file) : kinds();

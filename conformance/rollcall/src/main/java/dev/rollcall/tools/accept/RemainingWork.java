@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lists what an accepted change still lacks in the runtime and the default configurations. It only searches for names,
- * so it is advice; the tests of {@code mvn verify} decide.
+ * Lists the manual work that remains after {@code --accept}: actions that the runtime never uses, and default
+ * configurations that name no model. This is only a text search; {@code mvn verify} has the real checks.
  */
 public final class RemainingWork {
   private static final String RUNTIME = "src/main/java/dev/rollcall/runtime";

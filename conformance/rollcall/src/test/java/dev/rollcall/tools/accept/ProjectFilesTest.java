@@ -23,7 +23,7 @@ class ProjectFilesTest {
 
   @BeforeEach
   void copyTheSources() throws IOException {
-    for (String directory : List.of("tla", "src/test/resources/footprints", "src/main/java")) {
+    for (String directory : List.of("tla", "src/test/resources/footprints", "src/main/java", "conformance/traces")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           Path target = copy.resolve(ROOT.relativize(file));
@@ -52,6 +52,23 @@ class ProjectFilesTest {
     assertThat(files.write(List.of())).containsExactly(actors);
     assertThat(List.of(config, membership, actors))
         .allSatisfy(file -> assertThat(file).hasSameTextualContentAs(ROOT.resolve(copy.relativize(file))));
+  }
+
+  @Test
+  void accepting_one_system_writes_the_index_of_all_traces() throws IOException {
+    Path index = copy.resolve(TraceIndex.FILE);
+    Files.delete(index);
+    ProjectFiles files = new ProjectFiles(copy.resolve("tla"), copy.resolve("conformance/traces"));
+
+    assertThat(files.write(List.of("locks"))).containsExactly(index);
+    assertThat(index).hasSameTextualContentAs(ROOT.resolve(TraceIndex.FILE));
+    assertThat(files.write(List.of("locks"))).isEmpty();
+  }
+
+  @Test
+  void another_directory_of_traces_gets_no_index(@TempDir Path elsewhere) throws IOException {
+    assertThat(new ProjectFiles(copy.resolve("tla"), elsewhere).write(List.of("locks"))).isEmpty();
+    assertThat(elsewhere).isEmptyDirectory();
   }
 
   @Test
