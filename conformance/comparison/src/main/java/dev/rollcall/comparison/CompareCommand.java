@@ -46,23 +46,25 @@ public final class CompareCommand implements Callable<Integer> {
   List<Peer> peers = List.of();
 
   @Option(names = "--scenarios", split = ",", paramLabel = "NAME", defaultValue = "idle,failover,handover,pause",
-      description = "What to measure. There is also locks, for the peers election, curator and etcd.")
+      description = "What to measure. The scenario locks is also available, for the peers election, curator and etcd.")
   List<Scenario> scenarios = List.of();
 
   @Option(names = "--rounds", paramLabel = "N", description = "Trials of each fault for each peer.")
   int rounds = 10;
 
   @Option(names = "--time-limit", paramLabel = "SECONDS",
-      description = "Start no further round that would probably end later than this. The first round always runs.")
+      description = "Do not start a round that would probably end after this time. The first round always runs.")
   @Nullable
   Integer timeLimit;
 
   @Option(names = "--lease", paramLabel = "SECONDS",
-      description = "Of leases and sessions, from 2 to 60. Losing a FoundationDB server can expire a lease below 10.")
+      description = "Duration of leases and sessions, from 2 to 60. A lease shorter than 10 can expire when a "
+          + "FoundationDB server is lost.")
   int lease = 3;
 
   @Option(names = "--round-trip", split = ",", paramLabel = "TIME",
-      description = "Put a delay between the candidates and their stores, such as 30ms. Several give a table each.")
+      description = "Add a network delay between the candidates and their stores, such as 30ms. Each delay gets its "
+          + "own table.")
   @Nullable
   List<String> roundTrips;
 
@@ -87,8 +89,8 @@ public final class CompareCommand implements Callable<Integer> {
   String etcd = "etcd";
 
   @Option(names = "--out", paramLabel = "DIR", showDefaultValue = CommandLine.Help.Visibility.NEVER,
-      description = "Each run writes results.md, results.json and logs to a new directory in this one. "
-          + "Default: target/comparison")
+      description = "Each run writes results.md, results.json and logs to a new subdirectory of DIR. Default: "
+          + "target/comparison")
   Path out = Path.of(System.getProperty("rollcall.home", ""), "target", "comparison");
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Print this help.")
@@ -108,11 +110,15 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   static int execute(PrintWriter output, PrintWriter errors, String... args) {
+    return commandLine(output, errors).execute(args);
+  }
+
+  static CommandLine commandLine(PrintWriter output, PrintWriter errors) {
     return new CommandLine(new CompareCommand(output, errors)).setOut(output).setErr(errors)
         .setCaseInsensitiveEnumValuesAllowed(true).setParameterExceptionHandler((problem, given) -> {
           errors.println(problem.getMessage() + "\nSee scripts/compare --help.");
           return INCOMPLETE;
-        }).execute(args);
+        });
   }
 
   @Override

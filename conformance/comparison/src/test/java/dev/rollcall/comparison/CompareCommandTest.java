@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 
 class CompareCommandTest {
   private final StringWriter output = new StringWriter();
@@ -40,6 +42,13 @@ class CompareCommandTest {
   void the_help_lists_the_products_and_exit_codes() {
     assertThat(compare("--help")).isZero();
     assertThat(output.toString()).contains("rollcall,election,curator,etcd,lease", "Exit codes:");
+  }
+
+  @Test
+  void the_help_splits_no_word() {
+    CommandLine command = CompareCommand.commandLine(new PrintWriter(output), new PrintWriter(errors));
+    String[] words = command.getUsageMessage(Ansi.OFF).split("\\s+");
+    assertThat(words).isEqualTo(command.setUsageHelpWidth(1000).getUsageMessage(Ansi.OFF).split("\\s+"));
   }
 
   @Test

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
             + "transactions of each phase and of the idle cluster."},
     footer = {
         "", "Machine-readable results: actors.json in the output directory.",
-        Rollcall.EXIT_CODES + " Here 1 means that after the restarts one member had more than 10 %% plus one "
-            + "actor more than another.",
+        Rollcall.EXIT_CODES + " Here 1 means that after the restarts the actors were unbalanced: two members differed "
+            + "by more than one actor, and by more than 10 %% of the average.",
         "", "Example:",
         "  scripts/rollcall actors --members 10 --actors 100000"})
 public final class ActorsCommand extends MeasuringCommand {
@@ -74,13 +74,13 @@ public final class ActorsCommand extends MeasuringCommand {
     printf("%s on %s, on %s; %s, lease %d ms%n", count(actors, "actor"), count(members, "member"), storeName,
         count(PROCESSORS, "processor"),
         lease);
-    printTable(new TextTable().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s"),
+    printTable(new TextTable().texts("").numbers("s", "trans", "moves per actor", "downtime: p50 s", "p99 s", "max s"),
         result.phases(), phase -> List.of(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
             decimal((double) phase.moves() / actors, 2), decimal(phase.idleMedianSeconds(), 3),
             decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
     printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), result.bytesPerActor() == null
         ? "measured with " + decimal(ActorLoad.MIN_ACTORS_FOR_HEAP, 0) + " actors or more"
-        : decimal(result.bytesPerActor(), 0) + " bytes an actor");
+        : decimal(result.bytesPerActor(), 0) + " bytes per actor");
     printf("%s %d s after the restarts, each member has %,d to %s%n",
         verdict(result.isEven()), rest, result.fewest(), count(result.most(), "actor"));
   }

@@ -36,9 +36,9 @@ import picocli.CommandLine.Parameters;
     description = {
         "Compares the speed of TLC and of conformance checking.",
         "",
-        "Times these on one model, in turn and in one process: TLC alone; TLC while the implementation takes every "
-            + "transition; the same with unknown commit outcomes and injected store failures; and the "
-            + "implementation alone, with one thread and with several.",
+        "Times the following runs of one model, one after another in one process: TLC alone; TLC while the "
+            + "implementation takes every transition; the same with unknown commit outcomes and injected store "
+            + "failures; and the implementation alone, with one thread and with several.",
         "",
         "Compare the ratios, not the absolute times. On a shared machine, compare the ratios of CPU time."},
     footer = {

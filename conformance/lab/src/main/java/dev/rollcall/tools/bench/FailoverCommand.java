@@ -108,7 +108,7 @@ public final class FailoverCommand extends MeasuringCommand {
     printf("%s from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
         count(result.sorted().size(), "time"), millis(result.percentile(0.5)), millis(result.percentile(0.99)),
         millis(result.max()));
-    printf("bound %s ms: the end of the lease, a poll interval, four slots; %d of %d took longer%n",
+    printf("bound %s ms: lease expiry + one poll interval + four slots; %d of %d took longer%n",
         millis(bound), result.countAbove(virtual ? limit : bound), result.sorted().size());
     printf("%s %s is %s %s ms, the bound and %s%n", verdict(within),
         virtual ? "max" : "p99", within ? "within" : "beyond", millis(limit),

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
         "Measures how costs grow with the number of actors.",
         "",
         "Runs members in this process, in real time, and measures time and store traffic in three phases. First the "
-            + "actors are placed while every start fails on one node, which stays for four leases. Then "
+            + "actors are placed. One node fails every start of an actor, and stays in the cluster for four leases. "
+            + "Then "
             + Growth.CONTENDERS + " members contend for each lock, with as many acquisitions in total as there "
             + "are actors. Then all members restart in turn. The smallest size runs once beforehand to warm up the "
             + "JVM."},

@@ -25,12 +25,12 @@ import picocli.CommandLine.Option;
     description = {
         "Measures the load that a cluster puts on the store.",
         "",
-        "Runs clusters on a store and counts their reads and writes, for capacity planning. The nodes join, read "
-            + "the view, and then run as idle members; the row 'poll' has all but their heartbeats. With --unpaced "
-            + "they do so without pauses, to find how many members the store can serve.",
+        "Runs clusters on a store and counts their reads and writes, for capacity planning. The nodes join, read the "
+            + "view, and then run as idle members. The row 'poll' counts all idle traffic except heartbeats. With "
+            + "--unpaced the members run without pauses, to find how many members the store can serve.",
         "",
-        "Heartbeats of different nodes must not conflict. For comparison, all nodes then do the same with one "
-            + "shared key.",
+        "Heartbeats of different nodes must not conflict. For comparison, the command then measures the conflicts when "
+            + "all nodes write one shared key.",
         "",
         "The command removes its keys at the end. If it is killed, run:",
         "  fdbcli --exec 'writemode on; clearrange rollcall-load/ rollcall-load0'"},

@@ -45,7 +45,8 @@ import picocli.CommandLine.Option;
     footer = {
         "", "Machine-readable results: recover.json in the output directory.",
         Rollcall.EXIT_CODES + " Here 1 means that a history exceeded the bound or violated safety.",
-        "", "Example:",
+        "", "Examples:",
+        "  scripts/rollcall recover --histories 10 --nodes 5 --timeline",
         "  scripts/rollcall recover --histories 10000 --nodes 3..40"})
 public final class RecoverCommand extends MeasuringCommand {
   private static final int MAX_EXPLAINED_FAILURES = 3;

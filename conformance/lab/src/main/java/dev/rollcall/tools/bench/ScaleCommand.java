@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
             + "an idle cluster, and the cost of one crash and of several simultaneous joins. Then measures the CPU "
             + "use of an idle member in real time.",
         "",
-        "It compares the largest cluster with the smallest one in which members do not watch all others "
-            + "(" + Scale.MIN_COMPARED_SIZE + " members or more). No cost per member may grow by a factor of "
-            + "more than 1.5."},
+        "It compares the largest cluster with the smallest one that has at least " + Scale.MIN_COMPARED_SIZE
+            + " members, because in smaller clusters each member watches all others. No cost per member may grow by "
+            + "a factor of more than 1.5."},
     footer = {
         "", "Machine-readable results: scale.json in the output directory.",
         Rollcall.EXIT_CODES + " Here 1 means that a cost exceeded this limit.",
@@ -107,9 +107,9 @@ public final class ScaleCommand extends MeasuringCommand {
       results = runSizes(progress, elections, "elections", (count, phase) -> new ElectionCost(
           CANDIDATES, count, Duration.ofMinutes(minutes), random.seed, phase).run(DEATHS));
     }
-    printf("%d members campaign in all elections; virtual time, seed %d. The last column is the longest time%n"
-        + "until all elections had leaders after one of %d deaths of leaders.%n", CANDIDATES, random.seed, DEATHS);
-    printTable(new TextTable().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "most s"),
+    printf("%d members campaign in all elections; virtual time, seed %d. The last column is the longest time%nuntil "
+        + "all elections had a leader again, over %d leader crashes.%n", CANDIDATES, random.seed, DEATHS);
+    printTable(new TextTable().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "max s"),
         results, r -> List.of(r.elections(), decimal(r.transactions(), 2), decimal(r.transactionsWithout(), 2),
             decimal(r.keysRead(), 1), decimal(r.keysReadWithout(), 1), decimal(r.longestSeconds(), 2)));
     boolean passed = results.stream().allMatch(ElectionCost.Result::isFine);

@@ -20,6 +20,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "demo",
+    customSynopsis = {
+        "rollcall demo [--storm [--minutes=N]] [OPTIONS]"},
     description = {
         "Shows five members surviving crashes, pauses and partitions.",
         "",

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
         "It first tries all runs within the bounds, and then longer random runs. A failing run is minimized and "
             + "printed.",
         "",
-        "Of two overlapping tasks, the later always finishes first. Election jobs and the waiting in "
-            + "ClusterMember.close() are not explored; 'simulate --scenario all' runs them in virtual time."},
+        "Limits: if two tasks overlap, the one that started later always finishes first. Election jobs and the waiting "
+            + "in ClusterMember.close() are not explored; 'simulate --scenario all' runs them in virtual time."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
@@ -38,13 +38,13 @@ public final class InterleaveCommand implements Callable<Integer> {
   private int calls;
 
   @Option(names = "--deviations", paramLabel = "N", defaultValue = "1",
-      description = "Maximum number of faults, delays, early calls or reordered tasks in these runs (default: "
+      description = "Maximum number of faults, delays, early calls or reordered tasks in the exhaustive runs (default: "
           + "${DEFAULT-VALUE}).")
   @Range("0..10")
   private int deviations;
 
   @Option(names = "--stalls", paramLabel = "N", defaultValue = "1",
-      description = "Maximum number of these deviations that outlast the lease or the drain timeout (default: "
+      description = "Maximum number of deviations that last longer than the lease or the drain timeout (default: "
           + "${DEFAULT-VALUE}).")
   @Range("0..10")
   private int stalls;

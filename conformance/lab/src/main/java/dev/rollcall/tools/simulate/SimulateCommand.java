@@ -95,8 +95,8 @@ public final class SimulateCommand implements Callable<Integer> {
   private Path file;
 
   @Option(names = "--scenario", paramLabel = "NAME",
-      description = "Run this scenario, the scenarios of this guarantee, or all. With --seed, show that run's "
-          + "timeline. With --seeds, run each variant N times.")
+      description = "Run the scenario with this name, or the scenarios of the guarantee with this name. 'all' runs "
+          + "every scenario. With --seed, show that run's timeline. With --seeds, run each variant N times.")
   private String scenario;
 
   @Option(names = "--minutes", paramLabel = "N",
@@ -126,8 +126,8 @@ public final class SimulateCommand implements Callable<Integer> {
   private Path save;
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
-      description = "Relative rates of these faults or requests in random schedules. With 0, one is never chosen on "
-          + "its own. docs/formats.md lists the defaults.")
+      description = "Relative rates of these faults or requests in random schedules. A fault with rate 0 is never "
+          + "chosen at random, but may still be part of another fault. docs/formats.md lists the defaults.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin
@@ -163,7 +163,7 @@ public final class SimulateCommand implements Callable<Integer> {
     if (file != null) {
       Schedule schedule = latency.apply(ScheduleFile.read(file.toString(), TextFile.read(file)));
       schedule.beyondAssumptions().forEach(beyond -> System.out.println(
-          "This schedule goes beyond what the protocol assumes, so a violation need not be a bug: "
+          "This schedule breaks an assumption of the protocol, so a violation need not be a bug: "
               + beyond));
       return one(schedule, actions);
     } else if (seed != null) {
@@ -206,8 +206,8 @@ public final class SimulateCommand implements Callable<Integer> {
       System.out.println("Journal: " + journal);
     }
     FailedSchedules.print(result);
-    System.out.printf(Locale.ROOT, "%s %s, of which %d found nothing to do; %s checked%n",
-        result.passed() ? "ok  " : "FAIL", count(schedule.entries().size(), "entry"), result.idle(),
+    System.out.printf(Locale.ROOT, "%s %,d faults and requests, %d skipped; %s checked%n",
+        result.passed() ? "ok  " : "FAIL", schedule.entries().size(), result.idle(),
         count(result.checked(), "state"));
     return Rollcall.exitCode(result.passed());
   }

@@ -145,12 +145,17 @@ class OptionRangeTest {
 
   @ParameterizedTest
   @MethodSource("numbers")
-  void the_help_shows_the_range_of_each_numeric_option(Case option) {
+  void the_help_shows_the_range_of_each_numeric_option_except_the_limits_of_its_type(Case option) {
     String help = LINE.getSubcommands().get(option.command()).getUsageMessage().replaceAll("\\s+", " ");
-    String rest = help.split(" " + option.name() + "=", 2)[1];
-    int range = rest.indexOf(" Range: ");
-    assertThat(rest.substring(range)).startsWith(" Range: " + option.range() + ". ");
-    assertThat(rest.substring(0, range)).as("what is between").doesNotContainPattern(" --[a-z-]+=[A-Z]");
+    String rest = help.substring(help.lastIndexOf(" " + option.name() + "=") + 2);
+    String description = rest.split(" --[a-z-]+=[A-Z]", 2)[0] + " ";
+    assertThat(help).doesNotContain(Long.toString(Long.MAX_VALUE));
+    if (option.range().min().equals(Long.toString(Long.MIN_VALUE))) {
+      assertThat(description).doesNotContain("Range:");
+    } else {
+      assertThat(description)
+          .contains(" Range: " + option.range().toString().replace("to " + Long.MAX_VALUE, "or more") + ". ");
+    }
   }
 
   @ParameterizedTest

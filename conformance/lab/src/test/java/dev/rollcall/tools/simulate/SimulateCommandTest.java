@@ -70,7 +70,7 @@ class SimulateCommandTest {
         {"seed":1,"nodes":3,"votes":1,"probes":true,"lasts":"PT1M","entries":[
         {"at":"PT10S","action":"DriftClock","nodes":["n1"],"drift":0.5}]}
         """);
-    assertThat(simulate("--schedule " + file).out()).startsWith("This schedule goes beyond what the protocol assumes");
+    assertThat(simulate("--schedule " + file).out()).startsWith("This schedule breaks an assumption of the protocol");
   }
 
   @Test

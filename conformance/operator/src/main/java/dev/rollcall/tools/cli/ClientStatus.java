@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Interprets the JSON of FoundationDB's {@code Database.getClientStatus()}. Its field {@code Healthy} is of no use: it
- * is true for an unconfigured, a saturated and a full database. The last two differ in no other field either.
+ * Interprets the JSON of FoundationDB's {@code Database.getClientStatus()}. The field {@code Healthy} is ignored,
+ * because it is also true for an unconfigured, saturated or full database. No field tells saturated from full.
  */
 final class ClientStatus {
   /** The client learns the cluster's id only after the database has become available. */
@@ -26,7 +26,7 @@ final class ClientStatus {
     this.isKnownConfigured = isKnownConfigured;
   }
 
-  /** Returns lines with what the report shows and its possible causes; none if the report is not understood. */
+  /** Returns lines that describe the problem and its possible causes; none if the report cannot be parsed. */
   static List<String> explain(String json, boolean isKnownConfigured) {
     try {
       JsonNode report = new ObjectMapper().readTree(json);
@@ -84,7 +84,7 @@ final class ClientStatus {
         "If transactions time out, it may be saturated, full or recovering.");
   }
 
-  /** A paused server counts as connected too, but only a running one sends its version. */
+  /** Tests for a protocol version, because a paused server is also reported as connected, but sends none. */
   private static boolean answers(JsonNode connection) {
     return connection.has("ProtocolVersion");
   }

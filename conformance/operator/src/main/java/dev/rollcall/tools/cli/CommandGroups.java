@@ -10,10 +10,10 @@ final class CommandGroups {
   private record Group(String heading, List<String> commands) {}
 
   private static final List<Group> GROUPS = List.of(
-      new Group("Verify, on your machine and in CI",
-          List.of("verify", "report", "replay", "export", "demo")),
-      new Group("Change a specification",
-          List.of("check", "prove", "explore", "diff", "mutants", "preflight", "worker")),
+      new Group("Start here",
+          List.of("verify", "replay", "demo")),
+      new Group("Work with a specification and its traces",
+          List.of("check", "prove", "explore", "diff", "mutants", "report", "export", "preflight", "worker")),
       new Group("Operate a cluster",
           List.of("node", "status", "evict", "forget", "doctor", "journal", "validate")),
       new Group("Test and measure the runtime",

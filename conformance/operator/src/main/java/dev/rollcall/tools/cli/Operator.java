@@ -64,9 +64,8 @@ public interface Operator {
    */
   default boolean confirmRemoval(String promptSubject, String errorSubject) {
     String answer = answer("Remove " + promptSubject + "? Answer 'yes' or anything else: ")
-        .orElseThrow(() -> new BadInputException("whether to remove " + errorSubject + " needs confirmation, and "
-            + "there is no terminal; nothing was changed. Read the lines above, and if that is what you want, give "
-            + "--yes"));
+        .orElseThrow(() -> new BadInputException("whether to remove " + errorSubject + " needs confirmation, and there "
+            + "is no terminal; nothing was changed. Review the output above, and confirm with --yes"));
     boolean agreed = answer.strip().equalsIgnoreCase("yes");
     if (!agreed) {
       System.out.println("Nothing was changed.");

@@ -10,11 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Help.Ansi.Text;
-import picocli.CommandLine.Help.ColorScheme;
-import picocli.CommandLine.Help.IOptionRenderer;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -113,24 +108,12 @@ public record OptionRange(Class<?> type, String min, String max) {
         + this;
   }
 
-  /** Returns help that shows the range of each option below its description. */
-  static Help help(CommandSpec command, ColorScheme colors) {
-    return new Help(command, colors) {
-      @Override
-      public IOptionRenderer createDefaultOptionRenderer() {
-        IOptionRenderer described = super.createDefaultOptionRenderer();
-        return (option, label, scheme) -> {
-          Text[][] rows = described.render(option, label, scheme);
-          return of(option).map(range -> appendRow(rows, scheme, "Range: " + range + ".")).orElse(rows);
-        };
-      }
-    };
-  }
-
-  private static Text[][] appendRow(Text[][] rows, ColorScheme scheme, String line) {
-    Text empty = scheme.text("");
-    Text[] last = {empty, empty, empty, empty, scheme.text(line)};
-    return Stream.concat(Stream.of(rows), Stream.<Text[]>of(last)).toArray(Text[][]::new);
+  /** Returns the line that shows this range in the help. It omits the limits of {@code long}. */
+  Optional<String> helpLine() {
+    if (!max.equals(Long.toString(Long.MAX_VALUE))) {
+      return Optional.of("Range: " + this + ".");
+    }
+    return min.equals(Long.toString(Long.MIN_VALUE)) ? Optional.empty() : Optional.of("Range: " + min + " or more.");
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The allowed range of a numeric or duration option. {@link OptionRange} enforces it and shows it in the help. */
+/** The allowed range of a numeric or duration option. {@link OptionRange} enforces it, and the help shows it. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface Range {

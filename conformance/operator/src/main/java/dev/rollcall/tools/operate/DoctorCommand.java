@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         "Reads all data of the cluster, and lists each damaged, orphaned or inconsistent entry with advice. The "
             + "cluster can keep running: the command reads in many short transactions that cause no conflicts, and "
             + "checks each entry in the same transaction as the entries it depends on. It writes nothing without "
-            + "--remove. It does not check the count of a process with 200,000 or more actors or elections.",
+            + "--remove. If a process has 200,000 or more actors or elections, its stored count of them is not "
+            + "checked.",
         "",
         "--remove removes only unused entries: heartbeats of nodes that send none; suspicions that are damaged or "
             + "refer to a heartbeat that was never sent; damaged receipts, failures, evictions, 'availability' "
@@ -75,7 +76,7 @@ final class DoctorCommand implements Callable<Integer> {
     if (json && remove && !yes) {
       throw new BadInputException("--json cannot ask for confirmation, so --remove requires --yes");
     }
-    return cluster.withStore(remove ? "; some of what is removable may have been removed: run the command again" : "",
+    return cluster.withStore(remove ? "; some entries may already have been removed: run the command again" : "",
         this::examine);
   }
 

@@ -31,10 +31,10 @@ import picocli.CommandLine.Spec;
     description = {
         "Asks a live node to drain and leave the cluster.",
         "",
-        "The node reads the request within its refresh interval (one lease by default) and leaves gracefully: it "
-            + "stops its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
-            + "command waits until the node has left. If a Joining or Leaving node disappears after a lease without "
-            + "heartbeats, that counts as a failure.",
+        "The node reads the request within its refresh interval (one lease by default) and leaves gracefully: it stops "
+            + "its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The command "
+            + "waits until the node has left. If a Joining or Leaving node sends no heartbeat for a lease and then "
+            + "disappears, the command reports it as failed.",
         "",
         "A process that is dead or cannot reach the store does not read the request. Use 'forget' to remove a dead "
             + "node."},
@@ -74,7 +74,8 @@ final class EvictCommand implements Callable<Integer> {
     NodeRecord found = watch.poll().orElseThrow(() -> unknown(store, node));
     if (found.state() == NodeState.FAILED) {
       System.err.println(
-          node + " is Failed: it can be asked only after it has joined again. If its process is alive, stop it.");
+          node + " is Failed: it can be asked to leave only after it has joined again. If its process is alive, stop "
+              + "it.");
       return Rollcall.VIOLATION;
     }
     Optional<Heartbeat> heartbeat = read(store, registry -> registry.heartbeat(node));
@@ -110,8 +111,9 @@ final class EvictCommand implements Callable<Integer> {
       String when = "after " + Seconds.text(passed)
           + (isBack ? ", and is back as incarnation " + now.incarnation() : "");
       if (watch.hasFailed()) {
-        System.err.println(node + " was failed " + when + ": it died, or lost the store, before it had left. If its "
-            + "process is alive, it does not rejoin.");
+        System.err
+            .println(node + " was marked as failed " + when + ": it died, or could not reach the store, before it had "
+                + "left. If its process is alive, it does not rejoin.");
         return Rollcall.VIOLATION;
       } else if (now == null || isBack) {
         System.out.println(node + " has left, " + when + ".");

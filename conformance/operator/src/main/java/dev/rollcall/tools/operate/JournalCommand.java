@@ -39,7 +39,7 @@ final class JournalCommand implements Callable<Integer> {
   private long limit;
 
   @Option(names = "--snapshot",
-      description = "Print the current state of the store as one line, from which 'validate' can start.")
+      description = "Print the current state of the store as one line, which 'validate' can use as its initial state.")
   private boolean snapshot;
 
   @Override

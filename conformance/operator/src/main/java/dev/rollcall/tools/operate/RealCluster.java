@@ -158,7 +158,7 @@ public final class RealCluster {
     }
   }
 
-  /** Warns if the store has no key of this cluster, for a command to which that is no error. */
+  /** Warns if the store has no key of this cluster. For commands that treat this as valid. */
   public void warnIfUnknown(Store store) {
     try (Transaction transaction = store.begin()) {
       if (transaction.snapshot().getRange(keys().all(), 1, false).isEmpty()) {

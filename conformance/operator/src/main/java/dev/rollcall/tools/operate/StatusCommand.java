@@ -61,25 +61,25 @@ final class StatusCommand implements Callable<Integer> {
             The votes setting: --votes, or else the recorded value.
         nodes[].node, nodes[].state, nodes[].incarnation, nodes[].address,
         nodes[].leaseSeconds, nodes[].tags
-            Each node that is not Left. A version 1 record states no lease.
+            Each node that is not Left. A record of version 1 has no leaseSeconds.
         nodes[].heartbeat.incarnation, nodes[].heartbeat.counter
             The latest heartbeat; a Failed node has none.
         nodes[].heartbeat.stillSeconds, nodes[].heartbeat.beatWithinSeconds
-            A lower bound on its age, and an upper one if it changed in the sample.
+            Its minimum age; and its maximum age, if it changed during the sample.
         suspicions[].target, suspicions[].voter, suspicions[].voterIncarnation,
         suspicions[].counts, suspicions[].seenIncarnation, suspicions[].seenCounter
             Each failure vote, whether it counts, and the heartbeat that it saw.
         actors.placed, actors.due, actors.released
-            Numbers of actors; each includes the next.
+            Numbers of actors: placed includes due, and due includes released.
         actors.canBeMoved
             Whether there is a primary to move them.
         actors.hosts[].node, actors.hosts[].incarnation
-            Each process with actors. Incarnation 1 has a node's released actors.
+            Each process with actors. Released actors are listed under incarnation 1.
         actors.hosts[].placed, actors.hosts[].due, actors.hosts[].released
             Its number of actors, and whether they are due or released.
         actors.takers, actors.failingHosts
-            The nodes that accept actors other than as a trial, and those that are
-            ejected because their starts fail.
+            The eligible hosts, except those that accept only one trial actor; and
+            the hosts that are excluded because actors fail to start on them.
         elections.led, elections.lost
             How many elections have a recorded leader, and how many are lost.
         elections.leaders[].node, elections.leaders[].incarnation

@@ -112,11 +112,11 @@ class EvictCommandTest {
     fallSilent("n2");
     world.after(Duration.ofSeconds(2), () -> markFailed("n2"));
     CommandRun run = evict("n2");
-    assertThat(run.err()).isEqualTo("n2 was failed after 2.0 s: it died, or lost the store, before it had left. If "
-        + "its process is alive, it does not rejoin.\n");
+    assertThat(run.err()).isEqualTo("n2 was marked as failed after 2.0 s: it died, or could not reach the store, "
+        + "before it had left. If its process is alive, it does not rejoin.\n");
     assertThat(run.exit()).isEqualTo(1);
     CommandRun again = evict("n2");
-    assertThat(again.err()).startsWith("n2 is Failed: it can be asked only after it has joined again.");
+    assertThat(again.err()).startsWith("n2 is Failed: it can be asked to leave only after it has joined again.");
     assertThat(again.exit()).isEqualTo(1);
   }
 
@@ -128,7 +128,7 @@ class EvictCommandTest {
     world.after(Duration.ofSeconds(2), () -> markFailed("n2"));
     CommandRun run = evict("n2");
     assertThat(run.out()).doesNotContain("has left");
-    assertThat(run.err()).startsWith("n2 was failed after 2.0 s: it died");
+    assertThat(run.err()).startsWith("n2 was marked as failed after 2.0 s: it died");
     assertThat(run.exit()).isEqualTo(1);
   }
 
@@ -139,7 +139,7 @@ class EvictCommandTest {
     world.die("n2");
     world.after(Duration.ofSeconds(11), () -> world.takesOverRecord("n2"));
     CommandRun run = evict("n2");
-    assertThat(run.err()).contains("n2 was failed after");
+    assertThat(run.err()).contains("n2 was marked as failed after");
     assertThat(run.exit()).isEqualTo(1);
   }
 
@@ -161,7 +161,7 @@ class EvictCommandTest {
       world.join("n2");
     });
     CommandRun run = evict("n2");
-    assertThat(run.err()).startsWith("n2 was failed after 2.0 s, and is back as incarnation 4: it died");
+    assertThat(run.err()).startsWith("n2 was marked as failed after 2.0 s, and is back as incarnation 4: it died");
     assertThat(run.exit()).isEqualTo(1);
   }
 
@@ -186,7 +186,7 @@ class EvictCommandTest {
     fallSilent("n2");
     world.after(Duration.ofSeconds(2), () -> markFailed("n2"));
     CommandRun run = evict("n2");
-    assertThat(run.err()).startsWith("n2 was failed after 2.0 s: it died");
+    assertThat(run.err()).startsWith("n2 was marked as failed after 2.0 s: it died");
     assertThat(run.exit()).isEqualTo(1);
   }
 

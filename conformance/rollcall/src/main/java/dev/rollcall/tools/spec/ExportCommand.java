@@ -42,6 +42,11 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "export",
+    customSynopsis = {
+        "rollcall export --witnesses [OPTIONS]",
+        "   or: rollcall export --covering=MODEL [OPTIONS]",
+        "   or: rollcall export --spec=FILE.tla [OPTIONS]",
+        "   or: rollcall export --format=FORMAT [OPTIONS] FILE..."},
     description = {
         "Exports traces as ITF JSON or as diagrams.",
         "",

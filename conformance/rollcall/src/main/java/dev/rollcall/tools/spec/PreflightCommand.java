@@ -57,7 +57,7 @@ public final class PreflightCommand implements Callable<Integer> {
     } else if (!Files.isRegularFile(cfg)) {
       throw new BadInputException(cfg + " is not a TLC configuration: there is no such file");
     } else if (!List.of(libraries.paths).stream().allMatch(Files::exists)) {
-      throw new BadInputException("--library: not all of " + List.of(libraries.paths) + " exist");
+      throw new BadInputException("--library: a path does not exist, among " + List.of(libraries.paths));
     }
     Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time)
         .withMessages(Workspace.messagePrinter()));

@@ -34,12 +34,12 @@ import picocli.CommandLine.Parameters;
         "If steps differ, it also checks whether the implementation still conforms, except with --spec FILE.tla. "
             + "diff.html in the output directory shows these steps.",
         "",
-        "It also lists changed properties, assumptions and bounds. A model that gains or loses a fairness "
-            + "condition is not compared. Each version uses its own configuration and --library, or the current one "
-            + "if it has none."},
+        "It also lists changed properties, assumptions and bounds. A model that gains or loses a fairness condition is "
+            + "not compared. The earlier version uses its own configuration and --library if it has them, and "
+            + "otherwise the current ones."},
     footer = {
-        "", "Exit codes: 0 the behaviour is the same, 1 it differs, a changed action is never taken, or FILE.tla "
-            + "cannot be compared, 2 bad usage or input.",
+        "", "Exit codes: 0 the behaviour is the same; 1 it differs, a changed action is never taken, or FILE.tla "
+            + "cannot be compared; 2 bad usage or input.",
         "", "Examples:",
         "  scripts/rollcall diff HEAD",
         "  scripts/rollcall diff main Quick QuickSplit"})

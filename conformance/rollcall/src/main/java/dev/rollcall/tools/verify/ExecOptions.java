@@ -21,13 +21,14 @@ final class ExecOptions {
   private String command;
 
   @Option(names = TIMEOUT, paramLabel = "TIME", defaultValue = "30s",
-      description = "How long the program may take for one answer (default: ${DEFAULT-VALUE}). The first answer "
-          + "includes its startup.")
+      description = "Time limit for each response of the program (default: ${DEFAULT-VALUE}). The limit for the first "
+          + "response includes the program's startup.")
   @Range("100ms..24h")
   private Duration timeout;
 
   @Option(names = "--strict-choices",
-      description = "When exploring: fail if the program ignores a choice inside an action and makes another one.")
+      description = "When exploring, require the program to make the requested choice inside an action. By default, it "
+          + "may make any choice that the specification allows.")
   boolean strictChoices;
 
   @Spec(Spec.Target.MIXEE)

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
     description = {
         "Removes one guard at a time and shows which check fails.",
         "",
-        "Each mutant lacks one guard of the specification or of the implementation. TLC kills the mutants of the "
-            + "specification. Those of the implementation are killed as in scripts/verify --quick: by exploring the "
-            + "models that have \"mutants\": true."},
+        "Each mutant lacks one guard of the specification or of the implementation. A mutant is killed if a check "
+            + "fails because of it. TLC checks the mutants of the specification. Mutants of the implementation are "
+            + "checked as in scripts/verify --quick, by exploring the models that have \"mutants\": true."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Example:",
@@ -60,8 +60,8 @@ final class MutantsCommand implements Callable<Integer> {
   private MutationTarget target;
 
   @Option(names = "--replay", paramLabel = "DIR",
-      description = "Traces that may also kill mutants of the implementation, such as an exported covering suite. "
-          + "Those of --traces are replayed too, if it is given.")
+      description = "Also replay these traces on each mutant of the implementation, for example those from 'export "
+          + "--covering'. If --traces is given, its traces are replayed too.")
   private List<Path> extraTraces = List.of();
 
   @Option(names = "--prove",
@@ -149,7 +149,7 @@ final class MutantsCommand implements Callable<Integer> {
     results.forEach(result -> System.out.printf("%s proof: %s %s%n", result.passed() ? "ok  " : "FAIL",
         result.mutant().name(), result.finding()));
     if (results.isEmpty()) {
-      throw new BadInputException("no proof of " + Manifest.FILE + " is about these mutants");
+      throw new BadInputException("no proof of " + Manifest.FILE + " covers these mutants");
     }
     return results.stream().allMatch(ProofMutants.Result::passed);
   }

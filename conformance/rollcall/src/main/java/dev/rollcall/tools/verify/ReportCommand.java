@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
         "", "Examples:",
         "  scripts/rollcall report",
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
-        "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive",
+        "  scripts/rollcall report schedule-4.json --without SendHeartbeat.alive",
         "  scripts/rollcall report --spec Lock.tla --exec ./lock late-write.itf.json"})
 final class ReportCommand implements Callable<Integer> {
   /** The properties that the HTML report shows first, most important first. */

@@ -46,34 +46,38 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "verify",
+    customSynopsis = {
+        "rollcall verify [--quick | --full | --deep] [OPTIONS] [NAME...]",
+        "   or: rollcall verify membership --exec=COMMAND [OPTIONS]",
+        "   or: rollcall verify --spec=FILE.tla [--exec=COMMAND] [OPTIONS]"},
     description = {
         "Runs all proofs, models, conformance checks and mutants.",
         "",
-        "Proves and model-checks the specification, checks the implementation against every transition, replays "
-            + "traces on it, and checks that every mutant of both is killed. Then runs whole members under faults, in "
-            + "virtual time.",
+        "Proves and model-checks the TLA+ specification. Checks the implementation against every transition, and "
+            + "replays TLC's traces on it. Plants bugs (mutants) in the specification and in the implementation, and "
+            + "requires the checks to find each one. Then runs complete cluster members under faults, in virtual time.",
         "",
-        "The default is the standard set of models; docs/performance.md has the run times. With --store "
-            + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB.",
+        "The default is the standard set of models; docs/performance.md has the run times. With --store fdb, it also "
+            + "replays traces on a live FoundationDB: the committed witness traces, and a sample of the traces that "
+            + "cover every transition.",
         "",
         "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
         "",
-        "With membership and --exec, it checks a port instead of the Java code, without proofs or mutants. "
-            + "The port's results are never cached. See docs/traces-and-ports.md.",
+        "With the name membership and --exec, it checks a port of the protocol to another language instead of the Java "
+            + "code, without proofs or mutants. The port's results are never cached. See docs/traces-and-ports.md.",
         "",
-        "With --spec FILE.tla, it checks your own specification, also for deadlocks, exports its traces, and explores "
-            + "the program given with --exec. See docs/own-system.md."},
+        "With --spec FILE.tla, it checks your own specification, including for deadlocks, and exports its traces. With "
+            + "--exec, it also checks your program against that specification. See docs/own-system.md."},
     footer = {
         "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,
         "", "Examples:",
         "  scripts/verify --quick membership",
-        "  scripts/verify --quick membership --exec conformance/examples/membership.py",
         "  scripts/verify --watch Quick",
-        "  scripts/verify --quick",
         "  scripts/verify --quick --accept",
-        "  scripts/verify --details",
-        "  scripts/verify --store fdb"})
+        "  scripts/verify --store fdb",
+        "  scripts/verify --quick membership --exec conformance/examples/membership.py",
+        "  scripts/verify --spec Lock.tla --exec ./lock"})
 final class VerifyCommand implements Callable<Integer> {
   static final class SetOption {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
@@ -83,7 +87,8 @@ final class VerifyCommand implements Callable<Integer> {
     boolean full;
 
     @Option(names = "--deep",
-        description = "Explore only the implementation, in models that are too large for TLC, for --minutes.")
+        description = "Explore the implementation without TLC, in models that are too large for TLC. --minutes sets "
+            + "the duration.")
     boolean deep;
 
     ModelSet models() {
@@ -120,7 +125,8 @@ final class VerifyCommand implements Callable<Integer> {
   private Boolean failFast;
 
   @Option(names = "--accept",
-      description = "If everything holds, rewrite the pins, witness traces and other generated files, and list them.")
+      description = "If all checks pass, rewrite and list the generated files, such as the witness traces and the "
+          + "expected state counts (pins).")
   private boolean accept;
 
   @Option(names = "--watch",
@@ -147,13 +153,13 @@ final class VerifyCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
-  /** The messages of a single module. The verdict shows them. */
+  /** TLC's warnings and output for a single module, which the verdict shows. */
   private final TlcMessages messages = new TlcMessages();
 
   /**
    * What a run verifies: Rollcall's own code, a port, or a single module.
    *
-   * @param scope what the verdict applies to if the checks do not end
+   * @param scope the scope that the verdict names if the checks do not finish
    * @param headline the properties that get their own line in the summary
    * @param model the single module's model; empty for a manifest
    */
@@ -219,12 +225,14 @@ final class VerifyCommand implements Callable<Integer> {
     if (subject.model.isEmpty() && module.skipsExport()) {
       throw new BadInputException("--no-export needs --spec FILE.tla; this run replays the traces that it exports");
     } else if (watch && accept) {
-      throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
+      throw new BadInputException("--watch and --accept cannot be combined, because you should review a change before "
+          + "you accept it");
     } else if (watch) {
       throw new BadInputException(
-          "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
+          "--watch compiles after each save, so it needs the sources: run scripts/verify --watch in a source checkout");
     } else if (set.deep && accept) {
-      throw new BadInputException("--deep does not check the specification, so it can accept nothing");
+      throw new BadInputException("--deep and --accept cannot be combined, because --deep does not check the "
+          + "specification");
     }
     scope.requireIn(set.models(), workspace.spec());
   }
@@ -318,7 +326,7 @@ final class VerifyCommand implements Callable<Integer> {
     return Rollcall.environment(command);
   }
 
-  /** A single model is only a first try of a change, so the suggested command then accepts the whole set. */
+  /** Returns the command that accepts a change. If a model was named, it covers all models: one is not enough. */
   private String acceptCommand(ModelSet models) {
     boolean namesOnlySystems = Production.systems().byName().keySet().containsAll(scope.names());
     List<String> names = namesOnlySystems ? scope.names() : List.of();

@@ -42,7 +42,7 @@ public final class ListOption {
     return new BadInputException("no " + kind + " is named " + given + "; "
         + (given.endsWith(".tla") ? "name a module with" + Shell.option("--spec", given) + ". " : "")
         + similar(given, names).map(name -> "did you mean " + name + "? ").orElse("")
-        + Rollcall.COMMAND + " " + command + " --list prints all");
+        + Rollcall.COMMAND + " " + command + " --list prints all names");
   }
 
   private static Optional<String> similar(String given, List<String> names) {

@@ -86,7 +86,7 @@ public final class OwnSpec {
         model(workspace.spec()).or(() -> DivergenceCause.listedModel(workspace.spec(), saved.header().model())));
   }
 
-  /** Sends the messages of the models that are selected from now on to a listener, instead of printing them. */
+  /** Sends TLC's messages to a listener instead of printing them. Call this before selecting a model. */
   public void reportTo(Consumer<TlcMessage> listener) {
     messages = listener;
   }
