@@ -1,18 +1,29 @@
 package dev.rollcall.store.fdb;
 
-import org.jspecify.annotations.Nullable;
+import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
- * Thrown when FoundationDB's Java binding or native client library cannot be loaded. The message says what to install.
+ * Thrown when FoundationDB's Java binding, fdb-java, or its native client library, {@code libfdb_c}, cannot be loaded.
+ * The message names the cause and says what to do. Restart the process after the repair. The usual causes are:
  *
- * <p>Restart the process after the repair. If both are installed, check that {@code java.io.tmpdir} is not mounted with
- * {@code noexec}, because fdb-java unpacks a library there. On the module path, pass {@code --add-modules fdb.java},
- * and from Java 24 also {@code --enable-native-access=fdb.java}.
+ * <ul>
+ * <li>One of the two is not installed, or {@code libfdb_c} is damaged or was built for another architecture.
+ * <li>They are of different versions, so that {@code libfdb_c} lacks a function that fdb-java needs.
+ * <li>fdb-java cannot unpack and load a library of its own, because {@code java.io.tmpdir} is not writable or is
+ * mounted with {@code noexec}.
+ * <li>On the module path, {@code --add-modules fdb.java} is missing. From Java 24, also pass
+ * {@code --enable-native-access=fdb.java} and {@code -Dsun.misc.unsafe.memory.access=allow}.
+ * </ul>
  *
  * <p>A process can load the client only once. To redeploy a web application without restarting its server, put Rollcall
  * and fdb-java among the libraries that all deployments share.
  */
 public final class ClientMissingException extends IllegalStateException {
+  /** The advice for a binding and a library that do not fit together. */
+  static final String SAME_VERSIONS = "fdb-java and libfdb_c are of different versions. Use the servers' major and "
+      + "minor version for both, and check that no other libfdb_c comes first on the library path";
+
   private static final long serialVersionUID = 1L;
   private static final String VERSION = "7.3.79";
   private static final String LIBRARY_PROPERTY = "FDB_LIBRARY_PATH_FDB_C";
@@ -22,16 +33,20 @@ public final class ClientMissingException extends IllegalStateException {
   }
 
   /**
-   * Translates a linkage error into an exception that names the component to install.
+   * Translates a linkage error into an exception that names the cause and the repair.
    *
    * @param modular whether Rollcall is on the module path
+   * @throws LinkageError the given error, if it names a missing class that does not belong to fdb-java
    */
   static ClientMissingException from(LinkageError error, boolean modular) {
     String reason = String.valueOf(error.getMessage());
-    boolean bindingMissing = error instanceof NoClassDefFoundError && !reason.startsWith("Could not initialize");
-    if (!bindingMissing) {
-      return new ClientMissingException("FoundationDB's native client cannot be loaded (" + reason + "): "
-          + nativeClientAdvice(System.getProperty("os.name", ""), System.getProperty(LIBRARY_PROPERTY)), error);
+    if (!(error instanceof NoClassDefFoundError) || reason.startsWith("Could not initialize")) {
+      Throwable root = rootCause(error);
+      return new ClientMissingException("FoundationDB's native client cannot be loaded (" + reason(root) + "): "
+          + nativeClientAdvice(root, System.getProperties(), modular), error);
+    }
+    if (!reason.startsWith("com/apple/foundationdb/")) {
+      throw error;
     }
     return new ClientMissingException(modular
         ? "FoundationDB's Java binding is not among the modules of this process (" + reason + "): put "
@@ -41,21 +56,80 @@ public final class ClientMissingException extends IllegalStateException {
         error);
   }
 
-  /** Returns what to do on this operating system; {@code library} is the path that the user gave to fdb-java. */
-  static String nativeClientAdvice(String system, @Nullable String library) {
-    if (system.startsWith("Windows")) {
+  /** Returns the original failure. After the first attempt, the JVM keeps only its text and its stack trace. */
+  private static Throwable rootCause(Throwable error) {
+    Throwable cause = error.getCause();
+    return cause == null ? error : rootCause(cause);
+  }
+
+  private static String reason(Throwable root) {
+    return root.getMessage() == null ? root.toString() : root.getMessage();
+  }
+
+  /**
+   * Returns what to do about a failure to load the native libraries. Apart from its text, the dynamic linker gives no
+   * information about a failure.
+   *
+   * @param system the system properties
+   */
+  static String nativeClientAdvice(Throwable root, Properties system, boolean modular) {
+    String reason = reason(root);
+    String os = system.getProperty("os.name", "");
+    if (os.startsWith("Windows")) {
       return "fdb-java has no library for Windows. Run this on Linux or macOS, for example in WSL or a container";
     }
-    if (library != null) { // fdb-java discards the error of loading this path.
-      return "check that -D" + LIBRARY_PROPERTY + "=" + library
-          + " is the absolute path of a libfdb_c file for this JVM's architecture, and start again";
+    if (containsAny(reason, "Unknown or unsupported", "Embedded library")) {
+      return "this fdb-java has no library for " + os + " on " + system.getProperty("os.arch") + ". Version " + VERSION
+          + " has libraries for Linux and macOS, on x86-64 and ARM64";
     }
-    if (system.startsWith("Mac")) {
+    if (reason.contains("Illegal native access")) {
+      return "start Java with --enable-native-access=" + (modular ? "fdb.java" : "ALL-UNNAMED");
+    }
+    if (containsAny(reason, "undefined symbol: fdb_", "Symbol not found: _fdb_", "flat namespace '_fdb_")) {
+      return SAME_VERSIONS;
+    }
+    if (failedToUnpack(root) || reason.contains(".library: failed to map segment")) {
+      return "fdb-java unpacks a library into " + system.getProperty("java.io.tmpdir") + ", and loads it from there. "
+          + "Set -Djava.io.tmpdir to a writable directory that has free space and is not mounted with noexec";
+    }
+    if (containsAny(reason, "libfdb_c.so: wrong ELF class", "libfdb_c.so: invalid ELF", "libfdb_c.so: file too")) {
+      return "libfdb_c.so is damaged, or was built for another architecture. Replace it with one for "
+          + system.getProperty("os.arch");
+    }
+    if (containsAny(reason, "libfdb_c.so: cannot open", "libfdb_c.so: No such file", "libfdb_c.dylib")) {
+      return installationAdvice(system);
+    }
+    return reason.startsWith("Could not initialize")
+        ? "an earlier attempt in this process failed. Repair the cause that it reported, and start again"
+        : "repair the problem that this error names, and start again. If it names a system library, install that "
+            + "library, or use a system that FoundationDB supports";
+  }
+
+  /** Returns what to do if libfdb_c was not found. The linker silently skips a library of another architecture. */
+  private static String installationAdvice(Properties system) {
+    String library = system.getProperty(LIBRARY_PROPERTY);
+    if (library != null) { // fdb-java discards the error of loading this path.
+      return "check that -D" + LIBRARY_PROPERTY + "=" + library + " is the absolute path of a libfdb_c file for this "
+          + "JVM's architecture, and that the libraries which it needs are installed. Then start again";
+    }
+    if (system.getProperty("os.name", "").startsWith("Mac")) {
       return "install FoundationDB's .pkg of the servers' major and minor version, such as " + VERSION
           + ", and start Java with -D" + LIBRARY_PROPERTY
           + "=/usr/local/lib/libfdb_c.dylib, for example through JAVA_TOOL_OPTIONS";
     }
     return "install the package foundationdb-clients of the servers' major and minor version, such as " + VERSION
-        + ", or put its libfdb_c.so into a directory named by LD_LIBRARY_PATH, and start again";
+        + ", or put its libfdb_c.so into a directory named by LD_LIBRARY_PATH, and start again. If it is installed, "
+        + "check that it was built for " + system.getProperty("os.arch");
+  }
+
+  /** fdb-java throws a link error of its own only for an I/O error, and keeps nothing but its text. */
+  private static boolean failedToUnpack(Throwable root) {
+    StackTraceElement[] frames = root.getStackTrace();
+    return root.toString().contains("UnsatisfiedLinkError") && frames.length > 0
+        && frames[0].getClassName().equals("com.apple.foundationdb.JNIUtil");
+  }
+
+  private static boolean containsAny(String text, String... parts) {
+    return Stream.of(parts).anyMatch(text::contains);
   }
 }

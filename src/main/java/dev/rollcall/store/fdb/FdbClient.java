@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class FdbClient {
   private static final Logger LOG = LoggerFactory.getLogger(FdbStore.class);
   private static final int LOADED_TWICE = 2201;
+  private static final int LIBRARY_TOO_OLD = 2203;
 
   /**
    * The open connections. Each key is a cluster file or an application-supplied database. All readers except the
@@ -103,7 +104,7 @@ final class FdbClient {
     if (selected) {
       requireVersion(network.apiVersion(), FDB.instance().getAPIVersion());
     }
-    FDB fdb = FDB.selectAPIVersion(network.apiVersion());
+    FDB fdb = selectApiVersion(network.apiVersion());
     keepRunningAtShutdown(fdb);
     if (!selected) {
       shutdownHook = ShutdownHook.register(CONNECTIONS.values(), fdb::stopNetwork);
@@ -112,6 +113,20 @@ final class FdbClient {
     setup.apply(network, clusterFile.filter(ClusterFile::usesTls).isPresent());
     started = network;
     return fdb;
+  }
+
+  private static FDB selectApiVersion(int version) {
+    try {
+      return FDB.selectAPIVersion(version);
+    } catch (IllegalArgumentException e) {
+      throw bindingTooOld(version, e);
+    }
+  }
+
+  /** Adds advice to the error with which fdb-java rejects an API version that is newer than itself. */
+  static IllegalArgumentException bindingTooOld(int version, IllegalArgumentException error) {
+    return new IllegalArgumentException("fdb-java rejects API version " + version + " (" + error.getMessage()
+        + "): use a newer fdb-java, or choose a lower version with FdbNetwork.withApiVersion", error);
   }
 
   /** Checks that the API version selected by the application matches the store's setting. */
@@ -137,6 +152,10 @@ final class FdbClient {
       return new IllegalStateException("FoundationDB's client was loaded before in this process, by another class "
           + "loader, such as an earlier deployment of this application. A process can load it only once: start the "
           + "process again, or put fdb-java and Rollcall where all deployments share them", error);
+    }
+    if (error.getCode() == LIBRARY_TOO_OLD) {
+      return new IllegalArgumentException("FoundationDB's client cannot start (" + error.getMessage() + "): "
+          + ClientMissingException.SAME_VERSIONS, error);
     }
     return new IllegalArgumentException("FoundationDB's client rejects " + settings + ": " + error.getMessage() + " ("
         + error.getCode() + ")", error);

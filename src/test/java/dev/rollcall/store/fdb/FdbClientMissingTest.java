@@ -1,6 +1,7 @@
 package dev.rollcall.store.fdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.apple.foundationdb.FDBException;
 import dev.rollcall.store.Bytes;
@@ -9,14 +10,22 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the errors for a missing Java binding or native client, and that the embedded store needs neither. */
 class FdbClientMissingTest {
   private static final String FDB_JAVA = "fdb-java";
+  private static final String UNPACKED = "/tmp/fdb_java6507839363659251715.library: ";
+  private static final String NOT_FOUND =
+      UNPACKED + "libfdb_c.so: cannot open shared object file: No such file or directory";
+  private static final String NOT_FOUND_ON_MACOS = UNPACKED + "Library not loaded: @rpath/libfdb_c.dylib";
   private static final String LOCAL_ADVICE =
-      ClientMissingException.nativeClientAdvice(System.getProperty("os.name"), null);
+      ClientMissingException.nativeClientAdvice(new UnsatisfiedLinkError(NOT_FOUND), System.getProperties(), false);
 
   /** A child process that opens the embedded store and then the FoundationDB store. */
   static final class Main {
@@ -80,27 +89,97 @@ class FdbClientMissingTest {
     }
   }
 
+  /** A second attempt sees only what the JVM has kept of the first failure. */
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource(delimiter = '|', value = {
+      "-Djava.io.tmpdir=no-such-directory | unpacks a library into no-such-directory",
+      "-Dos.arch=riscv64 | on riscv64. Version"})
+  void a_real_failure_gets_the_same_advice_on_each_attempt(String option, String advice) throws Exception {
+    try (ChildJvm child = ChildJvm.start(Main.class, Map.of("JAVA_TOOL_OPTIONS", option))) {
+      assertThat(child.finish()).filteredOn(line -> line.startsWith("missing: ")).hasSize(2)
+          .allSatisfy(line -> assertThat(line).contains(advice).doesNotContain("install"));
+    }
+  }
+
   @Test
   void an_unsatisfied_link_error_is_reported_as_a_missing_native_client() {
-    UnsatisfiedLinkError error = new UnsatisfiedLinkError("libfdb_c.so: cannot open shared object file");
+    UnsatisfiedLinkError error = new UnsatisfiedLinkError(NOT_FOUND);
     assertThat(ClientMissingException.from(error, false)).hasCause(error)
         .hasMessageContaining("native client").hasMessageContaining("cannot open shared object file")
         .hasMessageEndingWith(LOCAL_ADVICE);
   }
 
+  private static String advice(String reason, String os, @Nullable String library) {
+    Properties system = new Properties();
+    system.putAll(Map.of("os.name", os, "os.arch", "amd64", "java.io.tmpdir", "/tmp"));
+    if (library != null) {
+      system.setProperty("FDB_LIBRARY_PATH_FDB_C", library);
+    }
+    return ClientMissingException.nativeClientAdvice(new UnsatisfiedLinkError(reason), system, false);
+  }
+
   @Test
   void linux_and_macos_each_get_their_own_advice() {
-    assertThat(ClientMissingException.nativeClientAdvice("Linux", null))
-        .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH");
-    assertThat(ClientMissingException.nativeClientAdvice("Mac OS X", null))
+    assertThat(advice(NOT_FOUND, "Linux", null))
+        .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH", "built for amd64");
+    assertThat(advice(NOT_FOUND_ON_MACOS, "Mac OS X", null))
         .contains(".pkg", "-DFDB_LIBRARY_PATH_FDB_C=/usr/local/lib/libfdb_c.dylib", "JAVA_TOOL_OPTIONS")
         .doesNotContain("LD_LIBRARY_PATH");
   }
 
   @Test
   void a_library_path_that_did_not_load_is_named() {
-    assertThat(ClientMissingException.nativeClientAdvice("Mac OS X", "lib"))
+    assertThat(advice(NOT_FOUND_ON_MACOS, "Mac OS X", "lib"))
         .contains("-DFDB_LIBRARY_PATH_FDB_C=lib ", "absolute path");
+  }
+
+  @Test
+  void a_missing_symbol_is_explained_by_different_versions() {
+    String reason = UNPACKED + UNPACKED + "undefined symbol: fdb_database_open_tenant";
+    assertThat(List.of(advice(reason, "Linux", null), advice(reason, "Linux", "/opt/libfdb_c.so")))
+        .allSatisfy(advice -> assertThat(advice).startsWith("fdb-java and libfdb_c are of different versions")
+            .doesNotContain("install"));
+  }
+
+  /** The reasons are those that fdb-java, Java and glibc gave for each cause. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      UNPACKED + UNPACKED + "failed to map segment from shared object | not mounted with noexec",
+      UNPACKED + "libfdb_c.so: wrong ELF class: ELFCLASS32 | Replace it with one for amd64",
+      UNPACKED + "/opt/libfdb_c.so: invalid ELF header | libfdb_c.so is damaged",
+      UNPACKED + "/opt/libfdb_c.so: file too short | libfdb_c.so is damaged",
+      UNPACKED + "libgone.so: cannot open shared object file: No such file or directory | a system library",
+      "Unknown or unsupported OS: freebsd | this fdb-java has no library for",
+      "Embedded library jar:/lib/linux/aarch64/libfdb_java.so not found | this fdb-java has no library for",
+      "Illegal native access from an unnamed module (file:/fdb-java.jar) | --enable-native-access=ALL-UNNAMED",
+      "Could not initialize class com.apple.foundationdb.FDB | an earlier attempt"})
+  void a_cause_that_installing_the_client_does_not_repair_gets_its_own_advice(String reason, String advice) {
+    assertThat(advice(reason, "Linux", null)).contains(advice).doesNotContain("foundationdb-clients");
+  }
+
+  @Test
+  void a_library_that_is_older_than_the_binding_is_not_blamed_on_the_settings() {
+    FDBException error = new FDBException("This version of the FoundationDB Java binding is not supported by the "
+        + "installed FoundationDB C library. The binding requires a library that supports API version 730, but the "
+        + "installed library supports a maximum version of 710.", 2203);
+    assertThat(FdbClient.refused(error, "settings")).isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("maximum version of 710", "fdb-java and libfdb_c are of different versions")
+        .hasMessageNotContaining("settings");
+  }
+
+  @Test
+  void a_binding_that_is_older_than_the_api_version_is_named() {
+    assertThat(FdbClient.bindingTooOld(730, new IllegalArgumentException("API version not supported (maximum 710)")))
+        .hasMessageContainingAll("API version 730", "maximum 710", "use a newer fdb-java");
+  }
+
+  @Test
+  void a_missing_class_of_another_library_is_not_blamed_on_the_binding() {
+    NoClassDefFoundError error = new NoClassDefFoundError("org/slf4j/LoggerFactory");
+    assertThatThrownBy(() -> {
+      throw ClientMissingException.from(error, false);
+    }).isSameAs(error);
   }
 
   @Test
