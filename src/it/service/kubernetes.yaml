@@ -50,9 +50,9 @@ spec:
       containers:
         - name: orders
           image: registry.example.com/orders:1
-          # No shell, so Java itself gets the SIGTERM. fdb-java loads a native library.
+          # No shell, so Java itself gets the SIGTERM. fdb-java loads a native library and uses sun.misc.Unsafe.
           command:
-            [java, "-XX:+ExitOnOutOfMemoryError", --enable-native-access=ALL-UNNAMED, -cp, /opt/orders/lib/*, example.Service]
+            [java, "-XX:+ExitOnOutOfMemoryError", --enable-native-access=ALL-UNNAMED, -Dsun.misc.unsafe.memory.access=allow, -cp, /opt/orders/lib/*, example.Service]
           env:
             - name: NODE
               valueFrom:

@@ -42,6 +42,9 @@
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <arguments>
+            <!-- Without these two, Java 24 and later warn about fdb-java, once you add it. -->
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
             <argument>-cp</argument>
             <classpath/>
             <argument>example.${main}</argument>

@@ -50,6 +50,16 @@ class FoundationDbSetupTest {
         .contains("-XX:+ExitOnOutOfMemoryError");
   }
 
+  /** Java 24 and later print warnings when fdb-java loads its library, and when it uses {@code sun.misc.Unsafe}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"scripts/rollcall", "scripts/compare", "conformance/lab/src/archive/bin/rollcall",
+      "conformance/lab/src/archive/bin/rollcall.bat", "src/it/service/README.md", "src/it/service/orders.service",
+      "src/it/service/kubernetes.yaml", "src/it/service/pom.xml", "src/it/three-members/pom.xml"})
+  void launchers_and_samples_allow_native_access_and_unsafe(String file) {
+    assertThat(Path.of("..", file)).content()
+        .contains("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow");
+  }
+
   private static List<String> matches(String file, String regex) throws IOException {
     return Pattern.compile(regex).matcher(Files.readString(Path.of("..", file))).results().map(MatchResult::group)
         .toList();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code scripts/rollcall} in a stub project whose only class prints a word. Tests that do not depend on how Java
@@ -302,6 +305,25 @@ class LauncherTest {
         "[ $1 != -J-fullversion ] || exec echo 'full version \"99+1\"'; exec '" + real + "/bin/javac' \"$@\"");
     assertThat(run(0)).contains("--enable-native-access=ALL-UNNAMED").endsWith("Launcher");
     assertThat(errors).contains("Compiling...");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"scripts/rollcall", "scripts/compare", "conformance/lab/src/archive/bin/rollcall"})
+  void a_launcher_allows_unsafe_unless_the_user_has_chosen(String launcher) throws IOException, InterruptedException {
+    useFakeJdk();
+    program("jdk/bin/java", "[ $1 != -fullversion ] || exec echo 'full version \"25+1\"'; echo \"$*\"");
+    program("jdk/bin/mvn", ":");
+    environment.put("PATH", temp.resolve("jdk/bin") + File.pathSeparator + System.getenv("PATH"));
+    Files.createDirectories(home.resolve("lib"));
+    Files.createFile(Files.createDirectories(home.resolve("conformance/comparison/target")).resolve("classpath"));
+    Files.copy(ROOT.resolve(launcher), script, StandardCopyOption.REPLACE_EXISTING);
+    environment.put("JAVA_TOOL_OPTIONS", "-Dother=1");
+    assertThat(run(0)).contains("-Dsun.misc.unsafe.memory.access=allow ");
+    environment.put("JAVA_TOOL_OPTIONS", "-Dsun.misc.unsafe.memory.access=warn");
+    assertThat(run(0)).doesNotContain("-Dsun.misc.unsafe");
+    environment.remove("JAVA_TOOL_OPTIONS");
+    environment.put("JDK_JAVA_OPTIONS", "--sun-misc-unsafe-memory-access=deny");
+    assertThat(run(0)).doesNotContain("-Dsun.misc.unsafe");
   }
 
   @Test
