@@ -9,6 +9,8 @@ import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.store.Store;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -31,7 +33,9 @@ public final class DeadNode {
    * nodes that are really gone. If the thread is interrupted, call this method again.
    *
    * @param cluster the name of the cluster
-   * @param config the settings of the cluster; the lease must not be shorter than that of the node
+   * @param config the settings of the cluster. The wait uses the lease in the node's record, and at least the recorded
+   *     {@code maxDrift}. Early releases do not record these values; for their nodes, the values given here must not be
+   *     lower than the node's own
    * @return true if the node no longer has a record; false if it sent a heartbeat or a new process took over
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached, or ten attempts have failed;
    *     the node may have been removed
@@ -45,8 +49,9 @@ public final class DeadNode {
     if (store.call(transaction -> transaction.snapshot().getRange(keys.all(), 1, false)).isEmpty()) {
       throw new IllegalArgumentException("this store has no cluster " + cluster + "; check its name");
     }
+    MembershipConfig safe = DeadNodeRemoval.withDriftOf(sharedSettings(store, keys), config);
     DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, "", keys, store, System::nanoTime,
-        InstantSource.system(), peer -> false, config, UUID::randomUUID, Journal.keptIn(store, keys)));
+        InstantSource.system(), peer -> false, safe, UUID::randomUUID, Journal.keptIn(store, keys)));
     Observation first = removal.poll();
     for (Observation seen = first; seen.record().isPresent(); seen = removal.advance()) {
       if (!seen.record().map(NodeRecord::incarnation).equals(first.record().map(NodeRecord::incarnation))
@@ -54,11 +59,18 @@ public final class DeadNode {
         return false;
       }
       if (seen.heartbeat().isEmpty() && !seen.isDead()) {
-        throw new IllegalStateException(node + " has no heartbeat that could be watched; restore it from a backup");
+        throw new IllegalStateException(node + " has no heartbeat to watch, so the stored data is damaged; restore "
+            + "its heartbeat key from a backup");
       }
       TimeUnit.NANOSECONDS.sleep(DeadNodeRemoval.pause(config).toNanos());
     }
     return true;
+  }
+
+  /** Reads the settings that the live nodes share. A damaged record of another node must not prevent the removal. */
+  private static Optional<SharedSettings> sharedSettings(Store store, Keys keys) {
+    return store.call(transaction -> new Registry(transaction.snapshot(), keys, damaged -> {}).settings()).values()
+        .stream().findFirst();
   }
 
   private static boolean hasNewHeartbeat(Optional<Heartbeat> before, Optional<Heartbeat> now) {

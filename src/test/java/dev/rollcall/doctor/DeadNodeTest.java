@@ -72,4 +72,18 @@ class DeadNodeTest {
     assertThat(steps(before)).last().satisfies(step -> assertThat(step.changes()).contains("n1 is Left"));
     assertThat(DeadNode.remove(store, "orders", N1, CONFIG)).as("again").isTrue();
   }
+
+  @Test
+  @Tag("realtime")
+  void a_lower_drift_than_the_recorded_one_does_not_shorten_the_wait() throws Exception {
+    MembershipConfig drifting = MembershipConfig.builder().leaseDuration(CONFIG.leaseDuration()).maxDrift(0.99).build();
+    try (ClusterMember member = ClusterMember.builder("orders", N1, store).config(drifting).start()) {
+      member.join().join();
+    }
+    long began = System.nanoTime();
+    assertThat(DeadNode.remove(store, "orders", N1, CONFIG.withMaxDrift(0).withPollGap(Duration.ofMillis(200))))
+        .isTrue();
+    assertThat(Duration.ofNanos(System.nanoTime() - began))
+        .isGreaterThanOrEqualTo(drifting.silenceAfter(drifting.leaseDuration()));
+  }
 }

@@ -28,17 +28,19 @@ import picocli.CommandLine.Parameters;
     description = {
         "Removes a node whose process is gone permanently.",
         "",
-        "The node's record may be in any state. The command takes the same steps as a new process of that node, "
-            + "except that it does not join: it watches the heartbeat for the failure timeout, takes over the "
-            + "record, and recovers. It refuses if the node sends a heartbeat, and the old process is fenced if it "
-            + "resumes. A Failed node is removed without the wait, because other nodes have already watched it.",
+        "The node's record may be in any state. The command watches the node's heartbeat for the failure timeout, "
+            + "marks the node as failed, and removes its record. It refuses if the node sends a heartbeat. If the old "
+            + "process resumes later, it is fenced. A Failed node is removed without the wait, because other nodes "
+            + "have already watched it.",
         "",
-        "The wait follows from the lease and maxDrift in the node's record, or else from the longest lease and the "
-            + "maxDrift of the other nodes. No option makes it shorter than the lease in the node's record.",
+        "The command always waits until the node's lease has expired. It computes that time from the lease and "
+            + "maxDrift that the cluster has recorded; --lease and --max-drift can raise these values, but not lower "
+            + "them. If the node's record states no lease, it uses --lease, or else the longest lease of the other "
+            + "nodes, and at least 10s.",
         "",
         "Before it removes a node that counts towards the quorum, it shows the effect on the quorum. It asks for "
-            + "confirmation if the quorum shrinks, or if it saw no heartbeat from other such nodes either. Remove "
-            + "only nodes that are really gone: the remaining nodes then decide with a smaller quorum."},
+            + "confirmation if the quorum shrinks, or if another node that counts has sent no heartbeat either. "
+            + "Remove only nodes that are really gone, because the remaining nodes may decide with a smaller quorum."},
     footer = {
         "", "Exit codes: 0 there is no such record any more; 1 refused, because the node sends heartbeats or you "
             + "declined; 2 bad usage, no such cluster or node, no terminal for the confirmation, or a store error.",
@@ -73,7 +75,8 @@ final class ForgetCommand implements Callable<Integer> {
     NodeStatus found = status.node(node).orElseThrow(() -> cluster.unknown(node, status));
     Duration longestLease = RecordedSettings.longestLease(status);
     Optional<SharedSettings> shared = RecordedSettings.shared(store, keys);
-    MembershipConfig config = settings.toWatch(shared, found.leaseDuration().orElse(longestLease));
+    MembershipConfig config =
+        DeadNodeRemoval.withDriftOf(shared, settings.toWatch(shared, found.leaseDuration().orElse(longestLease)));
     DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, found.address(), keys, store,
         cluster.clock()::nanos, cluster.clock()::now, peer -> false, config, UUID::randomUUID,
         Journal.keptIn(store, keys)));

@@ -51,7 +51,9 @@ class RecordedSettingsTest {
       "10, 0.9, '', 19.5",
       "2, 0.01, '', 15",
       "10, 0.01, --lease 20s, 30",
-      "10, 0.9, --max-drift 0.01, 15",
+      "10, 0.9, --max-drift 0.01, 19.5",
+      "10, 0.9, --max-drift 0 --failure-timeout 11s, 19.5",
+      "10, 0.01, --max-drift 0.9, 19.5",
       "60, 0.01, --failure-timeout 70s, 70",
       "60, 0.2, --failure-timeout 15s, 72.5",
       "60, 0.2, --lease 10s, 72.5"})
@@ -70,6 +72,16 @@ class RecordedSettingsTest {
         new NodeRecord(NodeState.ACTIVE, 3, "", Optional.empty(), Tags.NONE).encode());
     assertThat(run("forget --yes n2").exit()).isZero();
     assertThat(Duration.ofNanos(world.nanos())).hasSeconds(90);
+  }
+
+  @Test
+  void forget_waits_for_the_drift_of_the_others_if_a_record_states_none() {
+    join(10, 0.9, "n1", "n2");
+    world.die("n2");
+    world.set(CommandFixture.KEYS.node(NodeId.of("n2")),
+        new NodeRecord(NodeState.ACTIVE, 3, "", Optional.empty(), Tags.NONE).encode());
+    assertThat(run("forget --yes --max-drift 0 n2").exit()).isZero();
+    assertThat(Duration.ofNanos(world.nanos())).isGreaterThan(Duration.ofSeconds(19));
   }
 
   @Test
