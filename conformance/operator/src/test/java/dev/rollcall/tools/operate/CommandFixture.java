@@ -59,6 +59,7 @@ public final class CommandFixture implements CommandClock, Operator {
   final List<FdbOptions> opened = new ArrayList<>();
   final List<String> questions = new ArrayList<>();
   public boolean interactive;
+  public boolean peersAnswer = true;
   String answer;
   Runnable onPrompt = () -> {};
   public Journal journal = Journal.OFF;
@@ -227,7 +228,7 @@ public final class CommandFixture implements CommandClock, Operator {
 
   private NodeContext context(String node) {
     return new NodeContext(NodeId.of(node), addressPrefix + node, tags, KEYS, store, this::nanos, this::now,
-        peer -> true, configs.getOrDefault(node, config), UUID::randomUUID, journal);
+        peer -> peersAnswer, configs.getOrDefault(node, config), UUID::randomUUID, journal);
   }
 
   Registry registry() {

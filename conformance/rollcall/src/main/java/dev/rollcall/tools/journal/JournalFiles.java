@@ -4,9 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.protocol.journal.JournalEntry;
-import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.JournalEvent;
-import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.operate.JournalLines;
 import dev.rollcall.tools.operate.JournalSnapshot;
@@ -26,7 +24,6 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Merges exported files into one journal. The files may overlap and be given in any order; each event is returned once,
@@ -81,35 +78,28 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
         && pending.element().event.incarnation() == ActorHost.RELEASED + 1;
   }
 
-  /**
-   * The nodes that act in a journal, and its number of events.
-   *
-   * @param votes the votes setting in its node records; the lowest, if the cluster was restarted with another
-   */
-  public record Contents(Set<NodeId> nodes, int events, Optional<Integer> votes) {}
+  /** The nodes that act in a journal, its number of events, and the values of the votes setting that it records. */
+  public record Contents(Set<NodeId> nodes, int events, RecordedVotes recorded) {
+    /** Returns the recorded votes setting; the lowest, if the cluster was restarted with another. */
+    public Optional<Integer> votes() {
+      return recorded.lowest();
+    }
+  }
 
   /** Scans the files to collect the acting nodes and their votes setting, and to count the events. */
   public static Contents contents(List<Path> paths, long maxLine) throws IOException {
     Set<NodeId> nodes = new TreeSet<>();
-    Set<Integer> votes = new TreeSet<>();
+    RecordedVotes votes = new RecordedVotes();
     int events = 0;
     try (JournalFiles journal = new JournalFiles(paths, maxLine)) {
-      recordedVotes(journal.start().changes()).ifPresent(votes::add);
+      votes.add(journal.start().changes());
       for (; journal.hasNext(); events++) {
         JournalEvent event = journal.next();
         nodes.add(event.node());
-        recordedVotes(event.changes()).ifPresent(votes::add);
+        votes.add(event.changes());
       }
     }
-    return new Contents(nodes, events, votes.stream().findFirst());
-  }
-
-  /** Returns the votes setting that these changes record for a live node, if any. */
-  static Optional<Integer> recordedVotes(List<Change> changes) {
-    return changes.stream()
-        .flatMap(change -> change instanceof Change.OfRecord of ? of.record().stream() : Stream.empty())
-        .filter(record -> record.state().isAlive()).flatMap(record -> record.settings().stream())
-        .map(SharedSettings::votes).findFirst();
+    return new Contents(nodes, events, votes);
   }
 
   /**

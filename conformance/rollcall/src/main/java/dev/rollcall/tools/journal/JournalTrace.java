@@ -31,9 +31,13 @@ public final class JournalTrace {
     JournalSteps steps = new JournalSteps(new TreeSet<>(), start);
     Deque<TraceState> latest = new ArrayDeque<>();
     latest.add(new TraceState(0, TraceState.INIT, Map.of(), store(steps)));
+    RecordedVotes votes = new RecordedVotes();
+    votes.add(start.changes());
     long end = found.accepted() + (found.isAccepted() ? 0 : 1);
     for (long i = 0; i < end && events.hasNext(); i++) {
-      TraceState next = next(steps, events.next());
+      JournalEvent event = events.next();
+      votes.add(event.changes());
+      TraceState next = next(steps, event);
       if (i + 1 == end || !next.vars().equals(latest.getLast().vars())) {
         latest.add(next);
       }
@@ -41,12 +45,14 @@ public final class JournalTrace {
         latest.remove();
       }
     }
+    events.forEachRemaining(event -> votes.add(event.changes()));
     List<TraceState> states = new ArrayList<>();
     latest.forEach(state -> states.add(state.at(states.size())));
     TraceHeader header = TraceHeader.of("", "", "journal", List.copyOf(states.get(0).vars().keySet()));
     String[] rejection = found.rejection().orElse("").split("\n", 2);
+    String caveat = votes.inconclusiveRejection().map(text -> text + "\n\n").orElse("");
     return new Trace(found.isAccepted() ? header
-        : header.withNote("divergence", rejection[0]).withNote("details", rejection[1].strip()), states);
+        : header.withNote("divergence", rejection[0]).withNote("details", caveat + rejection[1].strip()), states);
   }
 
   private static TraceState next(JournalSteps steps, JournalEvent event) {

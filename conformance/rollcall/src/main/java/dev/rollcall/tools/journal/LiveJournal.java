@@ -19,6 +19,7 @@ public final class LiveJournal implements Iterator<JournalEvent> {
   private final JournalReader reader;
   private final BooleanSupplier awaitMore;
   private final Queue<JournalEntry> read = new ArrayDeque<>();
+  private final RecordedVotes votes = new RecordedVotes();
   private Versionstamp after;
   private String latest = "no event yet";
 
@@ -53,6 +54,11 @@ public final class LiveJournal implements Iterator<JournalEvent> {
     return true;
   }
 
+  /** Returns the values of the votes setting in the events that were returned so far. Later events add to it. */
+  RecordedVotes votes() {
+    return votes;
+  }
+
   /** Waits for the next event, and returns it without consuming it. */
   Optional<JournalEvent> peek() {
     return hasNext() ? Optional.of(read.element().event()) : Optional.empty();
@@ -66,6 +72,7 @@ public final class LiveJournal implements Iterator<JournalEvent> {
     JournalEntry entry = read.remove();
     after = entry.versionstamp();
     latest = JournalLines.line(entry);
+    votes.add(entry.event().changes());
     return entry.event();
   }
 }

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
@@ -48,16 +49,19 @@ import picocli.CommandLine.Spec;
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",
-        "All nodes must have the journal enabled. docs/running-checks.md explains what a result means. "
-            + "Events before a snapshot are ignored, unless they go back to the start of the cluster.",
+        "All nodes must have the journal enabled. If the files contain a snapshot, validation starts there, unless "
+            + "they also contain the cluster's very first join. docs/running-checks.md explains what a result means.",
+        "",
+        "The specification has a single value for votes. If the journal records several, because the cluster was "
+            + "restarted with another, the command names them, and a rejection ends with exit code 2.",
         "",
         "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
             + "See docs/own-system.md.",
         "",
-        "Search limits: up to five unlogged steps are inserted before an event. If that fails, the command "
-            + "reconsiders the last 30 events, or the last 300 with steps that the action has needed before. A valid "
-            + "log that needs more is rejected."},
+        "Search limits: the command inserts up to five unlogged steps before an event. If the event is still "
+            + "impossible, it tries inserting steps among the last 30 events. It goes back up to 300 events for steps "
+            + "that the same action has needed before. A valid log that needs a wider search is rejected."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
@@ -160,7 +164,7 @@ public final class ValidateCommand implements Callable<Integer> {
         found = JournalValidator.validate(specDir, contents.nodes(), usedVotes, journal.start(),
             Stream.generate(journal::next).limit(contents.events()).peek(event -> progress.done("")).iterator());
       }
-      return printResult(found, usedVotes, journal.latest());
+      return printResult(found, usedVotes, contents.recorded(), journal.latest());
     } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
       throw new BadInputException(e.getMessage());
     }
@@ -169,7 +173,7 @@ public final class ValidateCommand implements Callable<Integer> {
   private int follow() {
     RealCluster followed = new RealCluster(command, cluster, location);
     Keys keys = followed.keys();
-    return followed.withStore("; run the command again to resume from that time", store -> {
+    return followed.withStore("; run the command again to follow the cluster from then on", store -> {
       followed.warnIfUnknown(store);
       return follow(store, keys);
     });
@@ -180,20 +184,27 @@ public final class ValidateCommand implements Callable<Integer> {
     long end = Rollcall.environment(command).clock().nanos() + time.toNanos();
     LiveJournal journal = new LiveJournal(store, keys, start.after(),
         () -> Rollcall.environment(command).clock().nanos() < end && Rollcall.environment(command).clock().pause(POLL));
-    System.err.println("Following " + cluster + " for " + time + "; Ctrl-C ends it.");
+    System.err.println("Following " + cluster + " for " + Durations.text(time) + "; Ctrl-C ends it.");
     Rollcall.environment(command).signals().interruptThisThread();
-    // In a cluster without live nodes, the first join records the setting.
-    int usedVotes = votes.or(JournalFiles.recordedVotes(start.changes())
-        .or(() -> journal.peek().map(JournalEvent::changes).flatMap(JournalFiles::recordedVotes)));
+    RecordedVotes recorded = journal.votes();
+    recorded.add(start.changes());
+    if (recorded.lowest().isEmpty()) { // In a cluster without live nodes, the first join records the setting.
+      journal.peek().map(JournalEvent::changes).ifPresent(recorded::add);
+    }
+    int usedVotes = votes.or(recorded.lowest());
     Result found = JournalValidator.validate(specDir, Set.of(), usedVotes, start, journal);
-    return printResult(found, usedVotes, journal.latest());
+    return printResult(found, usedVotes, recorded, journal.latest());
   }
 
-  private static int printResult(Result found, int usedVotes, String latest) {
+  private static int printResult(Result found, int usedVotes, RecordedVotes recorded, String latest) {
     if (!found.isAccepted()) {
       System.out.print(found.rejection().orElseThrow());
       System.out.println("\n" + latest);
       System.out.println("\nThis is for --votes " + usedVotes + "; the cluster must have run with the same number.");
+      Optional<String> inconclusive = recorded.inconclusiveRejection();
+      if (inconclusive.isPresent()) {
+        throw new BadInputException("no verdict. " + inconclusive.get());
+      }
       return Rollcall.VIOLATION;
     } else if (found.accepted() == 0) {
       throw new BadInputException("there are no events; check that the nodes have the journal enabled");
@@ -202,6 +213,8 @@ public final class ValidateCommand implements Callable<Integer> {
     System.out.printf(Locale.ROOT, "VERIFIED  %,d %s a behaviour of the specification with --votes %d%s%n",
         found.accepted(), found.accepted() == 1 ? "event is" : "events are", usedVotes,
         filled.isEmpty() ? "" : ", with these steps that leave no event: " + filled);
+    recorded.change().ifPresent(change -> System.err.println("note: " + change + " All events were checked with "
+        + "--votes " + usedVotes + ", so a node that was marked as failed with too few votes may go undetected."));
     return Rollcall.VERIFIED;
   }
 }
