@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The settings that nodes state in their records. A command uses them in place of options that were not given. */
+/** Reads the settings in the nodes' records. A command uses them as the defaults of its options. */
 public final class RecordedSettings {
   private static final Duration DEFAULT_LEASE = MembershipConfig.DEFAULT.leaseDuration();
 
@@ -33,8 +33,8 @@ public final class RecordedSettings {
   }
 
   /**
-   * Extends a time that suits the default lease in proportion to a longer one. A shorter lease does not reduce it,
-   * because the command may be further from the store than the members are.
+   * Scales a time that was chosen for the default lease by the ratio of {@code lease} to that default. It never
+   * shortens the time, because the command may have a higher latency to the store than the members have.
    */
   public static Duration extended(Duration time, Duration lease) {
     return lease.compareTo(DEFAULT_LEASE) <= 0 ? time

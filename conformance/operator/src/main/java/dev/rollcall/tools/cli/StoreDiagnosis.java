@@ -43,7 +43,10 @@ public interface StoreDiagnosis extends AutoCloseable {
     }
   }
 
-  /** A future wraps an outage. If a wait for members times out instead, only the failed cleanup shows the outage. */
+  /**
+   * Finds the outages among a failure's causes and suppressed exceptions. A future wraps an outage as its cause. If a
+   * wait for members times out first, the outage appears only as the suppressed failure of the cleanup.
+   */
   private static Stream<Throwable> outages(Throwable failure) {
     if (failure instanceof StoreUnavailableException || failure instanceof OutcomeUnknownException) {
       return Stream.of(failure);
