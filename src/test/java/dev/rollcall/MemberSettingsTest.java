@@ -16,11 +16,12 @@ class MemberSettingsTest {
   @Test
   void a_non_positive_duration_is_rejected_with_the_setting_name() {
     for (Duration bad : List.of(Duration.ZERO, Duration.ofSeconds(-1))) {
-      refused(() -> DEFAULTS.withHeartbeatInterval(bad), "heartbeatInterval is " + bad + ", but must be positive");
-      refused(() -> DEFAULTS.withPollInterval(bad), "pollInterval is " + bad + ", but must be positive");
-      refused(() -> DEFAULTS.withRefreshInterval(bad), "refreshInterval is " + bad + ", but must be positive");
-      refused(() -> DEFAULTS.withDrainTimeout(bad), "drainTimeout is " + bad + ", but must be positive");
-      refused(() -> DEFAULTS.withForgetAfter(bad), "forgetAfter is " + bad + ", but must be positive");
+      String rest = bad.toSeconds() + " s, but must be positive";
+      refused(() -> DEFAULTS.withHeartbeatInterval(bad), "heartbeatInterval is " + rest);
+      refused(() -> DEFAULTS.withPollInterval(bad), "pollInterval is " + rest);
+      refused(() -> DEFAULTS.withRefreshInterval(bad), "refreshInterval is " + rest);
+      refused(() -> DEFAULTS.withDrainTimeout(bad), "drainTimeout is " + rest);
+      refused(() -> DEFAULTS.withForgetAfter(bad), "forgetAfter is " + rest);
     }
     refused(() -> DEFAULTS.withForgetAfter(null), "forgetAfter is null, but must be positive");
   }
@@ -28,8 +29,9 @@ class MemberSettingsTest {
   @Test
   void an_interval_that_overflows_nanoseconds_is_rejected() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
-    refused(() -> DEFAULTS.withHeartbeatInterval(endless), "heartbeatInterval is " + endless + ", but must be at most");
-    refused(() -> DEFAULTS.withPollInterval(endless), "pollInterval is " + endless + ", but must be at most");
+    String rest = Long.MAX_VALUE + " s, but must be at most";
+    refused(() -> DEFAULTS.withHeartbeatInterval(endless), "heartbeatInterval is " + rest);
+    refused(() -> DEFAULTS.withPollInterval(endless), "pollInterval is " + rest);
   }
 
   @Test
@@ -43,9 +45,9 @@ class MemberSettingsTest {
   @Test
   void too_long_heartbeat_and_poll_intervals_are_rejected_with_the_computed_limit() {
     refused(() -> DEFAULTS.withHeartbeatInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
-        "heartbeatInterval is PT6S, but must be at most leaseDuration / 2 = PT10S / 2 = PT5S");
+        "heartbeatInterval is 6 s, but must be at most leaseDuration / 2 = 10 s / 2 = 5 s");
     refused(() -> DEFAULTS.withPollInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
-        "pollInterval is PT6S, but must be at most pollGap / 2 = PT10S / 2 = PT5S");
+        "pollInterval is 6 s, but must be at most pollGap / 2 = 10 s / 2 = 5 s");
   }
 
   @Test

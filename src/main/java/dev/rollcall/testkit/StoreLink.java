@@ -114,7 +114,8 @@ public final class StoreLink implements Store {
 
   static Duration requirePositive(String what, Duration time) {
     if (Objects.requireNonNull(time, what).isNegative() || time.isZero()) {
-      throw new IllegalArgumentException(what + " is " + time + ", but must be positive");
+      throw new IllegalArgumentException(what + " is " + TimeUnit.MILLISECONDS.convert(time)
+          + " ms, but must be positive");
     }
     return time;
   }

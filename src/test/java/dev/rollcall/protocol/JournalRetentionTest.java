@@ -8,6 +8,7 @@ import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.StoreFixture;
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -116,6 +117,6 @@ class JournalRetentionTest {
   @ValueSource(strings = {"PT0S", "PT-1S", "PT0.0009S", "PT240001H"})
   void a_journal_retention_period_outside_the_allowed_range_is_rejected(String retention) {
     assertThatThrownBy(() -> Journal.keeping(Duration.parse(retention))).isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("retention is " + Duration.parse(retention));
+        .hasMessageContaining("retention is " + Durations.text(Duration.parse(retention)));
   }
 }

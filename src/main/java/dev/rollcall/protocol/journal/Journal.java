@@ -8,6 +8,7 @@ import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -50,7 +51,8 @@ public final class Journal {
   public static Journal keeping(Duration retention) {
     if (retention.compareTo(Duration.ofMillis(1)) < 0 || retention.compareTo(MAX_RETENTION) > 0) {
       throw new IllegalArgumentException(
-          "retention is " + retention + ", but must be at least PT0.001S and at most " + MAX_RETENTION);
+          "retention is " + Durations.text(retention) + ", but must be at least 1 ms and at most "
+              + Durations.text(MAX_RETENTION));
     }
     return new Journal(retention);
   }

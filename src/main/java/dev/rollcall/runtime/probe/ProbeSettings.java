@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.probe;
 
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,10 +48,10 @@ public record ProbeSettings(
     advertised.ifPresent(address -> require(HostPort.parse(address).isPresent(), "advertised", address,
         "host:port, as in 10.0.0.5:7411 or [fd00::5]:7411"));
     require(!unauthenticated || secret.isEmpty(), "unauthenticated", true, "false if a secret is set");
-    require(interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0, "interval", interval,
+    require(interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0, "interval", Durations.text(interval),
         "1 ms to 1 hour");
-    require(timeout.compareTo(SHORTEST) >= 0 && timeout.compareTo(interval) <= 0, "timeout", timeout,
-        "at least 1 ms and no longer than interval, which is " + interval);
+    require(timeout.compareTo(SHORTEST) >= 0 && timeout.compareTo(interval) <= 0, "timeout", Durations.text(timeout),
+        "at least 1 ms and no longer than interval, which is " + Durations.text(interval));
     require(maxConnections >= 1, "maxConnections", maxConnections, "at least 1");
     require(backlog >= 1, "backlog", backlog, "at least 1");
   }

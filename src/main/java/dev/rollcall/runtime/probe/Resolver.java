@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.probe;
 
+import dev.rollcall.text.Durations;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -73,7 +74,8 @@ final class Resolver implements AutoCloseable {
     long now = clock.getAsLong();
     long late = begunNanos.values().stream().filter(begun -> now - begun > timeout.toNanos()).count();
     return refusal.map(thrown -> "host names cannot be resolved: " + thrown).or(() -> late < THREADS ? Optional.empty()
-        : Optional.of("host names cannot be resolved: all " + THREADS + " threads have waited for more than " + timeout
+        : Optional.of("host names cannot be resolved: all " + THREADS + " threads have waited for more than "
+            + Durations.text(timeout)
             + ", and " + executor.getQueue().size() + " hosts wait"));
   }
 

@@ -1,6 +1,7 @@
 package dev.rollcall.store.fdb;
 
 import dev.rollcall.store.Bytes;
+import dev.rollcall.text.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -115,7 +116,8 @@ public record FdbOptions(Optional<Path> clusterFile, Location location, Duration
   /** Validates a transaction timeout. FoundationDB would treat one below a millisecond as unlimited. */
   static Duration requireTimeout(Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
-      throw new IllegalArgumentException("timeout is " + timeout + ", but must be at least 1 ms and below 24 days");
+      throw new IllegalArgumentException("timeout is " + Durations.text(timeout)
+          + ", but must be at least 1 ms and below 24 days");
     }
     return timeout;
   }

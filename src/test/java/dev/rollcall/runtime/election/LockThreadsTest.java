@@ -99,7 +99,7 @@ class LockThreadsTest {
   void a_request_that_timed_out_or_was_interrupted_does_not_acquire_the_lock_later() throws Exception {
     Held held = n1.lock("stock").acquire();
     assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ofMillis(20))).isInstanceOf(TimeoutException.class)
-        .hasMessageStartingWith("the lock stock was not acquired within PT0.02S: ");
+        .hasMessageStartingWith("the lock stock was not acquired within 20 ms: ");
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
     Thread waiter = waiting(n2, thrown);
     Await.until("it has queued", this::isAnyQueued);

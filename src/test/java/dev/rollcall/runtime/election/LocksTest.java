@@ -351,6 +351,6 @@ class LocksTest {
     request(n2);
 
     assertThatThrownBy(() -> n2.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
-        .hasMessage("the lock stock was not acquired within PT0S: n1 held it when it was last read");
+        .hasMessage("the lock stock was not acquired within 0 s: n1 held it when it was last read");
   }
 }

@@ -31,11 +31,11 @@ class ProbeSettingsTest {
     assertRefused(() -> ProbeSettings.at("h", -1), "port is -1, but must be 0 to 65535");
     assertRefused(() -> ProbeSettings.at("h", 65536), "port is 65536, but must be 0 to 65535");
     assertRefused(() -> some.withAdvertised("nowhere"), "advertised is nowhere, but must be host:port");
-    assertRefused(() -> some.withTimes(Duration.ZERO, Duration.ZERO), "interval is PT0S, but must be 1 ms to 1 hour");
-    assertRefused(() -> some.withTimes(Duration.ofHours(2), Duration.ofSeconds(1)), "interval is PT2H");
+    assertRefused(() -> some.withTimes(Duration.ZERO, Duration.ZERO), "interval is 0 s, but must be 1 ms to 1 hour");
+    assertRefused(() -> some.withTimes(Duration.ofHours(2), Duration.ofSeconds(1)), "interval is 2 h");
     assertRefused(() -> some.withTimes(Duration.ofSeconds(1), Duration.ofSeconds(2)),
-        "timeout is PT2S, but must be at least 1 ms and no longer than interval, which is PT1S");
-    assertRefused(() -> some.withTimes(Duration.ofSeconds(1), Duration.ZERO), "timeout is PT0S");
+        "timeout is 2 s, but must be at least 1 ms and no longer than interval, which is 1 s");
+    assertRefused(() -> some.withTimes(Duration.ofSeconds(1), Duration.ZERO), "timeout is 0 s");
     assertRefused(() -> some.withMaxConnections(0, 1), "maxConnections is 0, but must be at least 1");
     assertRefused(() -> some.withMaxConnections(1, 0), "backlog is 0, but must be at least 1");
   }

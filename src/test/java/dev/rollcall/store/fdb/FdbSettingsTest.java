@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import dev.rollcall.store.Bytes;
+import dev.rollcall.text.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +81,7 @@ class FdbSettingsTest {
   @ValueSource(strings = {"PT0S", "PT0.0009S", "PT-1S", "PT600H"})
   void a_timeout_outside_the_range_of_foundationdb_is_rejected(Duration timeout) {
     assertThatIllegalArgumentException().isThrownBy(() -> FdbOptions.DEFAULT.withTimeout(timeout))
-        .withMessage("timeout is " + timeout + ", but must be at least 1 ms and below 24 days");
+        .withMessage("timeout is " + Durations.text(timeout) + ", but must be at least 1 ms and below 24 days");
   }
 
   @Test

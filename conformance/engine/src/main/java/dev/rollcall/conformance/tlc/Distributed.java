@@ -4,6 +4,7 @@ import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -101,7 +102,8 @@ public final class Distributed {
         throw new IllegalArgumentException("there cannot be " + localWorkers + " workers");
       }
       if (patience.isNegative() || patience.isZero()) {
-        throw new IllegalArgumentException("patience must be positive, not " + patience);
+        throw new IllegalArgumentException("patience must be positive, not "
+            + TimeUnit.MILLISECONDS.convert(patience) + " ms");
       }
     }
 

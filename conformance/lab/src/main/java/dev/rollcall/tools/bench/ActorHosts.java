@@ -7,6 +7,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +177,8 @@ final class ActorHosts implements AutoCloseable {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (running() < actors) {
       if (System.nanoTime() - end > 0) {
-        throw new IllegalStateException("some actors are still not running after " + TIMEOUT + ": " + phase);
+        throw new IllegalStateException("some actors are still not running after " + Durations.text(TIMEOUT) + ": "
+            + phase);
       }
       outageCheck.run();
       IdleMembers.sleep(TICK);

@@ -5,6 +5,7 @@ import dev.rollcall.ClusterLock;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -146,7 +147,8 @@ public final class Growth {
         Thread.currentThread().interrupt();
         throw new CompletionException(e);
       } catch (TimeoutException e) {
-        throw new IllegalStateException("could not acquire lock " + lock.name() + " within " + ActorHosts.TIMEOUT, e);
+        throw new IllegalStateException("could not acquire lock " + lock.name() + " within "
+            + Durations.text(ActorHosts.TIMEOUT), e);
       }
     }
   }

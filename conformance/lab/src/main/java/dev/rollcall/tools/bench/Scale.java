@@ -7,6 +7,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.bench.StoreTraffic.Counts;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -128,7 +129,8 @@ public final class Scale {
   public Scale(Duration idleTime, long seed, int size, Consumer<String> progress) {
     if (idleTime.compareTo(CONFIG.leaseDuration()) < 0) {
       throw new IllegalArgumentException(
-          "the idle period must be at least one lease of " + CONFIG.leaseDuration() + ", not " + idleTime);
+          "the idle period must be at least one lease of " + Durations.text(CONFIG.leaseDuration()) + ", not "
+              + Durations.text(idleTime));
     }
     if (size < 3) {
       throw new IllegalArgumentException("a cluster of " + size + " has no quorum when one member crashes");

@@ -42,7 +42,7 @@ class FailoverCommandTest {
   void the_failover_command_prints_a_one_line_error_if_the_failure_timeout_is_too_short_for_the_lease() {
     CommandRun done = CommandRun.into(temp, "failover --failure-timeout 1s");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(done.err()).startsWith("error: failureTimeout is PT1S").hasLineCount(1);
+    assertThat(done.err()).startsWith("error: failureTimeout is 1 s").hasLineCount(1);
   }
 
   @Test

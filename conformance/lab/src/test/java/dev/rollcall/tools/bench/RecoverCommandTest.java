@@ -60,7 +60,7 @@ class RecoverCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "--nodes 2 --votes 3 | --nodes must be at least 3",
-      "--failure-timeout 10s | failureTimeout is PT10S"})
+      "--failure-timeout 10s | failureTimeout is 10 s"})
   void invalid_options_give_an_error_without_a_stack_trace(String options, String message) {
     CommandRun done = CommandRun.into(temp, "recover " + options);
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);

@@ -11,6 +11,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import java.time.Duration;
@@ -431,6 +432,6 @@ public final class Fleet {
 
   @Override
   public String toString() {
-    return "at " + time.now() + ": " + members;
+    return "at " + Durations.text(time.now()) + ": " + members;
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate.cluster;
 
+import dev.rollcall.text.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.PriorityQueue;
@@ -135,7 +136,7 @@ public final class VirtualTime {
       finished.acquireUninterruptibly();
       maySleep = false;
       if (failure != null) {
-        throw new IllegalStateException("a scheduled task failed at " + now(), failure);
+        throw new IllegalStateException("a scheduled task failed at " + Durations.text(now()), failure);
       }
     } else {
       runDueTasks();

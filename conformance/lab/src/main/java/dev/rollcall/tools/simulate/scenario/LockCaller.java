@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate.scenario;
 
 import dev.rollcall.ClusterLock;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Name;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class LockCaller {
   }
 
   LockCaller acquire(Duration timeout) {
-    return start("acquire(" + timeout + ")", () -> Optional.of(lock.acquire(timeout)));
+    return start("acquire(" + Durations.text(timeout) + ")", () -> Optional.of(lock.acquire(timeout)));
   }
 
   LockCaller tryAcquire() {

@@ -5,6 +5,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
@@ -94,7 +95,8 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
     @Override
     public String toString() {
       String of = nodes.isEmpty() ? "all" : nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
-      return action + " " + of + (argument == null ? "" : " " + action.argument().orElseThrow() + " " + argument);
+      Object shown = argument instanceof Duration time ? Durations.text(time) : argument;
+      return action + " " + of + (argument == null ? "" : " " + action.argument().orElseThrow() + " " + shown);
     }
   }
 

@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
 import dev.rollcall.tools.simulate.cluster.FairnessCheck;
@@ -176,7 +177,8 @@ public final class Simulation {
       fleet.members().get(i - 1).latency(schedule.links().get((i - 1) % schedule.links().size()));
     }
     if (!schedule.slowestTrip().isZero()) {
-      timeline.add("* links " + schedule.links());
+      timeline.add("* links " + schedule.links().stream().map(link -> "round trip " + Durations.text(link.roundTrip())
+          + " plus " + Durations.text(link.readVersion()) + " for a read version").toList());
     }
     fleet.members().subList(0, schedule.nodes()).forEach(FleetMember::start);
   }

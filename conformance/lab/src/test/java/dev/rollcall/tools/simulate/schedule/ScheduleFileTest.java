@@ -62,7 +62,7 @@ class ScheduleFileTest {
     assertThat(schedule.config().failureTimeout()).isEqualTo(Duration.ofSeconds(4));
     assertThat(ScheduleFile.write(schedule)).isEqualTo(text);
     assertThatThrownBy(() -> ScheduleFile.read("s.json", text.replace("PT4S", "PT2S")))
-        .isInstanceOf(BadScheduleException.class).hasMessageStartingWith("s.json: failureTimeout is PT2S, but must be");
+        .isInstanceOf(BadScheduleException.class).hasMessageStartingWith("s.json: failureTimeout is 2 s, but must be");
   }
 
   @ParameterizedTest
