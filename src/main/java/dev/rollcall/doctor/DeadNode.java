@@ -5,6 +5,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.protocol.DeadNodeRemoval;
 import dev.rollcall.protocol.DeadNodeRemoval.Observation;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Observer;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
@@ -49,7 +50,7 @@ public final class DeadNode {
     if (store.call(transaction -> transaction.snapshot().getRange(keys.all(), 1, false)).isEmpty()) {
       throw new IllegalArgumentException("this store has no cluster " + cluster + "; check its name");
     }
-    MembershipConfig safe = DeadNodeRemoval.withDriftOf(sharedSettings(store, keys), config);
+    MembershipConfig safe = Observer.withDriftOf(sharedSettings(store, keys), config);
     DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, "", keys, store, System::nanoTime,
         InstantSource.system(), peer -> false, safe, UUID::randomUUID, Journal.keptIn(store, keys)));
     Observation first = removal.poll();

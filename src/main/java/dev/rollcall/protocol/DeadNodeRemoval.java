@@ -5,7 +5,6 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -30,7 +29,7 @@ public final class DeadNodeRemoval {
   private final Observer observer = new Observer() {
     @Override
     protected Duration timeout(@Nullable NodeRecord record, MembershipConfig config) {
-      Duration leaseTimeout = super.timeout(record, record == null ? config : withDriftOf(record.settings(), config));
+      Duration leaseTimeout = super.timeout(record, config);
       return leaseTimeout.compareTo(config.failureTimeout()) > 0 ? leaseTimeout : config.failureTimeout();
     }
   };
@@ -62,22 +61,6 @@ public final class DeadNodeRemoval {
       boolean silent = heartbeat.isPresent() && watched.compareTo(timeout) >= 0;
       return record.isPresent() && (silent || record.get().state() == NodeState.FAILED);
     }
-  }
-
-  /**
-   * Raises {@code maxDrift} to the recorded value, and the failure timeout as far as that requires. With a lower drift,
-   * a node could be removed while its lease is still valid on its own clock.
-   */
-  public static MembershipConfig withDriftOf(Optional<SharedSettings> recorded, MembershipConfig config) {
-    double drift = recorded.map(SharedSettings::maxDrift).orElse(0.0);
-    boolean isHigherAndValid = drift > config.maxDrift() && drift < 1;
-    if (!isHigherAndValid) {
-      return config;
-    }
-    Duration lease = config.leaseDuration();
-    Duration expiry = MembershipConfig.builder().maxDrift(drift).build().silenceAfter(lease);
-    return (expiry.compareTo(config.failureTimeout()) > 0 ? config.withFailureTimeout(expiry) : config)
-        .withMaxDrift(drift);
   }
 
   /** Returns a polling interval well below {@code pollGap}, because exceeding that gap restarts the failure timeout. */

@@ -2,8 +2,10 @@ package dev.rollcall.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TakeOverTest {
@@ -29,6 +31,23 @@ class TakeOverTest {
     cluster.fallsSilent(n1);
     cluster.isolates(restarted);
     restarted.does(new TakeOver());
+  }
+
+  @Test
+  void a_process_restarted_with_a_lower_drift_waits_for_the_recorded_drift() {
+    MembershipConfig recorded = n1.context.config();
+    TestProcess optimist = new TestProcess(cluster, n1.id, recorded.withMaxDrift(0));
+    Duration timeout = recorded.silenceAfter(recorded.leaseDuration());
+    optimist.polls();
+    for (int i = 0; i < 10; i++) {
+      cluster.advance(timeout.minusMillis(1).dividedBy(10));
+      optimist.polls();
+    }
+    optimist.isRefused(new TakeOver(), Refusal.NOT_SILENT);
+
+    cluster.advance(Duration.ofMillis(1));
+    optimist.polls();
+    optimist.does(new TakeOver());
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.DeadNodeRemoval;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Observer;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.SharedSettings;
@@ -76,7 +77,7 @@ final class ForgetCommand implements Callable<Integer> {
     Duration longestLease = RecordedSettings.longestLease(status);
     Optional<SharedSettings> shared = RecordedSettings.shared(store, keys);
     MembershipConfig config =
-        DeadNodeRemoval.withDriftOf(shared, settings.toWatch(shared, found.leaseDuration().orElse(longestLease)));
+        Observer.withDriftOf(shared, settings.toWatch(shared, found.leaseDuration().orElse(longestLease)));
     DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, found.address(), keys, store,
         cluster.clock()::nanos, cluster.clock()::now, peer -> false, config, UUID::randomUUID,
         Journal.keptIn(store, keys)));
