@@ -42,6 +42,7 @@
         <include>conformance/examples/*.cfg</include>
         <include>conformance/examples/*.rs</include>
         <include>conformance/examples/*.yml</include>
+        <include>conformance/README.md</include>
         <include>conformance/*/README.md</include>
       </includes>
     </fileSet>

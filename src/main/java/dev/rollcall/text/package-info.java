@@ -1,4 +1,4 @@
-/** Prepares an application's strings for terminals and logs; see {@link dev.rollcall.text.ControlCharacters}. */
+/** Formats strings and durations for terminals, logs and messages. */
 @NullMarked
 package dev.rollcall.text;
 

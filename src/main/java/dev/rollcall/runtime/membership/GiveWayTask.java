@@ -131,7 +131,7 @@ final class GiveWayTask extends MemberTask {
           member.self + " has left so that others can join, and does not rejoin because rejoin is off")));
     }
     String cause = describeCause();
-    member.diagnostics.execute(() -> log.warn("gives way {} because=\"{}\"", member.logId(), cause));
+    member.diagnostics.execute(() -> log.warn("leaves for joiners {} because=\"{}\"", member.logId(), cause));
   }
 
   /** Returns whether the next join must wait. With no other Active node, it would make this one Active at once. */

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Limits the calls that tell a strategy that is unavailable from one that throws for particular actors. Asking about
- * each actor would flood a remote scheduler just when it is down. Not thread-safe.
+ * Decides, with few calls, whether the strategy is down or rejects only some actors. Asking about each actor would
+ * flood a remote scheduler just when it is down. Not thread-safe.
  */
 final class StrategyOutage {
   private static final int INNER_ACTORS = 4;
