@@ -2,8 +2,8 @@
 (* Witnesses for actors, with two processes that have the same node id. *)
 EXTENDS MCActorTwins
 
-\* The first process is cut off; the second takes its place and, as primary, gives
-\* itself the actor that the first still holds.
+\* A process is cut off while it hosts an actor. A second process of the same node
+\* replaces it, becomes primary, and assigns that actor to itself.
 SuccessorTakesItsActors ==
   \E a \in Actors :
     First \in cut /\ hosted[First][a] = 1 /\ Runs(Second, a) /\ hosted[Second][a] = 2

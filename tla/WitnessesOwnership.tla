@@ -10,19 +10,23 @@ Calm == ~(Skip \/ Throw \/ Die \/ CallbackTimeout \/ DrainTimeout \/ Yield \/ Cl
 \* A running actor is deactivated.  It is vacated after its stop callback has returned, and then the future completes.
 ActorStopsBeforeItIsVacated == Decides("granted") /\ wish = "release" /\ started = 1
 
-\* Rebalancing moves an actor whose start callback outlasts the drain timeout: it works while it is placed elsewhere.
+\* Rebalancing moves an actor whose start callback outlasts the drain timeout. The callback is still running when the
+\* actor is placed on another node.
 SlowActorOutlastsItsDrain == Works /\ lease /\ host = "other" /\ wish = "none" /\ phase = "active" /\ request = "none"
 
-\* The member finds out that its node was failed while an actor still works.
+\* A member learns that its node was marked as failed while one of its actors is still running.
 FailedMemberStillWorks == Works /\ failed /\ End
 
-\* An activation commits with an unknown outcome.  The next try finds the placement, and the future completes.
+\* An activation commits, but the member does not learn the outcome. Its next attempt finds the placement, and the
+\* future completes.
 UnknownActivationIsSettled == Decides("granted") /\ doubt /\ applied
 
-\* The store is unavailable until an activation gives up.  It is refused, and nothing is placed.
+\* The store stays unavailable until an activation has used all its attempts. The request is refused, and the actor is
+\* not placed.
 ActivationGivesUp == GiveUp /\ Decides("refused")
 
-\* A move is denied.  Its future says so, and the actor is left to the primary.
+\* The store denies a request to move an actor. The request's future fails, and the primary must find the actor a new
+\* host.
 DeniedMoveIsRefused == txn = "move" /\ Denied /\ Decides("refused")
 
 \* A start callback throws.  The actor is abandoned, and gets no stop callback.
@@ -31,7 +35,8 @@ ActorThatCannotStartIsAbandoned == started = 1 /\ txn = "abandon" /\ result = "r
 \* A start times out, and the actor is placed here again.  Its next start is skipped, because the first still hangs.
 HungStartIsNotRepeated == overdue /\ Skip
 
-\* A start returns after its timeout, when the actor has already been left to the primary.
+\* A start callback returns after its timeout. By then the member has released the actor, so that the primary can move
+\* it.
 StartOutlastsItsTimeout == LateReturn /\ host = "due"
 
 \* A member leaves while an actor runs.  A batch hands the actor over after its stop callback has returned.
@@ -52,7 +57,7 @@ LateLeaderBeginsNextTerm == Starts /\ started = 1
 \* The lease expires and is renewed.  A factory's worker is closed, and opened again in the same epoch.
 WorkerReopensInItsEpoch == Starts /\ told' = started
 
-\* A worker fails, and the member marks its actor to be left to the primary.
+\* A running worker fails. The member decides to release its actor, so that the primary can move it.
 FailedWorkerIsAbandoned == Die
 
 =============================================================================
