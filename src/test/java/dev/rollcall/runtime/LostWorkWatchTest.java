@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.dispatch.RunningCallbacks;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.Store;
@@ -83,13 +84,25 @@ class LostWorkWatchTest {
   }
 
   @Test
+  void an_executor_whose_task_an_error_has_aborted_does_not_excuse_stuck_work() {
+    Dispatcher dispatcher = member.core().dispatcher;
+    dispatcher.actorThreads.add(() -> {
+      assertThat(dispatcher.isBusy(false)).isTrue();
+      runOutOfMemory();
+    });
+
+    assertThat(member.environment().executors().supervisor().outOfMemory.take()).isTrue();
+    assertThat(dispatcher.isBusy(false)).isFalse();
+  }
+
+  @Test
   void a_callback_that_an_error_has_aborted_is_not_reported_as_blocked() throws InterruptedException {
     RunningCallbacks callbacks = new RunningCallbacks(member.core(), member.core().owner);
     assertThatThrownBy(() -> callbacks.runAndExit(() -> {
-      callbacks.enter("activated", ActorId.of("on a pool thread"));
+      callbacks.enter("activated", ActorId.of("on-a-pool-thread"));
       runOutOfMemory();
     })).isInstanceOf(OutOfMemoryError.class);
-    Thread died = new Thread(() -> callbacks.enter("activated", ActorId.of("on a dead thread")));
+    Thread died = new Thread(() -> callbacks.enter("activated", ActorId.of("on-a-dead-thread")));
     died.start();
     died.join();
 

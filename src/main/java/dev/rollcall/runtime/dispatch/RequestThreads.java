@@ -77,6 +77,10 @@ public final class RequestThreads {
     }
   }
 
+  boolean isRunningTask() {
+    return executor.isRunningTask() || extra.isRunningTask();
+  }
+
   ReliableExecutor executor() {
     return executor;
   }

@@ -67,7 +67,8 @@ public final class EarlierBuild implements MemberBuild {
     NodeContext context = assembly.context();
     Driver driver = open(Driver.class, "runtime.MemberDriver", toEarlier.same(context),
         call("protocol.Protocol", "standard"), constant("migration.ActorActions", "STANDARD"),
-        toEarlier.same(assembly.settings()), toEarlier.named("runtime.MemberEnvironment", shaped(assembly.environment())));
+        toEarlier.same(assembly.settings()),
+        toEarlier.named("runtime.MemberEnvironment", shaped(assembly.environment())));
     Platform platform = assembly.platform();
     platform.timer().start(driver::runTimers, () -> {});
     platform.loop().start(driver::run, () -> {
