@@ -41,8 +41,8 @@ public interface MemberMetrics {
 
   /**
    * Invoked for each listener event, on any of the member's threads. An event that stops the application's work can be
-   * counted after its callback. Other callbacks and futures wait for their counts, for up to a second, or for 50 ms on
-   * a thread that also stops work.
+   * counted after its callback. Other callbacks and futures wait for their counts, but only for a limited time: 50 ms
+   * or a second, depending on the thread.
    *
    * @param name the name of the listener method
    */

@@ -53,6 +53,7 @@ class SlowDiagnosticsTest {
     Supervisor supervisor = n1.environment().executors().supervisor();
     supervisor.diagnostics.useThread(supervisor.threads("n1-diagnostics"), 1);
     ManualMember.join(n1);
+    n1.advance(ManualMember.SETTINGS.pollInterval());
   }
 
   /** @param action receives the check, and runs it where the application would read its log or its metrics */
@@ -82,7 +83,7 @@ class SlowDiagnosticsTest {
       return () -> {};
     }));
 
-    assertWrittenFirst("activated", WAIT, check -> {
+    assertWrittenFirst("activated", BRIEF_WAIT, check -> {
       opened.thenRun(check);
       n1.driver().actors().activate(CART);
     });
@@ -98,16 +99,16 @@ class SlowDiagnosticsTest {
       return () -> {};
     }));
     assertWrittenFirst("lost", BRIEF_WAIT, check -> n1.driver().election("reports").resign().thenRun(check));
+    assertWrittenFirst("gained", WAIT, check -> n1.driver().election("billing").campaign().thenRun(check));
   }
 
   @Test
   void each_call_of_a_lock_returns_after_its_counts() throws Exception {
     start(all -> all);
     ClusterLock lock = n1.driver().lock("stock");
-    assertWrittenFirst("gained", WAIT, check -> n1.driver().lock("other").acquireAsync().thenRun(check));
     ClusterLock.Held held = lock.acquire(WAIT);
 
-    assertWrittenFirst("refused", WAIT, check -> {
+    assertWrittenFirst("refused", BRIEF_WAIT, check -> {
       assertThatIllegalStateException().isThrownBy(() -> lock.acquire(WAIT));
       check.run();
     });
@@ -115,6 +116,7 @@ class SlowDiagnosticsTest {
       held.close();
       check.run();
     });
+    assertWrittenFirst("gained", WAIT, check -> n1.driver().lock("other").acquireAsync().thenRun(check));
   }
 
   @Test

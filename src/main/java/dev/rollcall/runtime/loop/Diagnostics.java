@@ -116,7 +116,7 @@ public final class Diagnostics implements Executor {
     awaitPending(WAIT);
   }
 
-  /** Waits like {@link #awaitPending()}, but only for 50 ms, because the calling thread may also have to stop work. */
+  /** Waits like {@link #awaitPending()}, but only for 50 ms. For threads that may also have to stop work. */
   public void awaitPendingBriefly() {
     awaitPending(BRIEF_WAIT);
   }
