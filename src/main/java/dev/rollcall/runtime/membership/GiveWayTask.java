@@ -12,6 +12,7 @@ import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.detect.ProbedReachability;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.text.ControlCharacters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,9 +32,12 @@ import java.util.TreeSet;
  * timeouts to lapse.
  */
 final class GiveWayTask extends MemberTask {
+  /** After its lease of waiting, a joiner needs this many polls to see that this member's heartbeat changes. */
+  private static final int POLLS_UNTIL_CHECK_FAILS = 3;
+
   private final AddressCheck address;
   private final Map<NodeId, Joiner> joiners = new HashMap<>();
-  /** The joiners that have sent a heartbeat after waiting for a lease. */
+  /** The joiners that have sent a heartbeat after waiting for {@link #patience}. */
   private final SortedSet<NodeId> keptOut = new TreeSet<>();
   /** The groups of joiners that did not take over. A larger group may, because joiners also probe each other. */
   private final List<Set<NodeId>> failedGroups = new ArrayList<>();
@@ -113,11 +117,16 @@ final class GiveWayTask extends MemberTask {
         keptOut.remove(node);
       } else if (!known.latest.equals(heartbeat)) {
         joiners.put(node, new Joiner(heartbeat, known.sinceNanos));
-        if (clock.since(known.sinceNanos).compareTo(member.config.leaseDuration()) >= 0) {
+        if (clock.since(known.sinceNanos).compareTo(patience()) >= 0) {
           keptOut.add(node);
         }
       }
     });
+  }
+
+  /** By this time, the check of an unreachable joiner has failed, so it cannot take the place of this member. */
+  private Duration patience() {
+    return member.config.leaseDuration().plus(settings.pollInterval().multipliedBy(POLLS_UNTIL_CHECK_FAILS));
   }
 
   private void giveWay() {

@@ -123,6 +123,9 @@ public final class RecoverTask extends MemberTask {
       log.error("commits lost {} because=\"{}\"", member.logId(), LOSS);
       lossReported.in(member.config.failureTimeout().multipliedBy(TIMEOUTS_OF_REPORT));
     }
+    if (superseded && member.goal().isTemporary()) {
+      member.changeGoal(goal -> goal.left(true));
+    }
     if (!member.wantsMembership()) {
       return;
     }

@@ -4,6 +4,7 @@ import static dev.rollcall.tools.history.Guarantee.MINORITY_IS_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
 
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeState;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class ProbeScenarios extends ClusterScript {
   private static final Consumer<MemberBuilder> AWAITS_PROBES = builder -> builder.joinAwaitsProbes(true);
   private static final Duration LAPSE = FAILURE_TIMEOUT.multipliedBy(4);
+  /** How long a joiner waits before a lone member that it cannot reach reacts. */
+  private static final Duration PATIENCE = LEASE.plus(POLL.multipliedBy(3));
 
   @Checks(MINORITY_IS_REPORTED)
   void a_member_that_no_peer_reaches_reports_its_address_after_a_lease() {
@@ -173,7 +176,7 @@ final class ProbeScenarios extends ClusterScript {
       sound = sound.stream().map(member -> awaitingOutsider(run().fleet().replace(member.machine()))).toList();
       sound.forEach(ScriptedMember::join);
 
-      await(viewIs(sound).and(primaryAmong(sound)).and(wrong.isIdle()), LEASE.plus(PROBING).plus(PROBING));
+      await(viewIs(sound).and(primaryAmong(sound)).and(wrong.isIdle()), PATIENCE.plus(PROBING).plus(PROBING));
       await(reports(wrong, Code.JOIN_WAITING, wrong + ":7000"));
     }
     heal(sound, List.of(wrong));
@@ -182,20 +185,13 @@ final class ProbeScenarios extends ClusterScript {
 
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
   void two_unreachable_nodes_do_not_take_turns() {
-    ScriptedMember n1 = probingMembers(1).get(0);
-    ScriptedMember first = keptOutBy(n1);
-    n1.leave();
-    await(first.isPrimary(), LAPSE.plus(RECOVERY));
+    ScriptedMember first = joinedAloneAfterFailedCheck();
     ScriptedMember second = awaitingOutsider(run().fleet().add());
     partition(List.of(first), List.of(second));
-    // The slow stop lets the check of the second node fail before the first has left.
-    first.take("x");
-    first.block("stop x");
 
     second.join();
 
-    await(reports(first, Code.JOIN_WAITING, "It has left"), LEASE.plus(PROBING).plus(DRAIN_TIMEOUT));
-    first.unblock("stop x");
+    await(reports(first, Code.JOIN_WAITING, "It has left"), PATIENCE.plus(PROBING));
     await(first.isPrimary(), FAILURE_TIMEOUT.plus(PROBING));
     keep(first.isPrimary().and(not(second.isInView())), LAPSE.plus(RECOVERY));
     expect(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"));
@@ -213,11 +209,45 @@ final class ProbeScenarios extends ClusterScript {
 
     second.join();
 
-    awaitAt(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"), beforeJoin.plus(LEASE),
-        PROBING);
+    awaitAt(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"),
+        beforeJoin.plus(PATIENCE), PROBING);
     keep(first.isPrimary(), LEASE);
     either(second::leave, second::crash);
     await(noMinorityAmong(List.of(first)), RECOVERY);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_that_gives_way_follows_a_later_request_to_join_or_to_leave() {
+    ScriptedMember wrong = joinedAloneAfterFailedCheck();
+    wrong.take("x");
+    wrong.block("stop x");
+    ScriptedMember sound = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(sound), List.of(wrong));
+    sound.join();
+    await(reports(wrong, Code.PEERS_UNREACHABLE), PATIENCE.plus(PROBING));
+
+    either(() -> {
+      Call<?> join = wrong.join();
+      keep(not(join.isDone()), DETECTION);
+      wrong.unblock("stop x");
+      await(sound.isPrimary(), RECOVERY);
+      heal(List.of(sound), List.of(wrong));
+      await(join.isDone().and(viewIs(List.of(wrong, sound))), RECOVERY);
+    }, () -> {
+      either(wrong::leave, wrong::evict);
+      pass(PROBING);
+      wrong.unblock("stop x");
+      await(sound.isPrimary(), RECOVERY);
+      keep(wrong.isStoredAs(NodeState.LEFT), FAILURE_TIMEOUT.plus(PROBING));
+    });
+  }
+
+  private ScriptedMember joinedAloneAfterFailedCheck() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = keptOutBy(n1);
+    n1.leave();
+    await(wrong.isPrimary(), LAPSE.plus(RECOVERY));
+    return wrong;
   }
 
   private ScriptedMember keptOutBy(ScriptedMember peer) {
