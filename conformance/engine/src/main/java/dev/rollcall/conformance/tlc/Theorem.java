@@ -8,7 +8,8 @@ import java.util.Set;
  * or proof counts as evidence for it. Immutable.
  *
  * @param name the name, if any, and the location
- * @param premises the definitions that the left side implies, by name; {@code [][Next]_v} appears as {@link #always}
+ * @param premises the names of the definitions that are conjuncts on the left, such as {@code Spec}, and in turn of
+ *     their conjuncts, such as {@code Init}. A conjunct {@code [][Next]_v} is listed as {@code []Next}
  * @param hypotheses the value of each constant conjunct on the left, in the configuration that was loaded
  * @param conclusions the conjuncts on the right. Each is the name of a property, the name of an invariant formatted by
  *     {@link #always}, or source text
