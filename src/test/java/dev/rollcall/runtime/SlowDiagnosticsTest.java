@@ -103,20 +103,24 @@ class SlowDiagnosticsTest {
   }
 
   @Test
-  void each_call_of_a_lock_returns_after_its_counts() throws Exception {
+  void each_call_of_a_lock_returns_after_its_counts() {
     start(all -> all);
     ClusterLock lock = n1.driver().lock("stock");
-    ClusterLock.Held held = lock.acquire(WAIT);
+    ClusterLock.Held held = n1.advanceUntilDone(lock.acquireAsync());
 
-    assertWrittenFirst("refused", BRIEF_WAIT, check -> {
-      assertThatIllegalStateException().isThrownBy(() -> lock.acquire(WAIT));
-      check.run();
-    });
     assertWrittenFirst("lost", BRIEF_WAIT, check -> {
       held.close();
       check.run();
     });
-    assertWrittenFirst("gained", WAIT, check -> n1.driver().lock("other").acquireAsync().thenRun(check));
+    assertWrittenFirst("gained", WAIT, check -> lock.acquireAsync().thenAccept(again -> {
+      check.run();
+      again.close();
+    }));
+    n1.advanceUntilDone(n1.driver().leave());
+    assertWrittenFirst("refused", BRIEF_WAIT, check -> {
+      assertThatIllegalStateException().isThrownBy(() -> lock.acquire(WAIT));
+      check.run();
+    });
   }
 
   @Test
