@@ -36,8 +36,8 @@ final class LostWorkWatch extends MemberTask {
   private final Supplier<MemberHealth> health;
   private final Deadline suspectUntil = clock.deadline();
   private final Set<Object> suspects = new HashSet<>();
-  /** When the suspects last changed, or had a reason to wait. They share this time, as they may wait for each other. */
-  private long lastProgressNanos;
+  /** When the suspects count as stuck. They share one deadline, because they may be waiting for each other. */
+  private final Deadline stuck = clock.deadline();
   private volatile boolean isSuspecting;
   private volatile boolean isStuck;
 
@@ -58,15 +58,15 @@ final class LostWorkWatch extends MemberTask {
   /** Thread-safe, because the member's own thread may be waiting for the lost work. */
   Optional<Complaint> complaint() {
     boolean isAfterError = isSuspecting || member.supervisor.outOfMemory.isSet();
-    if (isStuck || (isAfterError && isTooLong(member.steps.busyFor()))) {
+    if (isStuck || (isAfterError && member.steps.busyFor().compareTo(stuckTime()) >= 0)) {
       return Optional.of(new Complaint(Code.WORK_STUCK, "some of the member's work has made no progress for "
           + STUCK_LEASES + " leases after an OutOfMemoryError. Restart the process"));
     }
     return Optional.empty();
   }
 
-  private boolean isTooLong(Duration time) {
-    return time.compareTo(member.config.leaseDuration().multipliedBy(STUCK_LEASES)) >= 0;
+  private Duration stuckTime() {
+    return member.config.leaseDuration().multipliedBy(STUCK_LEASES);
   }
 
   @Override
@@ -82,7 +82,7 @@ final class LostWorkWatch extends MemberTask {
       } else {
         postpone();
       }
-      isStuck = !suspects.isEmpty() && isTooLong(clock.since(lastProgressNanos));
+      isStuck = !suspects.isEmpty() && stuck.isDue();
     }
     return deadline.left();
   }
@@ -114,7 +114,7 @@ final class LostWorkWatch extends MemberTask {
     boolean hasNewSuspects = isSuspecting && suspects.addAll(unfinished);
     boolean isWaiting = member.dispatcher.isBusy(unfinished.contains(Code.PLACEMENT_BLOCKED));
     if (hasProgressed || hasNewSuspects || isWaiting) {
-      lastProgressNanos = clock.now();
+      stuck.in(stuckTime());
     }
     isSuspecting = suspectUntil.isAhead();
   }
