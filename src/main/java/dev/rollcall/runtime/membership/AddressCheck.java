@@ -27,15 +27,15 @@ final class AddressCheck {
   private final Deadline lapse;
   private long leaseExpiries;
   private Optional<Heartbeat> peerHeartbeat = Optional.empty();
-  private Result result = Result.NOT_FAILED;
+  private Result result = Result.NOT_SUSPECT;
   private long probedIncarnation;
 
   private enum Result {
-    NOT_FAILED,
+    NOT_SUSPECT,
     /** The join must wait for a probe. */
     FAILED,
-    /** The check has failed, and no probe has arrived since, but the node may join alone. */
-    LAPSED
+    /** No probe has arrived although a peer was running, but the check has lapsed or has not failed yet. */
+    SUSPECT
   }
 
   AddressCheck(MemberContext member, ProbedReachability reachability) {
@@ -45,9 +45,9 @@ final class AddressCheck {
     this.lapse = member.clock.deadline();
   }
 
-  /** Begins the check for a new incarnation. If no probe has arrived since it last failed, it has failed again. */
+  /** Begins the check for a new incarnation. If the address is still suspect, the check fails at once. */
   void begin() {
-    restart(isSuspect() ? Result.FAILED : Result.NOT_FAILED);
+    restart(isSuspect() ? Result.FAILED : Result.NOT_SUSPECT);
   }
 
   private void restart(Result initial) {
@@ -61,7 +61,7 @@ final class AddressCheck {
   void noteProbe() {
     if (isUnprobed() && !reachability.lacksInboundProbe()) {
       probedIncarnation = member.process().incarnation();
-      result = Result.NOT_FAILED;
+      result = Result.NOT_SUSPECT;
     }
   }
 
@@ -70,21 +70,21 @@ final class AddressCheck {
     return member.process().isRunning() && member.process().incarnation() != probedIncarnation;
   }
 
-  /** Returns whether the check has failed at some time, and no probe has arrived since. */
+  /** Returns whether this node has waited beside a running peer, and no probe has arrived since. */
   boolean isSuspect() {
-    return result != Result.NOT_FAILED;
+    return result != Result.NOT_SUSPECT;
   }
 
   /** Records a join without a quorum. Active records may be those of dead nodes, so only a new heartbeat counts. */
   void refusedAmong(Electorate electorate) {
-    if (!reachability.awaitsInboundProbe() || !probeExpected.isDue() || electorate.living().isEmpty()) {
+    if (!reachability.awaitsInboundProbe() || electorate.living().isEmpty()) {
       return;
     }
     Optional<Heartbeat> before = peerHeartbeat;
     peerHeartbeat = member.read(registry -> registry.heartbeat(electorate.living().first()));
     boolean isSamePeer = before.map(Heartbeat::incarnation).equals(peerHeartbeat.map(Heartbeat::incarnation));
     if (isSamePeer && !before.equals(peerHeartbeat)) {
-      result = Result.FAILED;
+      result = probeExpected.isDue() ? Result.FAILED : Result.SUSPECT;
     }
   }
 
@@ -100,7 +100,7 @@ final class AddressCheck {
       leaseExpiries = member.process().lapses();
       lapse.in(lapseTime());
     } else if (lapse.isDue()) {
-      restart(Result.LAPSED);
+      restart(Result.SUSPECT);
     }
   }
 

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 
 /**
  * Handles a member with {@code joinAwaitsProbes} that is alone and has never been probed, while other nodes wait to
- * join. They cannot reach it, so they have no quorum. The member reports that. If its {@link AddressCheck} has failed
- * before, it also gives way: it leaves, and joins again after they have. The first node of a cold start stays, because
+ * join. They cannot reach it, so they have no quorum. The member reports that. If the {@link AddressCheck} suspects its
+ * address, it also gives way: it leaves, and joins again after they have. The first node of a cold start stays, because
  * a joiner with a wrong secret would otherwise stop a sound cluster.
  *
  * <p>If no node has joined after one failure timeout, the waiting nodes are unreachable too. The member then returns,
@@ -43,6 +43,8 @@ final class GiveWayTask extends MemberTask {
   private final List<Set<NodeId>> failedGroups = new ArrayList<>();
   private final Deadline successorExpected = clock.deadline();
   private boolean isGivingWay;
+  /** The view that this member's leave creates. A later one shows a successor, even if that has left again. */
+  private long viewAfterLeave;
 
   /** @param sinceNanos when this incarnation was first seen Joining */
   private record Joiner(Heartbeat latest, long sinceNanos) {}
@@ -65,9 +67,9 @@ final class GiveWayTask extends MemberTask {
   }
 
   private String describeCause() {
-    return ProbedReachability.names(keptOut) + " cannot join, and no probe has arrived at this node's advertised "
-        + "address \"" + ControlCharacters.escape(member.node.address())
-        + "\". Check that address, the firewall, and that all nodes have the same secret";
+    return "no probe has arrived at this node's advertised address \"" + ControlCharacters.escape(member.node.address())
+        + "\", and these nodes cannot join: " + ProbedReachability.names(keptOut)
+        + ". Check that address, the firewall, and that all nodes have the same secret";
   }
 
   @Override
@@ -132,6 +134,7 @@ final class GiveWayTask extends MemberTask {
   private void giveWay() {
     failedGroups.add(Set.copyOf(keptOut));
     isGivingWay = true;
+    viewAfterLeave = member.process().view().number() + 1;
     successorExpected.off();
     if (settings.rejoin()) {
       member.changeGoal(Goal::leavesTemporarily);
@@ -152,7 +155,7 @@ final class GiveWayTask extends MemberTask {
     if (!successorExpected.isSet() || !member.steps.isStoreReachable()) {
       successorExpected.in(member.config.failureTimeout());
     }
-    boolean hasSuccessor = !member.electorate().living().isEmpty();
+    boolean hasSuccessor = member.read(Registry::viewNumber) > viewAfterLeave;
     member.steps.storeAnswered();
     if (hasSuccessor) {
       failedGroups.clear();

@@ -21,8 +21,8 @@ public enum Guarantee {
   /** With peer probes, a member on the smaller side of a partition reports that after a lease. */
   MINORITY_IS_REPORTED(Kind.PROMISE),
   /**
-   * With {@code joinAwaitsProbes}, a node that no peer reaches stays out until the cluster has had no live member for
-   * four failure timeouts. If it has joined alone by then, it gives way to the nodes that return.
+   * With {@code joinAwaitsProbes}, a node that no peer has reached for a lease stays out until the cluster has had no
+   * live member for four failure timeouts. If it joins alone, it gives way to the nodes that return.
    */
   UNREACHABLE_NODE_STAYS_OUT(Kind.PROMISE),
   /** A primary steps down if it reaches less than half of its quorum set. */

@@ -163,13 +163,16 @@ final class ProbeScenarios extends ClusterScript {
   void a_node_that_joined_alone_gives_way_after_each_maintenance_stop() {
     ScriptedMember n1 = probingMembers(1).get(0);
     ScriptedMember wrong = keptOutBy(n1);
-    List<ScriptedMember> sound = List.of(n1, joined(awaitingOutsider(run().fleet().add())));
+    List<ScriptedMember> sound = List.of(n1, awaitingOutsider(run().fleet().add()));
     partitionOneWay(sound, List.of(wrong));
     if (oneOf(false, true)) {
       partitionOneWay(List.of(wrong), sound);
     }
+    sound.get(1).join();
+    await(viewIs(sound), PROBING);
     wrong.request(WorkKind.SERVICE, "x");
 
+    Duration uptime = oneOf(Duration.ZERO, PROBING);
     for (int stop = 0; stop < 2; stop++) {
       sound.forEach(ScriptedMember::leave);
       await(wrong.isPrimary().and(wrong.works("x")), LAPSE.plus(RECOVERY));
@@ -178,9 +181,27 @@ final class ProbeScenarios extends ClusterScript {
 
       await(viewIs(sound).and(primaryAmong(sound)).and(wrong.isIdle()), PATIENCE.plus(PROBING).plus(PROBING));
       await(reports(wrong, Code.JOIN_WAITING, wrong + ":7000"));
+      pass(uptime);
     }
     heal(sound, List.of(wrong));
     await(wrong.isInView(), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_node_gives_way_also_if_the_last_member_left_before_its_check_had_failed() {
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember wrong = awaitingOutsider(run().fleet().add());
+    partitionOneWay(List.of(n1), List.of(wrong));
+    wrong.join();
+    pass(LEASE.minus(SOON));
+    n1.leave();
+    await(wrong.isPrimary(), PROBING);
+
+    ScriptedMember restarted = awaitingOutsider(run().fleet().replace(n1.machine()));
+    restarted.join();
+
+    await(viewIs(List.of(restarted)).and(restarted.isPrimary()), PATIENCE.plus(PROBING).plus(PROBING));
+    heal(List.of(restarted), List.of(wrong));
   }
 
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
@@ -194,7 +215,7 @@ final class ProbeScenarios extends ClusterScript {
     await(reports(first, Code.JOIN_WAITING, "It has left"), PATIENCE.plus(PROBING));
     await(first.isPrimary(), FAILURE_TIMEOUT.plus(PROBING));
     keep(first.isPrimary().and(not(second.isInView())), LAPSE.plus(RECOVERY));
-    expect(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"));
+    expect(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second, first + ":7000"));
     heal(List.of(first), List.of(second));
     await(viewIs(List.of(first, second)).and(noMinorityAmong(List.of(first))), PROBING);
   }
@@ -209,7 +230,7 @@ final class ProbeScenarios extends ClusterScript {
 
     second.join();
 
-    awaitAt(reports(first, Code.PEERS_UNREACHABLE, second + " cannot join", first + ":7000"),
+    awaitAt(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second, first + ":7000"),
         beforeJoin.plus(PATIENCE), PROBING);
     keep(first.isPrimary(), LEASE);
     either(second::leave, second::crash);
