@@ -240,7 +240,8 @@ final class ProbeScenarios extends ClusterScript {
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
   void a_node_that_gives_way_follows_a_later_request_to_join_or_to_leave() {
     ScriptedMember wrong = joinedAloneAfterFailedCheck();
-    wrong.take("x");
+    // The blocked stop prolongs the leave. It is a service, so that the listener's thread can still complete futures.
+    wrong.take(WorkKind.SERVICE, "x");
     wrong.block("stop x");
     ScriptedMember sound = awaitingOutsider(run().fleet().add());
     partitionOneWay(List.of(sound), List.of(wrong));
