@@ -103,11 +103,13 @@ public final class MembersStage implements SimulationStage {
   /**
    * @param origin names the witness or seed that the schedule comes from
    * @param journal the recorded events; empty if the run had no journal
-   * @param missed the first step that the members did not take, by witness; empty if there is none
+   * @param isReached whether the members took all steps of a witness
+   * @param missed the first step that the members did not take, by witness; empty if there is none, or if the witness
+   *     needs a fault that the simulator lacks
    * @param taken the actions that the members took; empty unless they followed a witness
    */
   private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal,
-      Map<String, String> missed, Set<String> taken) {
+      boolean isReached, Map<String, String> missed, Set<String> taken) {
     Schedule schedule() {
       return result.schedule();
     }
@@ -184,7 +186,7 @@ public final class MembersStage implements SimulationStage {
     }
     Map<String, String> missed = new TreeMap<>();
     runs.forEach(run -> missed.putAll(run.missed()));
-    int reached = traces.size() - missed.size();
+    long reached = runs.stream().filter(Run::isReached).count();
     String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
         + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal")
         + (scenarios.isEmpty() ? "" : "; " + count(scenarios.size(), "scenario"));
@@ -231,8 +233,10 @@ public final class MembersStage implements SimulationStage {
     Set<String> taken = new HashSet<>();
     simulation.fleet().afterEachStep((member, action) -> taken.add(action));
     simulation.keepJournal();
-    return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()),
-        firstMiss.get().map(step -> Map.of(name, step)).orElse(Map.of()), taken);
+    SimulationResult result = simulation.run();
+    Optional<String> miss = firstMiss.get();
+    return new Run("witness " + name, result, Optional.of(simulation.journal()), miss.isEmpty(),
+        miss.filter(step -> derived.isPossible()).map(step -> Map.of(name, step)).orElse(Map.of()), taken);
   }
 
   private Run run(String origin, Schedule schedule, boolean keepsJournal) {
@@ -241,7 +245,7 @@ public final class MembersStage implements SimulationStage {
       simulation.keepJournal();
     }
     return new Run(origin, simulation.run(), keepsJournal ? Optional.of(simulation.journal()) : Optional.empty(),
-        Map.of(), Set.of());
+        false, Map.of(), Set.of());
   }
 
   private static Violation first(Run run) {

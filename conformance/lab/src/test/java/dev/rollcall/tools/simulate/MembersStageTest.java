@@ -108,6 +108,14 @@ class MembersStageTest {
     assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("FormerPrimaryStepsDownWhileCut: ");
   }
 
+  @Test
+  void a_witness_with_a_step_that_the_simulator_cannot_take_is_not_reached_and_needs_no_reason() throws IOException {
+    SimulationStage.Result result = run(MemberActions.STANDARD, "CloneReplacesOriginal");
+
+    assertThat(result.row().note()).startsWith("0 of 1 witness reached");
+    assertThat(result.missed()).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"FailedRecordIsForgotten", "ForgottenActorComesBack", "ReleasedActorMoves",
       "PrimaryResignsAndSuccessorIsElected"})

@@ -11,6 +11,8 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.DelayedStore.Latency;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Turns a witness trace into a schedule. Members choose their own steps, so a trace cannot dictate them. A trial run
@@ -63,6 +66,7 @@ public final class WitnessSchedule {
   private final Schedule schedule;
   private final List<TraceState> states;
   private Optional<String> firstMiss = Optional.empty();
+  private boolean isPossible = true;
 
   /** Returns whether the trace is about whole members, rather than one of their pure machines. */
   public static boolean fits(Trace trace) {
@@ -109,6 +113,11 @@ public final class WitnessSchedule {
     return schedule;
   }
 
+  /** Returns false if the trace has a step of the environment that no schedule can bring about, such as a clone. */
+  public boolean isPossible() {
+    return isPossible;
+  }
+
   /** Watches a run of the schedule. The result names the first step that the members have not taken, if any. */
   public Supplier<Optional<String>> firstMissIn(Simulation simulation) {
     StepLog repeated = new StepLog(simulation.fleet(), protocol);
@@ -133,7 +142,7 @@ public final class WitnessSchedule {
     String action = states.get(index).action();
     List<Value> params = List.copyOf(states.get(index).params().values());
     if (params.isEmpty()) {
-      return false;
+      return cannotTake();
     } else if (params.get(0) instanceof Value.Set link) {
       List<NodeId> ends = link.elements().stream().map(Value::toString).sorted().map(this::node).toList();
       taken.skipAll();
@@ -147,11 +156,23 @@ public final class WitnessSchedule {
       case "CutStore" -> inject(ScheduledAction.CUT_STORE, process);
       case "HealStore" -> inject(ScheduledAction.HEAL_STORE, process);
       case "LeaseEnds" -> expireLease(machine(process));
-      default -> {
+      case "FindSilent" -> {
+        // This step is local. The vote or takeover that it enables shows it.
         letRun(process, node(process));
-        yield awaitStep(index, machine(process), params);
+        yield true;
       }
+      default -> isOfMembers(action) ? awaitStep(index, process, params) : cannotTake();
     };
+  }
+
+  private boolean isOfMembers(String action) {
+    return Stream.of(protocol.actions(), ActorActions.STANDARD.all(), ActorActions.OF_ELECTIONS.all())
+        .<GuardedAction<?>>flatMap(List::stream).anyMatch(known -> known.name().equals(action));
+  }
+
+  private boolean cannotTake() {
+    isPossible = false;
+    return false;
   }
 
   /** Returns false for a process that has been replaced, because a schedule addresses only a node's latest one. */
@@ -174,12 +195,11 @@ public final class WitnessSchedule {
     });
   }
 
-  private boolean awaitStep(int index, FleetMember member, List<Value> params) {
+  private boolean awaitStep(int index, String process, List<Value> params) {
+    letRun(process, node(process));
+    FleetMember member = machine(process);
     String action = states.get(index).action();
-    if (action.equals("FindSilent")) {
-      // This step is local. The vote or takeover that it enables shows it.
-      return true;
-    } else if (action.equals("SyncViews")) {
+    if (action.equals("SyncViews")) {
       // Members follow the view by themselves, so only the effect of this step can be required.
       return await(() -> member.process().view().equals(new Registry(trial.contents(), fleet.keys()).view()));
     }
