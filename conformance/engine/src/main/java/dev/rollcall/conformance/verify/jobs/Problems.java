@@ -119,8 +119,7 @@ public final class Problems {
       case SEARCH_FOR_VIOLATION -> true;
       case PROOF -> !isFailingFast() || awaitsProof;
       case OTHER_JOB -> !isFailingFast();
-      case SIMULATION -> failFast ? everythingHolds() : !hasAnyUpTo(Kind.DIVERGED);
-      case COVERAGE -> !hasAnyUpTo(Kind.DIVERGED);
+      case SIMULATION, COVERAGE -> !hasAnyUpTo(Kind.DIVERGED);
       case EVIDENCE -> !hasAnyUpTo(Kind.MISCONFIGURED);
     };
   }
