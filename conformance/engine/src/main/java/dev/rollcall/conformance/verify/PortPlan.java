@@ -37,6 +37,11 @@ final class PortPlan extends Plan {
     return List.of();
   }
 
+  @Override
+  boolean supports(Manifest.Configured entry) {
+    return port.supports(entry);
+  }
+
   /** The job has no cache key, because the files on which a port depends are unknown. */
   @Override
   ExplorationJob explorationOf(Manifest.Model model) {

@@ -8,7 +8,7 @@
  * <ol>
  *   <li>{@code Plan} decides what the run checks, with the parts in {@code plan}.
  *   <li>{@code JobScheduler}, {@code TraceReplays} and {@code Simulations} run the checks, with those in {@code jobs}.
- *   <li>{@code EvidenceCheck} fails a run that checked too little, by the rules in {@code evidence}.
+ *   <li>{@code EvidenceCheck} and {@code GuardEvidence} fail a run that checked too little; see {@code evidence}.
  *   <li>{@code Verification} ends with the verdict and its likeliest cause, which {@code answer} builds.
  * </ol>
  */

@@ -188,7 +188,7 @@ class ChangeTest extends DoorVerification {
     Implementation code = new Implementation(Door.factory(), List.of(NO_LIMIT, mutant("Acquire.same")));
     assertThat(refused(code, true).text()).startsWith("Evidence is missing:\n")
         .contains("spec mutant Acquire.free", "Acquire.same was not killed", "need the guard Acquire.limit",
-            "need the guard Acquire.same", "kills the mutant Acquire.limit", "THEOREM", "conforms in Small.")
+            "need the guard Acquire.same", "THEOREM", "conforms in Small.")
         .containsOnlyOnce("Add a mutant");
   }
 
@@ -320,11 +320,9 @@ class ChangeTest extends DoorVerification {
     Implementation code = new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT));
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     witnessed = List.of("door");
-    unmatched = List.of("Acquire.limit");
-    assertThat(refused(code, true).text()).doesNotContain("Acquire.free").contains("need the guard Acquire.limit",
-        "no witness trace kills the mutant Acquire.limit", "\"system\": \"door\"");
+    assertThat(refused(code, true).text()).doesNotContain("Acquire.free")
+        .contains("no witness trace kills the mutant Acquire.limit", "\"system\": \"door\"");
 
-    unmatched = List.of();
     door.replacing("Door.tla", "BothAreInside ==", """
         \\* A client has no use left.
         Exhausted == holder = {} /\\ \\E c \\in Clients : uses[c] = MaxUses

@@ -14,6 +14,7 @@ import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
+import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -193,9 +194,10 @@ class MembershipPortTest {
     return Optional.empty();
   }
 
-  /** Returns the witnesses and random walks that the quick set replays on every port. */
-  private static List<TraceSource> mandatoryTraces(Manifest manifest) {
-    List<TraceSource> traces = new ArrayList<>();
+  /** Returns the guard traces, witnesses and random walks that the quick set replays on every port. */
+  private List<TraceSource> mandatoryTraces(Manifest manifest) throws IOException {
+    List<TraceSource> traces =
+        new ArrayList<>(CommittedTraces.ofGuards("membership", MembershipPortTest::needsNoOptionalPart, temp));
     manifest.witnesses().stream().filter(MembershipPortTest::isMandatory).map(new WitnessFiles(TRACES)::file)
         .map(TraceSource::file).forEach(traces::add);
     manifest.walksOf(ModelSet.QUICK).stream().filter(MembershipPortTest::isMandatory).forEach(walk -> {
@@ -207,7 +209,10 @@ class MembershipPortTest {
   }
 
   private static boolean isMandatory(Manifest.OfSystem entry) {
-    return entry.system().equals("membership")
-        && MembershipPort.contract(SPEC).optionalParts().stream().noneMatch(part -> part.isNeededBy().test(entry));
+    return entry.system().equals("membership") && needsNoOptionalPart(entry);
+  }
+
+  private static boolean needsNoOptionalPart(Manifest.Configured entry) {
+    return MembershipPort.contract(SPEC).optionalParts().stream().noneMatch(part -> part.isNeededBy().test(entry));
   }
 }

@@ -6,6 +6,8 @@ import static dev.rollcall.conformance.verify.jobs.Problem.Kind.WEAK_SPEC;
 
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.DivergenceCause;
+import dev.rollcall.conformance.model.FollowedSteps;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
@@ -28,6 +30,7 @@ import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import dev.rollcall.conformance.verify.plan.SetPolicy;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
@@ -137,8 +140,9 @@ public final class SpecJobs {
     Witnesses.Result shortest = found.passed() && policy.isExhaustive() ? witnesses.find(witness) : found;
     Problem.Kind kind = shortest.trace().isPresent() ? OUTDATED : WEAK_SPEC;
     List<Problem> problems = new ArrayList<>();
+    String cause = shortest.result().passed() ? whyUnreachable(witness) : "";
     shortest.problems()
-        .forEach(text -> problems.add(kind.of(witness.name(), "witness " + witness.name() + ": " + text)));
+        .forEach(text -> problems.add(kind.of(witness.name(), "witness " + witness.name() + ": " + text + cause)));
     files.witnesses().difference(found, command + " export --witnesses")
         .ifPresent(text -> problems.add(OUTDATED.of(witness.name(), text)));
     Optional<Trace> trace = (shortest.passed() ? found : shortest).trace();
@@ -150,6 +154,18 @@ public final class SpecJobs {
     }
     return new JobFindings.Witness(new Verdict.WitnessRow(witness.name(), trace.isPresent(),
         trace.map(steps -> steps.states().size()).orElse(0)), renewed, problems);
+  }
+
+  /** Names the guard that stops the committed trace of an unreachable witness, if there is one, and the remedy. */
+  private String whyUnreachable(Manifest.Witness witness) {
+    return files.witnesses().read(witness)
+        .map(trace -> trace.states().stream().skip(1).map(TraceState::step).toList())
+        .flatMap(
+            steps -> Tlc.evaluate(witness.runIn(files.specDir()), spec -> FollowedSteps.untilForbidden(spec, steps)))
+        .flatMap(followed -> followed.guards().stream().findFirst()
+            .map(guard -> ". In its committed trace, " + followed.forbidden() + " is now refused by "
+                + DivergenceCause.describe(guard)))
+        .orElse("") + "\nChange the witness in " + witness.module() + ".tla, or the constraints in its configuration.";
   }
 
   /** @param hasModelPassed whether the unmutated spec has passed with the mutant's configuration in this run */

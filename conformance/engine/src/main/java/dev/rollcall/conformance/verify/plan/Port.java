@@ -162,8 +162,13 @@ public final class Port implements ExplorableSystem.Factory {
     return Optional.empty();
   }
 
+  /** Returns whether the port declares every optional part that the entry needs. */
+  public boolean supports(Manifest.Configured entry) {
+    return lackingFor(entry).isEmpty();
+  }
+
   private <T extends Manifest.Configured> List<T> applicable(List<T> entries) {
-    return entries.stream().filter(entry -> lackingFor(entry).isEmpty()).toList();
+    return entries.stream().filter(this::supports).toList();
   }
 
   private List<String> lackingFor(Manifest.Configured entry) {

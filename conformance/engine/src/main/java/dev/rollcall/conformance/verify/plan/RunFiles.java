@@ -28,6 +28,11 @@ public record RunFiles(Path specDir, Path tracesDir, Path outDir) {
     return workDir().resolve("followed").resolve(name + ItfWriter.SUFFIX);
   }
 
+  /** Returns the file for the trace that tests the guard which a spec mutant lacks. */
+  public Path guardTrace(String mutant) {
+    return exportDir().resolve("guards").resolve("guard-" + mutant + ItfWriter.SUFFIX);
+  }
+
   public Path workDir() {
     return outDir.resolve("work");
   }
