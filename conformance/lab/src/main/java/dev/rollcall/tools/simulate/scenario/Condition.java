@@ -33,10 +33,10 @@ record Condition(String text, BooleanSupplier test, List<Supplier<String>> actua
     return new Condition(wording, () -> !holds(), actuals);
   }
 
-  /** Returns the statement, followed by the actual values. */
-  String describeFailure() {
-    return actuals.isEmpty() ? text
-        : actuals.stream().map(Supplier::get).collect(Collectors.joining(", and ", text + "; actual: ", ""));
+  /** Returns the actual values as the end of a sentence; empty if there are none. */
+  String describeActuals() {
+    return actuals.isEmpty() ? ""
+        : actuals.stream().map(Supplier::get).collect(Collectors.joining(", and ", "; actual: ", ""));
   }
 
   private List<Supplier<String>> actualsAnd(List<Supplier<String>> more) {

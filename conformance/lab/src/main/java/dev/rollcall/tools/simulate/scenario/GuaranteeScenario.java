@@ -2,7 +2,6 @@ package dev.rollcall.tools.simulate.scenario;
 
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
-import dev.rollcall.tools.simulate.cluster.Violation;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -30,15 +29,34 @@ public final class GuaranteeScenario {
    *
    * @param variants the number of combinations of the choices that the run has met
    */
-  public record Outcome(GuaranteeScenario scenario, long seed, long variants, Optional<Violation> violation,
+  public record Outcome(GuaranteeScenario scenario, long seed, long variants, Optional<ScenarioFailure> failure,
       List<String> timeline) {
+    /** Orders failed runs for a report: violated rules before failed scripts, and then by length. */
+    public static final Comparator<Outcome> REPORT_ORDER =
+        Comparator.<Outcome, Boolean>comparing(outcome -> outcome.violated().isEmpty())
+            .thenComparingInt(outcome -> outcome.timeline().size());
 
-    /** Describes a failed run. The first line names the property, and the last one repeats the run. */
+    /** Returns the rule whose check failed; empty if the run passed or only its script failed. */
+    public Optional<Guarantee> violated() {
+      return failure.flatMap(ScenarioFailure::violated);
+    }
+
+    public Optional<ScenarioFailure> violation() {
+      return failure;
+    }
+
+    /** Describes a failed run in one line. */
+    public String headline() {
+      ScenarioFailure found = failure.orElseThrow();
+      return found.what() + " in the scenario " + scenario.name() + ", seed " + seed
+          + (found.subject().isEmpty() ? "." : ": " + found.subject() + ".");
+    }
+
+    /** Describes a failed run in full. The last line repeats the run. */
     public String report(String command) {
-      Violation found = violation.orElseThrow();
-      return String.join("\n", found.promise() + " is violated by whole members.",
-          "The scenario " + scenario.name() + "; * is a fault or a call:", String.join("\n", timeline),
-          "at " + VirtualTime.seconds(found.at()) + " s: " + found,
+      ScenarioFailure found = failure.orElseThrow();
+      return String.join("\n", headline(), "The timeline; * is a fault or a call:", String.join("\n", timeline),
+          "at " + VirtualTime.seconds(found.at()) + " s: " + found.details(),
           "Repeat with: " + command + " simulate --scenario " + scenario.name() + " --seed " + seed);
     }
   }
@@ -85,7 +103,7 @@ public final class GuaranteeScenario {
     for (long seed = 0; seed < variants * seedsEach; seed++) {
       Outcome outcome = run(build, seed);
       outcomes.add(outcome);
-      if (outcome.violation().isPresent()) {
+      if (outcome.failure().isPresent()) {
         break;
       }
       variants = Math.max(variants, outcome.variants());

@@ -20,7 +20,6 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
-import dev.rollcall.tools.simulate.cluster.Violation;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import dev.rollcall.tools.simulate.schedule.ScheduleSteps;
 import java.time.Duration;
@@ -38,7 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One run of a {@link GuaranteeScenario}, up to its first violation. The script is a task in virtual time, which sleeps
+ * One run of a {@link GuaranteeScenario}, up to its first failure. The script is a task in virtual time, which sleeps
  * while it waits. Afterwards all faults end, and the members must come to rest and close. Single-use and not
  * thread-safe.
  */
@@ -62,7 +61,7 @@ final class ScenarioRun {
   private final List<ScriptedMember> members = new ArrayList<>();
   private final List<Call<?>> calls = new ArrayList<>();
   private final List<String> timeline = new ArrayList<>();
-  private Optional<Violation> violation = Optional.empty();
+  private Optional<ScenarioFailure> failure = Optional.empty();
   /** What the script is waiting for, or null while it runs. */
   private Wait wait;
   private long variants = 1;
@@ -71,7 +70,7 @@ final class ScenarioRun {
 
   private record Wait(BooleanSupplier until, Semaphore script, AtomicBoolean isMet) {}
 
-  /** Unwinds the script after a violation. */
+  /** Unwinds the script after a failure. */
   private static final class StopException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -109,10 +108,9 @@ final class ScenarioRun {
       members.forEach(ScriptedMember::crash);
       fleet.shutDown();
     } catch (IllegalStateException e) {
-      violation = violation.or(
-          () -> Optional.of(new Violation(time.now(), subject(), "a thread died of " + e.getCause())));
+      failure = failure.or(() -> Optional.of(ScenarioFailure.exception(time.now(), "a thread", causeOf(e))));
     }
-    return new GuaranteeScenario.Outcome(scenario, seed, variants, violation, timeline);
+    return new GuaranteeScenario.Outcome(scenario, seed, variants, failure, timeline);
   }
 
   private void play() {
@@ -120,17 +118,21 @@ final class ScenarioRun {
       scenario.play(this);
       comeToRest();
     } catch (ReflectiveOperationException e) {
-      violated(subject(), "the scenario threw " + e.getCause());
+      fail(ScenarioFailure.exception(time.now(), "the script", causeOf(e)));
     } catch (StopException e) {
-      // The violation is recorded.
+      // The failure is recorded.
     }
     isOver = true;
+  }
+
+  private static Throwable causeOf(Exception wrapper) {
+    return Objects.requireNonNullElse(wrapper.getCause(), wrapper);
   }
 
   private void comeToRest() {
     members.forEach(ScriptedMember::finish);
     for (Call<?> call : List.copyOf(calls)) {
-      await(Guarantee.FUTURES_COMPLETE, call.isDone(), Script.RECOVERY);
+      await(call.isDone(), Script.RECOVERY);
     }
     // Other tasks run between the event that ends a wait and the script, and may start new work.
     Duration deadline = time.now().plus(Script.RECOVERY);
@@ -140,8 +142,8 @@ final class ScenarioRun {
     history.violationsAtRest().forEach(this::violated);
     for (ScriptedMember member : members) {
       if (member.isLive()) {
-        await(Guarantee.FUTURES_COMPLETE, member.close().succeeds(), Script.LEASE);
-        await(Guarantee.CALLBACKS_ALTERNATE, member.isIdle(), Script.SOON);
+        await(member.close().succeeds(), Script.LEASE);
+        await(member.isIdle(), Script.SOON);
       }
     }
   }
@@ -198,19 +200,15 @@ final class ScenarioRun {
   }
 
   void await(Condition condition, Duration within) {
-    await(subject(), condition, within);
-  }
-
-  private void await(Guarantee guarantee, Condition condition, Duration within) {
     if (!passUntil(condition.test(), within)) {
-      violated(guarantee, "expected within " + within.toMillis() + " ms: " + condition.describeFailure());
+      fail(ScenarioFailure.missedDeadline(time.now(), condition, within));
       throw new StopException();
     }
   }
 
   void keep(Condition condition, Duration duration) {
     if (passUntil(() -> !condition.holds(), duration)) {
-      violated(subject(), "expected at this point: " + condition.describeFailure());
+      fail(ScenarioFailure.failedExpectation(time.now(), condition));
       throw new StopException();
     }
   }
@@ -224,14 +222,14 @@ final class ScenarioRun {
     });
   }
 
-  private Guarantee subject() {
-    return scenario.guarantees().get(0);
+  private void violated(Guarantee rule, String why) {
+    fail(ScenarioFailure.violation(time.now(), rule, why));
   }
 
-  private void violated(Guarantee guarantee, String why) {
+  private void fail(ScenarioFailure found) {
     if (!isOver) {
       isOver = true;
-      violation = Optional.of(new Violation(time.now(), guarantee, why));
+      failure = Optional.of(found);
       wake(wait);
     }
   }

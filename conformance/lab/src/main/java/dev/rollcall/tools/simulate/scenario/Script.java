@@ -41,7 +41,7 @@ abstract class Script {
 
   private ScenarioRun run;
 
-  /** Marks a scenario. A failed expectation violates the first of its guarantees. */
+  /** Marks a scenario, and lists the guarantees that it exercises. A {@link ScenarioFailure} does not blame them. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.METHOD)
   @interface Checks {

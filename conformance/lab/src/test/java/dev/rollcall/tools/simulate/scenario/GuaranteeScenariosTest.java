@@ -6,16 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
+import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
-import dev.rollcall.tools.simulate.cluster.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,31 +50,64 @@ class GuaranteeScenariosTest {
   }
 
   @Test
-  void a_failure_names_the_property_the_calls_and_a_command_that_repeats_it() {
+  void a_failure_names_the_scenario_the_calls_and_a_command_that_repeats_it() {
     MemberBuild ignoresCancel = Builds.acquiring(lock -> lock.acquireAsync().copy());
     GuaranteeScenario scenario = GuaranteeScenario.named("NoLockIsLeftBehind").get(0);
 
     List<GuaranteeScenario.Outcome> runs = scenario.runVariants(ignoresCancel, 1);
 
     GuaranteeScenario.Outcome failed = runs.get(runs.size() - 1);
-    assertThat(failed.report("rollcall")).startsWith("NoLockIsLeftBehind is violated")
+    assertThat(failed.report("rollcall")).contains(" in the scenario " + scenario.name() + ", seed " + failed.seed())
         .contains("n2 calls lock(x).acquireAsync()")
         .endsWith("Repeat with: rollcall simulate --scenario " + scenario.name() + " --seed " + failed.seed());
     assertThat(scenario.run(ignoresCancel, failed.seed())).isEqualTo(failed);
-    assertThat(scenario.run(MemberActions.STANDARD, failed.seed()).violation()).isEmpty();
+    assertThat(scenario.run(MemberActions.STANDARD, failed.seed()).failure()).isEmpty();
   }
 
-  private static Violation violationOf(String scenario, MemberBuild build) {
+  private static ScenarioFailure failureOf(String scenario, MemberBuild build) {
     List<GuaranteeScenario.Outcome> runs = GuaranteeScenario.named(scenario).get(0).runVariants(build, 1);
-    return runs.get(runs.size() - 1).violation().orElseThrow();
+    return runs.get(runs.size() - 1).failure().orElseThrow();
   }
 
   @ParameterizedTest
-  @CsvSource({"12, not before", "20, expected within"})
-  void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String expectation) {
+  @CsvSource({"12, An expectation failed, not before", "20, A deadline was missed, waited"})
+  void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String what, String subject) {
     MemberBuild mistimed = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(failureTimeout)));
 
-    assertThat(violationOf("an_actor_migrates_with_a_single_activation", mistimed).toString()).contains(expectation);
+    ScenarioFailure failure = failureOf("an_actor_migrates_with_a_single_activation", mistimed);
+
+    assertThat(failure.what()).isEqualTo(what);
+    assertThat(failure.subject()).contains(subject);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      0 | A deadline was missed in the scenario fail, seed 0: waited 2 s for "the term is 7".
+      1 | An expectation failed in the scenario fail, seed 1: "the term is 7".
+      2 | An exception was thrown in the scenario fail, seed 2: NoSuchElementException.
+      3 | An exception was thrown in the scenario fail, seed 3: NoSuchElementException.
+      4 | A deadline was missed in the scenario fail, seed 4: waited
+      """)
+  void a_failed_script_violates_no_rule(int seed, String headline) {
+    class Failing extends ClusterScript {
+      @Checks(Guarantee.NO_SPLIT_BRAIN)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void fail() {
+        ScriptedMember n1 = member();
+        Runnable throwing = () -> {
+          throw new NoSuchElementException();
+        };
+        either(() -> await(termIs(7)), () -> expect(termIs(7)), throwing, () -> after(AT_ONCE, throwing),
+            () -> run().calls().add(new Call<>(n1, "call", new CompletableFuture<>())));
+        pass(MOMENT);
+      }
+    }
+
+    String report = GuaranteeScenario.of(Failing::new).get(0).run(MemberActions.STANDARD, seed).report("rollcall");
+
+    assertThat(report).startsWith(headline).doesNotContain("NoSplitBrain")
+        .endsWith("Repeat with: rollcall simulate --scenario fail --seed " + seed);
+    assertThat(ViolatedProperty.in(List.of(report))).isEmpty();
   }
 
   @Test
@@ -86,8 +121,8 @@ class GuaranteeScenariosTest {
       }
     }
 
-    assertThat(GuaranteeScenario.of(WrongTerm::new).get(0).run(MemberActions.STANDARD, 0).violation().orElseThrow()
-        .why()).contains("the term is 7").endsWith("; actual: the term is 1, and the view number is 2");
+    assertThat(GuaranteeScenario.of(WrongTerm::new).get(0).run(MemberActions.STANDARD, 0).failure().orElseThrow()
+        .details()).endsWith("; actual: the term is 1, and the view number is 2");
   }
 
   @Test
@@ -95,14 +130,15 @@ class GuaranteeScenariosTest {
     MemberBuild stopsCounting = Builds.answering("view",
         real -> none -> new MembershipView(Math.min(3, real.api().view().number()), real.api().view().members()));
 
-    assertThat(violationOf("MembershipConsistency", stopsCounting).promise()).isEqualTo("MembershipConsistency");
+    assertThat(failureOf("MembershipConsistency", stopsCounting).what())
+        .isEqualTo("MembershipConsistency is violated by whole members");
   }
 
   @Test
   void the_simulator_counts_the_votes_itself() {
     MemberBuild capped = Builds.withConfig(config -> config.withVotes(2));
 
-    assertThat(violationOf("VotesFailNodes", capped).toString()).contains("with 2 of 3 votes",
+    assertThat(failureOf("VotesFailNodes", capped).details()).contains("with 2 of 3 votes",
         "DecisionChecks.java restates VotesDecide");
   }
 
@@ -121,8 +157,8 @@ class GuaranteeScenariosTest {
     MemberBuild countsPendingProbes = Builds.withProbes(real -> Builds.replacing(PeerProbes.class, real, "answered",
         arguments -> real.answered((NodeId) arguments[0]).or(() -> Optional.of(true))));
 
-    assertThat(GuaranteeScenario.of(OldCut::new).get(0).run(countsPendingProbes, 0).violation().orElseThrow()
-        .toString()).contains("performed ElectPrimary although it reaches only");
+    assertThat(GuaranteeScenario.of(OldCut::new).get(0).run(countsPendingProbes, 0).failure().orElseThrow()
+        .details()).contains("performed ElectPrimary although it reaches only");
   }
 
   @Test
@@ -133,6 +169,6 @@ class GuaranteeScenariosTest {
         assembly.leaveOnClose()));
 
     assertThat(GuaranteeScenario.named("DrainTimeoutReleases")).isNotEmpty().allSatisfy(scenario -> assertThat(
-        scenario.run(impatient, 0).violation()).map(Violation::promise).contains("WorksOnlyWhilePlaced"));
+        scenario.run(impatient, 0).violated()).contains(Guarantee.WORKS_ONLY_WHILE_PLACED));
   }
 }

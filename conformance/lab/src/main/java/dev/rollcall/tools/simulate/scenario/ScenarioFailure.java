@@ -1,0 +1,39 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import dev.rollcall.text.Durations;
+import dev.rollcall.tools.history.Guarantee;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Why a run of a scenario failed. Only a rule's own check reports that rule as violated. A missed deadline, a failed
+ * expectation or an exception names no rule, because it can arise in any step of a script, including the setup.
+ *
+ * @param at the virtual time of the failure
+ * @param violated the rule whose check failed; empty if the script failed
+ * @param what the start of the headline, which the scenario and seed follow
+ * @param subject the end of the headline: the condition or the exception; may be empty
+ * @param details what was observed at the time of the failure
+ */
+public record ScenarioFailure(Duration at, Optional<Guarantee> violated, String what, String subject, String details) {
+  static ScenarioFailure violation(Duration at, Guarantee rule, String why) {
+    return new ScenarioFailure(at, Optional.of(rule), rule + " is violated by whole members", "", rule + ": " + why);
+  }
+
+  static ScenarioFailure missedDeadline(Duration at, Condition awaited, Duration within) {
+    return new ScenarioFailure(at, Optional.empty(), "A deadline was missed",
+        "waited " + Durations.text(within) + " for \"" + awaited.text() + '"',
+        "the deadline passes" + awaited.describeActuals());
+  }
+
+  static ScenarioFailure failedExpectation(Duration at, Condition expected) {
+    return new ScenarioFailure(at, Optional.empty(), "An expectation failed", '"' + expected.text() + '"',
+        "the expectation fails" + expected.describeActuals());
+  }
+
+  /** @param thrower the script or another thread */
+  static ScenarioFailure exception(Duration at, String thrower, Throwable thrown) {
+    return new ScenarioFailure(at, Optional.empty(), "An exception was thrown", thrown.getClass().getSimpleName(),
+        thrower + " throws " + thrown);
+  }
+}
