@@ -13,6 +13,7 @@ import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.journal.JournalValidator;
 import dev.rollcall.tools.operate.JournalLines;
 import dev.rollcall.tools.operate.JournalSnapshot;
@@ -56,6 +57,7 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, the
@@ -73,6 +75,8 @@ public final class MembersStage implements SimulationStage {
   private static final int MAX_SCENARIO_SEEDS = 4;
   /** Calls from callbacks can be thousands, so a report has only the last ones before the violation. */
   private static final int MAX_PRINTED_CALLS = 60;
+  private static final int MAX_OTHER_RULES = 6;
+  private static final int MAX_OTHER_SCENARIOS = 2;
   private static final int WIDTH = 120;
   /** The last job, which validates the journals or minimizes a failed schedule. */
   private static final String RESULTS = "results";
@@ -208,21 +212,50 @@ public final class MembersStage implements SimulationStage {
         outcomes -> shown.done(outcomes.get(0).scenario().name())).stream().flatMap(List::stream).toList();
   }
 
-  /** Prefers a scenario, which is easier to read, unless a schedule violates one of the headline properties. */
+  /**
+   * Describes one failure in full, and the others in one line. Prefers a scenario, which is easier to read, unless a
+   * schedule violates one of the headline properties.
+   */
   private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options, Progress shown)
       throws IOException {
-    Optional<Outcome> scenario = played.stream().filter(outcome -> outcome.violation().isPresent())
-        .min(Comparator.comparingInt(outcome -> outcome.timeline().size()));
+    List<Outcome> scenarios = played.stream().filter(outcome -> outcome.failure().isPresent())
+        .sorted(Comparator.<Outcome>comparingInt(outcome -> rank(ruleOf(outcome))).thenComparing(Outcome.REPORT_ORDER))
+        .toList();
     Optional<Run> schedule = runs.stream().filter(run -> !run.result().passed())
-        .filter(run -> scenario.isEmpty() || HEADLINE.contains(first(run).promise()))
-        .min(Comparator.<Run>comparingInt(run -> rank(first(run)))
+        .filter(run -> scenarios.isEmpty() || HEADLINE.contains(first(run).promise()))
+        .min(Comparator.<Run>comparingInt(run -> rank(first(run).promise()))
             .thenComparing(run -> run.schedule().entries().size()));
     if (schedule.isPresent()) {
       shown.at(RESULTS, "show a violation, minimizing its schedule");
-      return Optional.of(explain(schedule.get(), options));
+      return Optional.of(explain(schedule.get(), options) + others(first(schedule.get()).promise(), scenarios, runs));
+    } else if (scenarios.isEmpty()) {
+      return validate(runs, options, shown);
     }
-    return scenario.isPresent() ? Optional.of(scenario.get().report(options.command()))
-        : validate(runs, options, shown);
+    return Optional.of(scenarios.get(0).report(options.command())
+        + others(ruleOf(scenarios.get(0)), scenarios.subList(1, scenarios.size()), runs));
+  }
+
+  /** Returns the name of the violated rule; empty if only the script failed. */
+  private static String ruleOf(Outcome outcome) {
+    return outcome.violated().map(Guarantee::toString).orElse("");
+  }
+
+  /** Returns a line, with a leading newline, of the other violated rules and failed scenarios; empty if none. */
+  private static String others(String shownRule, List<Outcome> scenarios, List<Run> runs) {
+    List<String> rules = Stream
+        .concat(scenarios.stream().map(MembersStage::ruleOf),
+            runs.stream().flatMap(run -> run.result().broken().stream()))
+        .filter(rule -> !rule.isEmpty() && !rule.equals(shownRule)).distinct()
+        .sorted(Comparator.comparingInt(MembersStage::rank)).toList();
+    List<String> names = scenarios.stream().map(outcome -> outcome.scenario().name()).toList();
+    List<String> parts = new ArrayList<>();
+    if (!rules.isEmpty()) {
+      parts.add("Also violated: " + TextLayout.joinFirst(rules, MAX_OTHER_RULES) + ".");
+    }
+    if (!names.isEmpty()) {
+      parts.add("Other failed scenarios: " + TextLayout.joinFirst(names, MAX_OTHER_SCENARIOS) + ".");
+    }
+    return parts.isEmpty() ? "" : "\n" + String.join(" ", parts);
   }
 
   private Run run(Trace witness) {
@@ -250,11 +283,12 @@ public final class MembersStage implements SimulationStage {
 
   private static Violation first(Run run) {
     return run.result().violations().stream()
-        .min(Comparator.comparingInt(MembersStage::rank).thenComparing(Violation::at)).orElseThrow();
+        .min(Comparator.<Violation>comparingInt(each -> rank(each.promise())).thenComparing(Violation::at))
+        .orElseThrow();
   }
 
-  private static int rank(Violation violation) {
-    return HEADLINE.contains(violation.promise()) ? HEADLINE.indexOf(violation.promise()) : HEADLINE.size();
+  private static int rank(String rule) {
+    return HEADLINE.contains(rule) ? HEADLINE.indexOf(rule) : HEADLINE.size();
   }
 
   private String explain(Run failed, VerifyOptions options) throws IOException {

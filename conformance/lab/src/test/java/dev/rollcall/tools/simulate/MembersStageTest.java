@@ -179,7 +179,8 @@ class MembersStageTest {
     Path file = out.resolve("failures/members.json");
     assertThat(result.row().passed()).isFalse();
     assertThat(result.failure().orElseThrow()).startsWith("NoSplitBrain is violated").contains("NodePause n1")
-        .contains("Repeat with: rollcall simulate --schedule " + file);
+        .contains("Repeat with: rollcall simulate --schedule " + file)
+        .endsWith("\nAlso violated: PrimaryClaimIsCurrent.");
     Simulation again = new Simulation(ScheduleFile.read("members.json", Files.readString(file)), faulty, false);
     again.keepJournal();
     assertThat(again.run().broken()).contains("NoSplitBrain");
@@ -208,15 +209,15 @@ class MembersStageTest {
 
   @Test
   @Tag("slow")
-  void a_failed_scenario_fails_the_stage() throws IOException {
+  void a_failed_script_fails_the_stage_and_the_other_scenarios_get_one_line() throws IOException {
     MemberBuild neverResigns = Builds.answering("resign", real -> none -> CompletableFuture.completedFuture(null));
 
     SimulationStage.Result result =
         new MembersStage(neverResigns).shareOf(Set.of("membership")).run(options(), List.of(), jobs -> Progress.NONE);
 
     assertThat(result.row().passed()).isFalse();
-    assertThat(result.failure().orElseThrow()).startsWith("ResignationEndsTerm is violated")
-        .contains("n1 calls resign()", "Repeat with: rollcall simulate --scenario");
+    assertThat(result.failure().orElseThrow()).containsOnlyOnce("Repeat with: rollcall simulate --scenario")
+        .contains("n1 calls resign()").doesNotContain("violated").containsPattern("\nOther failed scenarios: .+\\z");
   }
 
   @Test
