@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -223,14 +224,13 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new BadInputException("--scenario: nothing is named " + scenario
           + "; give a property such as NoSplitBrain, or all, which runs and names every scenario");
     }
-    boolean passed = true;
+    List<GuaranteeScenario.Outcome> failed = new ArrayList<>();
     for (GuaranteeScenario each : selected) {
       List<GuaranteeScenario.Outcome> runs =
           seed == null ? each.runVariants(actions, seeds == null ? 1 : seeds) : List.of(each.run(actions, seed));
       GuaranteeScenario.Outcome last = runs.get(runs.size() - 1);
-      if (last.violation().isPresent()) {
-        passed = false;
-        System.out.println("FAIL " + last.report(Rollcall.COMMAND) + guard.asArguments());
+      if (last.failure().isPresent()) {
+        failed.add(last);
       } else {
         if (seed != null) {
           last.timeline().forEach(System.out::println);
@@ -238,7 +238,15 @@ public final class SimulateCommand implements Callable<Integer> {
         System.out.println("ok   " + each.name() + ": " + count(runs.size(), "run"));
       }
     }
-    return Rollcall.exitCode(passed);
+    describe(failed, guard.asArguments()).forEach(text -> System.out.println("FAIL " + text));
+    return Rollcall.exitCode(failed.isEmpty());
+  }
+
+  /** Describes one failed scenario in full, and each of the others in one line. */
+  static List<String> describe(List<GuaranteeScenario.Outcome> failed, String arguments) {
+    List<GuaranteeScenario.Outcome> sorted = failed.stream().sorted(GuaranteeScenario.Outcome.REPORT_ORDER).toList();
+    return Stream.concat(sorted.stream().limit(1).map(first -> first.report(Rollcall.COMMAND) + arguments),
+        sorted.stream().skip(1).map(GuaranteeScenario.Outcome::headline)).toList();
   }
 
   private int seeds(ScheduleGenerator generator, MemberActions actions) throws IOException {

@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.simulate.scenario.GuaranteeScenario;
+import dev.rollcall.tools.simulate.scenario.GuaranteeScenario.Outcome;
+import dev.rollcall.tools.simulate.scenario.ScenarioFailure;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +50,19 @@ class SimulateCommandTest {
     assertThat(again.exit()).isEqualTo(Rollcall.VIOLATION);
     assertThat(again.out()).contains("VIOLATED ");
     assertThat(simulate("--schedule " + saved).exit()).as("with the guard").isEqualTo(Rollcall.VERIFIED);
+  }
+
+  @Test
+  void a_violated_rule_is_shown_in_full_and_a_missed_deadline_beside_it_in_one_line() {
+    GuaranteeScenario scenario = GuaranteeScenario.named("no_split_brain").get(0);
+    ScenarioFailure late = new ScenarioFailure(Duration.ZERO, Optional.empty(), "Late", "", "");
+    ScenarioFailure wrong = new ScenarioFailure(Duration.ZERO, Optional.of(Guarantee.EPOCHS_RISE), "Wrong", "", "");
+
+    List<String> texts = SimulateCommand.describe(List.of(new Outcome(scenario, 1, 1, Optional.of(late), List.of()),
+        new Outcome(scenario, 2, 1, Optional.of(wrong), List.of("an event"))), " --without X");
+
+    assertThat(texts).hasSize(2).endsWith("Late in the scenario no_split_brain, seed 1.");
+    assertThat(texts.get(0)).startsWith("Wrong").contains("an event").endsWith("--seed 2 --without X");
   }
 
   @Test

@@ -41,10 +41,6 @@ public final class GuaranteeScenario {
       return failure.flatMap(ScenarioFailure::violated);
     }
 
-    public Optional<ScenarioFailure> violation() {
-      return failure;
-    }
-
     /** Describes a failed run in one line. */
     public String headline() {
       ScenarioFailure found = failure.orElseThrow();
