@@ -34,8 +34,8 @@ public final class GitHubActions {
     if ("true".equals(environment.get("GITHUB_ACTIONS"))) {
       SourceLines sources = new SourceLines(specDir, modules);
       for (String problem : verdict.problems()) {
-        out.println(
-            "::error" + sources.of(problem).map(GitHubActions::properties).orElse("") + "::" + escaped(problem));
+        Optional<SourceLines.Place> place = hasNoSource(problem, verdict) ? Optional.empty() : sources.of(problem);
+        out.println("::error" + place.map(GitHubActions::properties).orElse("") + "::" + escaped(problem));
       }
       annotateMessages(verdict, sources, out);
     }
@@ -46,6 +46,12 @@ public final class GitHubActions {
         new Summary(verdict, file).printMarkdown();
       }
     }
+  }
+
+  /** A simulation that fails without violating a property names no definition, although its words may match one. */
+  private static boolean hasNoSource(String problem, Verdict verdict) {
+    return verdict.simulations().stream().anyMatch(row -> !row.passed() && problem.startsWith(row.name() + ": "))
+        && ViolatedProperty.in(List.of(problem)).isEmpty();
   }
 
   /** Joins all output into one notice, because GitHub shows only the first annotations of a step. */

@@ -84,6 +84,19 @@ class GitHubActionsTest {
     assertThat(report("Release is nowhere", Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error::Release is nowhere");
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {"members: Safe is violated; ::error file=spec%2C old/Lock.tla,line=5::",
+      "members: waited 2 s for Acquire; ::error::"})
+  void the_annotation_for_a_simulation_points_only_to_a_violated_property(String problem, String start)
+      throws IOException {
+    Verdict verdict = Verdict.unreadable("quick", 1, problem)
+        .withSimulations(List.of(new Verdict.SimulationRow("members", false, 1, 1, 1, "")));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    GitHubActions.report(verdict, root.resolve("spec, old"), Optional.empty(), Map.of("GITHUB_ACTIONS", "true"),
+        new PrintStream(out, true, StandardCharsets.UTF_8));
+    assertThat(out.toString(StandardCharsets.UTF_8)).startsWith(start + problem);
+  }
+
   @Test
   void the_job_summary_is_appended_to_its_file_without_printing_anything() throws IOException {
     write("summary.md", "before\n");
