@@ -28,7 +28,7 @@ import java.util.List;
  * SingleActivation are also asserted after every event. {@link #awaitAt} checks a time in both directions.
  *
  * <p>{@code scripts/verify} runs all of them. To see the timeline of one, run
- * {@code scripts/rollcall simulate --scenario no_split_brain --seed 1}. Add {@code --without ElectPrimary.vacant} to
+ * {@code scripts/rollcall simulate --scenario no_split_brain --seed 1}. Add {@code --without SendHeartbeat.claims} to
  * see it fail. Members test quorums and votes before they try a step, so only exploration notices if those guards go.
  */
 final class MembershipScenarios extends ClusterScript {
