@@ -1,8 +1,8 @@
 ---------------------------- MODULE TraceElections ----------------------------
 (***************************************************************************)
-(* The specification for validating journals with elections.  It adds one  *)
-(* action, TakeDueActor.  The other actions, and all steps that leave no   *)
-(* event, are the same as for actors.                                      *)
+(* The specification for validating journals with elections.  It adds the  *)
+(* actions of Elections.  The steps that leave no event are the same as    *)
+(* for actors.                                                             *)
 (*                                                                         *)
 (* The single actor of TraceActorMigration may represent an election: its  *)
 (* variables, including `floor`, are set before each event about it.  The  *)
@@ -15,7 +15,8 @@ TraceElectionsNext ==
   \/ TraceSteps /\ ActorsFollow
   \/ ActorActions
   \/ ActorRequests
-  \/ \E p \in Processes : \E a \in Actors : TakeDueActor(p, a)
+  \/ ElectionActions
+  \/ ElectionRequests
 
 TraceElectionsSpec == TraceInit /\ [][TraceElectionsNext]_allVars
 

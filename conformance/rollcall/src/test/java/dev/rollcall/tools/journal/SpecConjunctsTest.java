@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
-import dev.rollcall.conformance.tlc.SpecInfo.ActionInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.validate.TraceValidator;
-import dev.rollcall.migration.ActorActions;
-import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.journal.Conjuncts.Conjunct;
 import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.IOException;
@@ -48,6 +44,8 @@ class SpecConjunctsTest {
           "a process may be paused between looking at its lease and acting"),
       Map.entry("(CutStore|HealStore|Isolate|HealNetwork|LeaseEnds): .*",
           "such a step is possible at any time, or changes nothing"),
+      Map.entry("(NodeCrash|CreatePartition|HealPartition): .*", "the validator does not enable the action"),
+      Map.entry("SyncViews: .*|.*: (membershipView|viewNum)\\[.*", "no event records which view a process knows"),
       Map.entry(".*: heartbeatReceived' = .*", "a lease may end at once"),
       Map.entry("PrimaryStepDown: (~heartbeatReceived\\[p]|primary' = None)",
           "a process that lost the store may step down without writing, and its lease may have ended"),
@@ -69,7 +67,7 @@ class SpecConjunctsTest {
    */
   private static final List<String> RUN =
       List.of("NodeJoin a1", "NodeJoin b1", "NodeJoinComplete b1", "PrimaryResign a1",
-          "ElectPrimary a1", "NodeJoin c1",
+          "SyncViews a1", "ElectPrimary a1", "NodeJoin c1",
           "ActivateActor a1 actor", "ReleaseActor a1 actor", "NodeJoinComplete c1", "MigrateActors a1 actorb",
           "ActivateActor b1 actor", "DeactivateActor b1 actor", "ForgetActors a1 actor", "ActivateActor a1 actor",
           "Isolate b", "Isolate a", "HealNetwork", "LeaseEnds c1", "FindSilent a1 c", "LeaseEnds a1",
@@ -88,7 +86,8 @@ class SpecConjunctsTest {
         \\/ (TraceSteps /\\ ActorsFollow)
         \\/ ActorActions
         \\/ ActorRequests
-        \\/ \\E p \\in Processes : \\E a \\in Actors : TakeDueActor(p, a)
+        \\/ ElectionActions
+        \\/ ElectionRequests
         \\/ \\E i \\in 1..%d : Drop(i)
       ====
       """;
@@ -100,6 +99,7 @@ class SpecConjunctsTest {
         Processes <- NodeProcesses
         NodeOf <- NodeOfProcess
         None = None
+        Links = {}
         Votes = 1
         Faults = %s
         Actors = {"actor"}
@@ -107,8 +107,6 @@ class SpecConjunctsTest {
         Releasable = {"actor"}
         Forgettable = {"actor"}
       """.formatted(JournalSpec.faults());
-  private static final Set<String> LOGGED = Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
-      ActorActions.OF_ELECTIONS.all()).flatMap(List::stream).map(GuardedAction::name).collect(Collectors.toSet());
   private static final Set<String> SHOWN = Stream.concat(Stream.of("host", "epoch", "due"),
       new JournalSteps(List.of(NodeId.of("a")), JournalSnapshot.EMPTY).variables().keySet().stream())
       .collect(Collectors.toSet());
@@ -120,6 +118,7 @@ class SpecConjunctsTest {
   private final Map<Integer, Conjunct> open = new HashMap<>();
   /** Caches validation results, because many conjuncts yield the same journals and rejecting a journal is slow. */
   private final Map<List<TraceState>, Boolean> rejected = new HashMap<>();
+  private Set<String> unlogged = Set.of();
 
   private TlcRun spec(Conjuncts conjuncts) throws IOException {
     for (String module : conjuncts.modules()) {
@@ -137,15 +136,12 @@ class SpecConjunctsTest {
     conjuncts.all().forEach(conjunct -> open.put(conjunct.number(), conjunct));
     assertThat(UNSEEN.keySet()).allMatch(pattern -> open.values().removeIf(each -> each.name().matches(pattern)));
     assertThat(open).hasSizeGreaterThan(50);
+    unlogged = UnloggedActions.of(JournalValidator.specification(SPEC, Files.createDirectory(temp.resolve("whole"))));
     TlcRun run = spec(conjuncts);
-    Tlc.evaluate(run, spec -> {
-      Set<String> unlogged = spec.spec().actions().stream().map(ActionInfo::name)
-          .filter(name -> !LOGGED.contains(name) && !name.equals("Drop")).collect(Collectors.toSet());
-      return TraceValidator.load(run, unlogged, validator -> {
-        follow(spec, validator);
-        return open;
-      });
-    });
+    Tlc.evaluate(run, spec -> TraceValidator.load(run, unlogged::contains, validator -> {
+      follow(spec, validator);
+      return open;
+    }));
     assertThat(open.values()).extracting(Conjunct::name).isEmpty();
   }
 
@@ -168,9 +164,13 @@ class SpecConjunctsTest {
         .map(value -> " " + value.toString().replaceAll("\\W", "")).collect(Collectors.joining());
   }
 
+  private boolean isLogged(ActionLabel action) {
+    return !unlogged.contains(action.action()) && !action.action().equals("Drop");
+  }
+
   /** Returns the journal with the step's event appended, if the step produces one. */
-  private static List<TraceState> after(List<TraceState> journal, ActionLabel action, StateHandle state) {
-    if (!LOGGED.contains(action.action())) {
+  private List<TraceState> after(List<TraceState> journal, ActionLabel action, StateHandle state) {
+    if (!isLogged(action)) {
       return journal;
     }
     Map<String, Value> shown = new HashMap<>(state.values());
@@ -204,7 +204,7 @@ class SpecConjunctsTest {
         for (StateHandle to : spec.successors(without, action)) {
           List<TraceState> forged = after(journal, action, to);
           if (!allowed.contains(rest(to)) && (forged != journal && decides(validator, drop, forged)
-              || spec.actions(to).stream().filter(next -> LOGGED.contains(next.action())).anyMatch(next -> spec
+              || spec.actions(to).stream().filter(this::isLogged).anyMatch(next -> spec
                   .successors(to, next).stream()
                   .anyMatch(end -> decides(validator, drop, after(forged, next, end)))))) {
             return true;
