@@ -92,7 +92,7 @@ LeadersStay ==
 (* Proved by Z3 for any finite sets of model values: *)
 (* scripts/rollcall prove Elections                  *)
 
-THEOREM ElectionSpec =>
+THEOREM ElectionsAreSafe == ElectionSpec =>
   /\ []ActorsTypeOK
   /\ []SingleActivation
   /\ []RunsWherePlaced
@@ -110,5 +110,8 @@ THEOREM ElectionSpec =>
   /\ LeadersAreLeftAlone
   /\ LeadersStay
   /\ ImplementsMembership
+
+(* The right side of the theorem above, so that stock TLC checks whatever is added to it. *)
+ElectionsConclusion == ElectionsAreSafe!2
 
 =============================================================================

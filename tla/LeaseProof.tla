@@ -16,6 +16,7 @@ ASSUME \E m \in Timeouts : \A n \in Timeouts : n <= m
 -----------------------------------------------------------------------------
 (* Proved by Z3 under these assumptions, for any finite sets of model values: *)
 (* scripts/rollcall prove HeartbeatLease                                      *)
+(* Stock TLC checks a new property only after scripts/verify --accept.        *)
 
 THEOREM Spec =>
   /\ []SilentMeansLeaseOver

@@ -166,6 +166,7 @@ RequestIsServed ==
 
 -----------------------------------------------------------------------------
 (* Proved by Z3 for any number of epochs: scripts/rollcall prove Ownership *)
+(* Stock TLC checks a new property only if its configuration lists it.     *)
 
 THEOREM Spec =>
   /\ []TypeOK

@@ -2,6 +2,7 @@ package dev.rollcall.tools.accept;
 
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,10 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Generates each {@code MODULE.cfg}, which stock TLC reads: a copy of the model that the file's first line names. */
+/**
+ * Generates each {@code MODULE.cfg}, which stock TLC reads: a copy of the model that the file's first line names.
+ *
+ * <p>If the model inherits the theorems of a module {@code M} that defines {@code MConclusion}, the copy also checks
+ * that formula. Stock TLC then checks a property that is added to the theorem before the copy is written again.
+ */
 public final class DefaultConfigurations {
   static final String MARK = "\\* Copy of model ";
+  private static final Pattern INHERITED = Pattern.compile("(?m)^\\\\\\* INHERITS THEOREMS OF (\\w+)");
 
   private DefaultConfigurations() {}
 
@@ -22,7 +31,7 @@ public final class DefaultConfigurations {
     Configurations configurations = Configurations.in(specDir);
     Map<Path, String> texts = new LinkedHashMap<>();
     for (Path file : files(specDir, manifest)) {
-      original(file, manifest).ifPresent(model -> texts.put(file, copy(model, configurations)));
+      original(file, manifest).ifPresent(model -> texts.put(file, copy(specDir, model, configurations)));
     }
     return texts;
   }
@@ -41,9 +50,13 @@ public final class DefaultConfigurations {
         .flatMap(line -> manifest.model(line.substring(MARK.length())));
   }
 
-  private static String copy(Manifest.Model model, Configurations configurations) {
+  private static String copy(Path specDir, Manifest.Model model, Configurations configurations) {
+    String text = configurations.text(model.cfg());
     String copy = MARK + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
-        + configurations.text(model.cfg()).stripTrailing() + "\n";
+        + text.stripTrailing() + "\n"
+        + INHERITED.matcher(text).results().map(module -> module.group(1) + "Conclusion")
+            .filter(name -> ModuleFiles.definition(specDir, model.module(), name).isPresent())
+            .map(name -> "PROPERTY " + name + "\n").collect(Collectors.joining());
     // Stock TLC checks for deadlock by default. The engine does not, because a model may stop at its bounds.
     return ConfigFile.of(copy).keywords().contains("CHECK_DEADLOCK") ? copy : copy + "CHECK_DEADLOCK FALSE\n";
   }

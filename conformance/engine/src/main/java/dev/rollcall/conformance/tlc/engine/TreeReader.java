@@ -257,7 +257,8 @@ final class TreeReader {
   private Expression read(SemanticNode node) {
     Place at = place(node);
     if (node instanceof OpApplNode use) {
-      return read(use, at);
+      // SANY wraps a subexpression that is selected by name, such as Theorem!2, in $Nop.
+      return use.getOperator().getName().toString().equals("$Nop") ? read(use.getArgs()[0]) : read(use, at);
     } else if (node instanceof LetInNode let) {
       return read(let.getBody());
     } else if (node instanceof LabelNode label) {
