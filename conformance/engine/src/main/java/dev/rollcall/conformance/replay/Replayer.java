@@ -4,7 +4,9 @@ import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.ReplayResult.Conforms;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.trace.Advice;
 import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.trace.TraceState;
@@ -139,7 +141,8 @@ public final class Replayer {
       if (hasUnobserved && !assumesUnobserved) {
         throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
-            + " determine these variables, leave them out of the trace with --ignore or ItfOptions.ignoring");
+            + " determine these variables, leave them out of the trace with "
+            + Advice.of("--ignore", "ItfOptions.ignoring"));
       }
       StepCheck.checkVariables(observed(state).keySet(), factory);
       SystemUnderTest system;
@@ -182,7 +185,8 @@ public final class Replayer {
       if (!state.hasAction()) {
         throw new UnreplayableTraceException(
             "the trace does not name the action that leads here. Quint names it if it runs with --mbt. For Apalache,"
-                + " keep it in a variable of the spec, and give that to ItfOptions.actionFrom. Or record it as"
+                + " keep it in a variable of the spec, and give that to "
+                + Advice.of("--action-from", "ItfOptions.actionFrom") + ". Or record it as"
                 + " \"action\", and its parameters as \"params\", in the state's \"#meta\"");
       }
       return state.params() instanceof Picks || system.chosenParameters(state.action()).isEmpty()
@@ -211,8 +215,8 @@ public final class Replayer {
         if (isUnserializable(difference.expected())) {
           throw new UnreplayableTraceException("variable " + difference.variable()
               + " cannot be compared, because the trace has only part of its value: " + difference.expected()
-              + ". Bound the spec's types so that the tool can write the whole value, or leave the variable out with"
-              + " ItfOptions.ignoring");
+              + ". Bound the spec's types so that the tool can write the whole value, or leave the variable out with "
+              + Advice.of("--ignore", "ItfOptions.ignoring"));
         }
       }
       return Diverged.at(state, mismatch);

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.trace.Advice;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -122,8 +123,11 @@ public interface SystemUnderTest extends AutoCloseable {
 
     /** Returns the advice to print if the {@link #variables} differ from the spec's. */
     default String adviceOnVariables() {
-      return "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
-          + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"";
+      return Advice.of(
+          "Report every variable of the spec under \"state\", and no other. To replay without a variable, use"
+              + " --ignore. To explore without one, declare it under \"unobserved\"",
+          "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
+              + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"");
     }
 
     /**

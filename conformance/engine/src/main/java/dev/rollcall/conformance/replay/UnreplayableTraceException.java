@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.replay;
 
+import dev.rollcall.conformance.trace.Advice;
 import java.util.Collection;
 import java.util.TreeSet;
 
@@ -74,8 +75,8 @@ public class UnreplayableTraceException extends RuntimeException {
     public UnaskedStepException(ActionInstance step) {
       super("the spec takes " + step
           + ", but the adapter does not list it among its steps, so nothing would check that the"
-          + " implementation refuses it where the spec disables it. Widen the sets of its parameters,"
-          + " such as @In(\"...\")");
+          + " implementation refuses it where the spec disables it. Widen the sets of its parameters"
+          + Advice.of("", ", such as @In(\"...\")"));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.rollcall.conformance.explore.graph.StateTable;
 import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.trace.Advice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +32,9 @@ public final class HiddenStateCheck {
         .getKey();
     return Optional.of(new Mismatch(Kind.HIDDEN_STATE_DIFFERS, new Details("", List.of(), List.of(), Optional.empty()))
         .withNote(FaultCheck.hiddenStates("the first time", other, "this time", hidden)
-            + "\nIf no later step can depend on the difference, leave it out of hiddenState(), or annotate it with "
-            + "@MayDiffer; otherwise the code acts on history that the spec does not have."));
+            + "\nIf no later step can depend on the difference, leave it out of "
+            + Advice.of("the snapshot", "hiddenState(), or annotate it with @MayDiffer")
+            + "; otherwise the code acts on history that the spec does not have."));
   }
 
   /** Returns the number of distinct spec states visited, without symmetry reduction. */
