@@ -152,7 +152,7 @@ public final class Replayer {
         return Diverged.at(state, StepCheck.crashed(e).orElseThrow());
       }
       try (system) {
-        return of(system, new StepCheck(system));
+        return of(system, new StepCheck(system, Map::equals, StatePaths.ignoredIn(trace.header())));
       }
     }
 

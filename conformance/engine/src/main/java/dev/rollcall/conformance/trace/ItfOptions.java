@@ -11,6 +11,9 @@ import java.util.Set;
  * <p>An adapter for a Quint trace uses the trace's names, such as {@code deposit} and {@code bank::balances}. For
  * Apalache, record the last action in a variable, and name it in {@link #actionFrom(String)}.
  *
+ * <p>In place of a variable, each option accepts a path into one, as a divergence prints it: {@code bank::s.last} or
+ * {@code accounts[alice].log}. That part is removed from the trace's states and from the implementation's.
+ *
  * @param action the field that names the action; empty to use the default of the tool that wrote the trace
  * @param params the field that holds the action's parameters; empty if the action's field holds them
  * @param ignored the fields to skip
@@ -38,7 +41,7 @@ public record ItfOptions(String action, String params, Set<String> ignored) {
     return new ItfOptions(variable, paramsVariable, ignored);
   }
 
-  /** Adds variables to ignore. They may hold any JSON, and are never compared. */
+  /** Adds variables to ignore. They are never compared, and a whole variable may hold any JSON. */
   public ItfOptions ignoring(String... variables) {
     Set<String> more = new HashSet<>(ignored);
     more.addAll(List.of(variables));

@@ -169,7 +169,7 @@ public final class ItfReader implements TraceStream {
       throw in.fail("\"states\" is empty", "A trace has at least its initial state");
     }
     this.ready = states.read();
-    this.header = found.of(states);
+    this.header = StatePaths.ignoring(found.of(states), states.paths());
   }
 
   /**
@@ -202,6 +202,14 @@ public final class ItfReader implements TraceStream {
     try (TraceStream reader = TraceSource.file(file).open()) {
       return Trace.read(reader, Integer.MAX_VALUE - 1);
     }
+  }
+
+  /** Returns the variables and paths that the options name, but that no state has. Reads only as far as necessary. */
+  public Set<String> unmatchedOptions() {
+    while (!states.unmatched().isEmpty() && hasNext()) {
+      next();
+    }
+    return states.unmatched();
   }
 
   @Override

@@ -13,11 +13,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the states of an ITF file one by one. Not thread-safe. */
 final class ItfStates {
   private final ItfInput in;
   private final Set<String> ignored;
+  /** The variables and paths that the options name. */
+  private final Set<String> named;
+  private final Set<String> unmatched;
+  /** The elements of {@link #named} that lead into a variable. */
+  private List<String> paths = List.of();
   private final StepFields stepFields;
   private final Set<String> constantNames;
   private final boolean isDeclared;
@@ -34,6 +40,9 @@ final class ItfStates {
   ItfStates(ItfInput in, ItfOptions options, Collection<String> declaredVars, Collection<String> constantNames) {
     this.in = in;
     this.ignored = options.ignored();
+    this.named = new TreeSet<>(ignored);
+    Stream.of(options.action(), options.params()).filter(name -> !name.isEmpty()).forEach(named::add);
+    this.unmatched = new TreeSet<>(named);
     this.stepFields = new StepFields(options, declaredVars);
     this.constantNames = Set.copyOf(constantNames);
     this.isDeclared = declaredVars != null;
@@ -58,13 +67,24 @@ final class ItfStates {
     return position;
   }
 
+  List<String> paths() {
+    return paths;
+  }
+
+  /** Returns the variables and paths that the options name, but that no state has had so far. */
+  Set<String> unmatched() {
+    return Set.copyOf(unmatched);
+  }
+
   private void declare(Collection<String> names) {
+    unmatched.removeAll(names);
     vars = names.stream()
         .filter(name -> !ignored.contains(name) && !constantNames.contains(name) && !stepFields.contains(name))
         .collect(Collectors.toCollection(LinkedHashSet::new));
     if (vars.isEmpty()) {
       throw in.fail("the trace has no variables", "List the spec's variables in \"vars\"");
     }
+    paths = named.stream().filter(path -> vars.stream().anyMatch(name -> StatePaths.isInside(path, name))).toList();
   }
 
   /** Returns the state that starts at the current token. */
@@ -78,6 +98,7 @@ final class ItfStates {
       String name = in.text();
       in.inside(name.equals("#meta") ? name : "variable " + name);
       in.next();
+      unmatched.removeIf(path -> path.equals(name) || (ignored.contains(name) && StatePaths.isInside(path, name)));
       if (name.equals("#meta")) {
         readMeta();
       } else if (isWanted(name)) {
@@ -86,16 +107,22 @@ final class ItfStates {
         in.skip();
       }
     }
+    unmatched.removeIf(path -> StatePaths.find(fields, path).isPresent());
     if (position > 0) {
       step = stepFields.step(fields, in).orElse(step);
     }
-    TraceState state = new TraceState(position, step.action(), step.params(), complete(fields), enabled);
+    fields.keySet().removeAll(ignored);
+    Map<String, Value> values = complete(fields);
+    TraceState state =
+        new TraceState(position, step.action(), step.params(), StatePaths.without(values, paths), enabled);
     position++;
     return state;
   }
 
   private boolean isWanted(String name) {
-    if (ignored.contains(name) || name.startsWith("#")) {
+    if (stepFields.areInside(name)) {
+      return true;
+    } else if (ignored.contains(name) || name.startsWith("#")) {
       return false;
     } else if (position == 0 || vars.contains(name) || stepFields.contains(name)) {
       return true;
@@ -208,11 +235,16 @@ final class ItfStates {
           || field.equals(given.action()) || field.equals(given.params());
     }
 
+    boolean areInside(String field) {
+      return StatePaths.isInside(given.action(), field) || StatePaths.isInside(given.params(), field);
+    }
+
     /** Returns the step recorded in a state's fields, if any. */
     Optional<Step> step(Map<String, Value> fields, ItfInput in) {
       if (!given.action().isEmpty()) {
         in.inside("variable " + given.action());
-        return Optional.of(step(fields.get(given.action()), fields.get(given.params()), in));
+        return Optional.of(step(StatePaths.find(fields, given.action()).orElse(null),
+            StatePaths.find(fields, given.params()).orElse(null), in));
       }
       return quintFields.entrySet().stream().filter(names -> fields.get(names.getKey()) instanceof Value.Str)
           .findFirst().map(names -> new Step(

@@ -4,12 +4,18 @@ import dev.rollcall.conformance.model.DumpResolver;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.conformance.trace.ItfOptions;
+import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.StatePaths;
+import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.TlcDump;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Shell;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
@@ -17,6 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Opens the traces on a command line: ITF files, and the files that TLC writes with {@code -dumpTrace json}. */
 final class GivenTraces {
@@ -30,12 +40,18 @@ final class GivenTraces {
   private final OwnSpec own;
   private final ItfOptions options;
   private final ItfLimits limits;
+  /** The variables and paths that the options name, but that none of the traces opened so far has. */
+  private final Set<String> unmatched;
 
   GivenTraces(Workspace workspace, OwnSpec own, ItfOptions options, ItfLimits limits) {
     this.workspace = workspace;
     this.own = own;
     this.options = options;
     this.limits = limits;
+    this.unmatched = new TreeSet<>(options.ignored());
+    if (!options.action().isEmpty()) {
+      unmatched.add(options.action());
+    }
   }
 
   static boolean isTrace(Path file) throws IOException {
@@ -67,11 +83,43 @@ final class GivenTraces {
 
   TraceSource source(Path file) throws IOException {
     if (!TlcDump.isDump(file)) {
+      match(file);
       return TraceSource.file(file, options, limits);
     } else if (!options.action().isEmpty()) {
       throw new BadInputException(file + " is from TLC's -dumpTrace json, which names the actions: omit --action-from");
     }
-    return DumpResolver.resolve(TlcDump.read(file, limits), modelOf(file), options.ignored()).source(file.toString());
+    TlcDump dump = TlcDump.read(file, limits);
+    unmatched.removeAll(dump.initial().vars().keySet());
+    return withoutIgnoredPaths(DumpResolver.resolve(dump, modelOf(file), options.ignored())).source(file.toString());
+  }
+
+  /** Describes the options that name nothing in any of the traces opened so far. */
+  Optional<String> unmatchedOptions() {
+    return unmatched.isEmpty() ? Optional.empty() : Optional.of(unmatched.stream()
+        .map(name -> Shell.option(name.equals(options.action()) ? "--action-from" : "--ignore", name).strip())
+        .collect(Collectors.joining(", ", "no trace has the variable or path of ",
+            ". Give a variable, or a path as a divergence prints it, such as accounts[alice].log")));
+  }
+
+  private void match(Path file) throws IOException {
+    if (!unmatched.isEmpty()) {
+      // Here the action is only looked for. Reading it would fail if it is missing.
+      ItfOptions names = ItfOptions.DEFAULT.ignoring(unmatched.toArray(String[]::new))
+          .ignoring(options.ignored().toArray(String[]::new));
+      try (
+          ItfReader trace = ItfReader.open(file.toString(), () -> TextFile.open(file, Long.MAX_VALUE), limits, names)) {
+        unmatched.retainAll(trace.unmatchedOptions());
+      }
+    }
+  }
+
+  /** Like an ignored variable, an ignored path also removes the lists of enabled steps. */
+  private Trace withoutIgnoredPaths(Trace dump) {
+    TraceHeader header = StatePaths.ignoring(dump.header(), options.ignored());
+    List<String> paths = StatePaths.ignoredIn(header);
+    dump.states().forEach(state -> unmatched.removeIf(path -> StatePaths.find(state.vars(), path).isPresent()));
+    return paths.isEmpty() ? dump : new Trace(header, dump.states().stream().map(state -> new TraceState(state.index(),
+        state.action(), state.params(), StatePaths.without(state.vars(), paths))).toList());
   }
 
   private TlcRun modelOf(Path dump) {

@@ -120,7 +120,7 @@ final class ReportCommand implements Callable<Integer> {
     List<TraceSource> traces = given().sources(traceFiles());
     RunPage page = newPage(workspace, own);
     Optional<Path> divergence =
-        exec.isGiven() ? new ProgramCheck(exec, workspace, own).replay(traces, "") : Optional.empty();
+        exec.isGiven() ? new ProgramCheck(exec, workspace, own).replay(traces, "", () -> {}) : Optional.empty();
     for (TraceSource trace : divergence.map(TraceSource::file).map(List::of).orElse(traces)) {
       page.add(title(Path.of(trace.name())), GivenTraces.read(trace), "Traces");
     }

@@ -68,6 +68,13 @@ class GivenTracesTest {
   }
 
   @Test
+  void a_path_of_a_dump_can_be_ignored() throws IOException {
+    CommandRun run = CommandRun.into(folder, "replay --ignore viewNum[n1] --spec " + SPEC + " " + membershipDump());
+
+    assertThat(run.out() + run.err()).contains("ok   1 trace, 1 step, 0 refused").doesNotContain("no trace has");
+  }
+
+  @Test
   void a_step_that_the_given_model_disables_is_a_divergence_whose_command_names_that_model() throws IOException {
     Path module = Files.writeString(folder.resolve("Strict.tla"),
         "---- MODULE Strict ----\nEXTENDS MCClusterMembership\nNever(p) == FALSE /\\ UNCHANGED vars\n====\n");
