@@ -68,9 +68,9 @@ public final class SpecErrors {
     }
     Matcher inConfig = IN_CONFIG.matcher(message);
     if (inConfig.find()) {
-      return new SpecError(
-          message, Optional.of(run.configFile().getFileName().toString()),
-          Integer.parseInt(inConfig.group(1)), 0, List.of());
+      String config = run.configFile().getFileName().toString();
+      return ConfigValues.error(config, LoadedSpec.configText(run)).orElseGet(
+          () -> new SpecError(message, Optional.of(config), Integer.parseInt(inConfig.group(1)), 0, List.of()));
     }
     Optional<LoadedSpec.Keyword> undefined =
         last(UNDEFINED_IN_CONFIG, message).flatMap(name -> LoadedSpec.word(run, name::equals));
