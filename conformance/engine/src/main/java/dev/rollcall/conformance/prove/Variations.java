@@ -90,8 +90,9 @@ final class Variations {
       }
       Function<TlcRun, CrossCheck> search = varied -> CrossChecker.run(varied.withTimeLimit(time), bound);
       CrossCheck found = with(changes, true, search);
-      if (found.failed()
-          && !(found.outcome() instanceof Outcome.Violated || found.outcome() instanceof Outcome.TimedOut)) {
+      boolean isRefuted =
+          found.outcome() instanceof Outcome.Violated violated && violated.kind() != Outcome.Kind.ASSERTION;
+      if (found.failed() && !isRefuted && !(found.outcome() instanceof Outcome.TimedOut)) {
         // A CONSTRAINT or VIEW may refer to an element that was removed from a constant set. The proof depends on
         // neither entry, so retry without them.
         found = with(changes, false, search);
@@ -112,6 +113,8 @@ final class Variations {
   private Instance instance(String name, Map<Symbol, Value> changes, CrossCheck found) {
     if (found.outcome() instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
       return skipped(name, "the assumption (" + violated.property() + ") is false");
+    } else if (found.outcome() instanceof Outcome.Violated violated && violated.counterexample().steps().isEmpty()) {
+      return skipped(name, violated.property() + " rejects these constants");
     } else if (found.outcome() instanceof Outcome.Violated) {
       return with(changes, false, this::excluded).map(why -> skipped(name, why))
           .orElseGet(() -> checked(name, found));

@@ -15,7 +15,7 @@ public sealed interface Outcome {
    * A property does not hold.
    *
    * @param property the property's name in the configuration. A deadlock is named {@code "Deadlock"}. An assumption is
-   *     named by its formula or its module
+   *     named by its formula or its module, and an assertion by its message and, if known, its location
    */
   record Violated(Kind kind, String property, Counterexample counterexample) implements Outcome {}
 
@@ -31,7 +31,12 @@ public sealed interface Outcome {
     /** A state without successor. */
     DEADLOCK,
     /** An ASSUME that is false for the constants of the configuration. */
-    ASSUMPTION
+    ASSUMPTION,
+    /**
+     * An {@code Assert} that fails in the last state, or in a step from it. The counterexample is empty if it fails
+     * in an ASSUME or in the initial predicate.
+     */
+    ASSERTION
   }
 
   /**
@@ -61,7 +66,7 @@ public sealed interface Outcome {
    * A behaviour that violates a property. Each pair of consecutive states is a step of the spec. Unlike in TLC's
    * printed trace, this holds even under symmetry.
    *
-   * @param steps the states, the initial one first; empty for a violated assumption
+   * @param steps the states, the initial one first; empty if the violation precedes the initial state
    * @param loopStart for a temporal property: the index of the state that follows the last one
    * @param stuttering for a temporal property: whether the last state is repeated forever
    * @param loopLabel the action that closes the loop, if there is one

@@ -69,8 +69,9 @@ public final class UnpatchedTlc {
     if (process.exitValue() == 0 && output.contains("No error has been found") && !ERROR.matcher(output).find()) {
       return PASSED + first(COUNTS, output) + (run.workers() == 1 ? ", depth " + first(DEPTH, output) : "");
     }
-    return (VIOLATED.contains(process.exitValue()) ? "a violation" : "exit status " + process.exitValue()) + ". "
-        + first(ERROR, output);
+    // The status of a failed Assert depends on where it is evaluated.
+    boolean isViolated = VIOLATED.contains(process.exitValue()) || FailedAssert.isIn(output);
+    return (isViolated ? "a violation" : "exit status " + process.exitValue()) + ". " + first(ERROR, output);
   }
 
   /** Copies the model, because TLC writes files beside it, and returns the command that checks it. */

@@ -47,8 +47,7 @@ class MessagesTest {
             SPEC),
         new Case("Attempted to select nonexistent field", MISSPELT + " + [a |-> x].b", SPEC),
         new Case("Evaluating invariant Safe failed", COUNT + "Safe == 1 \\div (2 - x) < 5", SPEC + "INVARIANT Safe"),
-        new Case("The second argument of \\div is 0", COUNT + "Near == 1 \\div (2 - x) < 5", SPEC + "CONSTRAINT Near"),
-        new Case("too far", "Next == \\E i \\in {x} : Assert(i < 2, \"too far\") /\\ x' = i + 1", SPEC));
+        new Case("The second argument of \\div is 0", COUNT + "Near == 1 \\div (2 - x) < 5", SPEC + "CONSTRAINT Near"));
   }
 
   static Stream<Case> warningsAndErrors() {

@@ -3,8 +3,13 @@ package dev.rollcall.conformance.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
+import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SpecErrorTest {
   private static SpecError error(TlcRun run) {
@@ -64,6 +69,27 @@ class SpecErrorTest {
     assertThat(error.line()).isEqualTo(15);
     assertThat(error.trace()).hasSize(3);
     assertThat(error.trace().get(2).vars()).containsEntry("n", Value.of(2));
+  }
+
+  @Test
+  void a_value_that_a_configuration_cannot_hold_is_to_be_defined_in_the_module(@TempDir Path temp) throws IOException {
+    Path config = Files.writeString(temp.resolve("Lock.cfg"), "CONSTANT Clients = 1..3");
+    assertThat(error(Specs.lock("Three").withConfigFile(config)).message())
+        .contains("Define the value in the module", "Clients <- ClientsValue");
+  }
+
+  @Test
+  void a_step_that_forgets_a_variable_is_shown_with_its_action(@TempDir Path temp) throws IOException {
+    Path module = Files.writeString(temp.resolve("Room.tla"), """
+        ---- MODULE Room ----
+        VARIABLES door, lamp
+        Init == door = 0 /\\ lamp = FALSE
+        Leave(to) == door' = to
+        Next == \\E to \\in {1, 2} : Leave(to)
+        ====
+        """);
+    SpecError error = error(TlcRun.of(module, Files.writeString(temp.resolve("Room.cfg"), "INIT Init NEXT Next")));
+    assertThat(error.trace()).extracting(TraceState::step).containsExactly("Init", "Leave(to = 1)");
   }
 
   @Test

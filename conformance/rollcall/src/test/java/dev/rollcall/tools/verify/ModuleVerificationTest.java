@@ -73,6 +73,25 @@ class ModuleVerificationTest {
   }
 
   @Test
+  void a_failed_assert_is_a_violation_with_a_verdict_a_trace_and_a_report() throws IOException {
+    edit("EXTENDS ", "EXTENDS TLC, ");
+    edit("====", "Low == Assert(\\A n \\in DOMAIN count : count[n] < 2, \"high\")\n====");
+    configure(2, "\nINVARIANT Low\n");
+
+    assertThat(run(1, "verify")).contains("NOT VERIFIED", "Assert \"high\" (Counter.tla:", "after 2 steps");
+    assertThat(TraceFiles.in(out.resolve("counterexamples"))).hasSize(1);
+    assertThat(out.resolve("report.html")).exists();
+  }
+
+  @Test
+  void a_failed_assert_in_the_initial_predicate_is_a_violation_for_an_exploration() throws IOException {
+    edit("EXTENDS ", "EXTENDS TLC, ");
+    edit("Init ==", "Init == Assert(FALSE, \"never\") /\\");
+
+    assertThat(run(1, "explore", "--exec", program("none"))).contains("FAIL Counter: Assert \"never\"");
+  }
+
+  @Test
   void an_export_prints_its_size_and_can_be_skipped() throws IOException {
     assertThat(run(0, "verify", "--no-export")).contains("export not run: --no-export was given");
     assertThat(out.resolve("traces")).doesNotExist();

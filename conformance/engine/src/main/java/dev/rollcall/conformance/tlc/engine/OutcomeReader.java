@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.FailedAssert;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.Outcome.Kind;
@@ -8,8 +9,10 @@ import dev.rollcall.conformance.tlc.Outcome.Violated;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.tlc.engine.Recorder.Message;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +30,7 @@ import java.util.regex.Pattern;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.Action;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
 import tlc2.tool.impl.FastTool;
@@ -183,7 +187,8 @@ public final class OutcomeReader {
                   "violated, checking %s alone, %,d states", formulas.property(), reached.distinct())));
       alone = run.overlayDir().isPresent() ? alone.withOverlay(run.overlayDir().get()) : alone;
       if (Tlc.check(alone.withCancellation(run.cancelled())).outcome() instanceof Violated found) {
-        return new Violated(formulas.kind(Kind.TEMPORAL), formulas.property(), found.counterexample());
+        return found.kind() == Kind.ASSERTION ? found
+            : new Violated(formulas.kind(Kind.TEMPORAL), formulas.property(), found.counterexample());
       }
     }
     return new Violated(Kind.TEMPORAL, "one of " + temporal.stream().map(PropertyFormulas::property).toList(), trace);
@@ -191,14 +196,37 @@ public final class OutcomeReader {
 
   private Outcome error(Message message) {
     String text = message.withoutPrefix();
-    List<TLCState> states = recorder.states().isEmpty() ? initial() : shown((a, b) -> true);
+    List<TLCState> states = !recorder.states().isEmpty() ? shown((a, b) -> true)
+        : FailedAssert.isIn(text) ? failingInitial() : initial();
     String stack = stackOfInvariant(states, text).or(() -> recorder.messages().stream()
         .filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION).map(m -> m.parameter(0)).findFirst()).orElse("");
     List<String> callers = SpecErrors.lines(stack);
     if (callers.size() > 1) {
       recorder.report(TlcMessage.output("the call stack of the error, innermost first: " + String.join(", ", callers)));
     }
-    return SpecErrors.whileEvaluating(plain(text), stack, traces.label(states));
+    if (FailedAssert.isTooLong(text)) {
+      recorder.report(TlcMessage.output(plain(text)));
+    }
+    return FailedAssert.outcomeOf(SpecErrors.whileEvaluating(plain(text), stack, traces.label(states)));
+  }
+
+  /**
+   * Finds the initial state in which an Assert of a constraint or a property fails, because TLC does not keep it.
+   * Returns no state if the initial predicate itself fails.
+   */
+  private List<TLCState> failingInitial() {
+    List<TLCState> evaluated = List.of();
+    try {
+      StateVec initial = spec.tool().getInitStates();
+      for (int i = 0; i < initial.size(); i++) {
+        evaluated = List.of(initial.elementAt(i));
+        spec.tool().isInModel(initial.elementAt(i));
+        new PropertyChecker(spec.tool()).checkInitial(initial.elementAt(i));
+      }
+      return List.of();
+    } catch (CheckFailure | RuntimeException | StackOverflowError e) {
+      return FailedAssert.isIn(SpecErrors.message(e)) ? evaluated : List.of();
+    }
   }
 
   /**
@@ -292,9 +320,13 @@ public final class OutcomeReader {
       for (int i = 0; i < states.size(); i++) {
         Optional<ActionLabel> label =
             i == 0 ? Optional.empty() : successor(states.get(i - 1), states.get(i), (a, b) -> true).label;
+        Map<String, Value> values = ValueConverter.state(states.get(i));
+        // No action is found for a change that TLC cannot repeat, such as a random choice.
+        String unlabelled =
+            i == 0 ? TraceState.INIT : values.equals(steps.get(i - 1).vars()) ? "Stuttering" : TraceState.NO_ACTION;
         TraceState step = new TraceState(
-            i, i == 0 ? TraceState.INIT : label.map(ActionLabel::action).orElse("Stuttering"),
-            label.map(ActionLabel::params).orElse(Map.of()), ValueConverter.state(states.get(i)));
+            i, label.map(ActionLabel::action).orElse(unlabelled), label.map(ActionLabel::params).orElse(Map.of()),
+            values);
         steps.add(enabled(states.get(i)).map(step::withEnabled).orElse(step));
       }
       return steps;
@@ -316,14 +348,17 @@ public final class OutcomeReader {
     }
 
     private Step successor(TLCState from, TLCState shown, BiPredicate<TLCState, TLCState> wanted) {
-      // A state with an unassigned variable has no fingerprint, so it is reported unchanged.
-      List<Step> steps = !shown.allAssigned() ? List.of()
-          : actions.evaluableSuccessors(from).stream().filter(next -> next.state().allAssigned())
-              .map(next -> new Step(next.state(), Optional.of(next.action().label()))).toList();
-      return steps.stream().filter(step -> step.state.equals(shown)).findFirst()
-          .or(() -> steps.stream().filter(step -> step.state.fingerPrint() == shown.fingerPrint())
-              .filter(step -> wanted.test(from, step.state)).findFirst())
-          .orElseGet(() -> new Step(shown, Optional.empty()));
+      List<Step> steps = actions.evaluableSuccessors(from).stream()
+          .filter(next -> next.state().allAssigned() == shown.allAssigned())
+          .map(next -> new Step(next.state(), Optional.of(next.action().label()))).toList();
+      // TLC can neither compare nor fingerprint a state with an unassigned variable.
+      Optional<Step> found = !shown.allAssigned()
+          ? steps.stream().filter(step -> ValueConverter.state(step.state).equals(ValueConverter.state(shown)))
+              .findFirst()
+          : steps.stream().filter(step -> step.state.equals(shown)).findFirst()
+              .or(() -> steps.stream().filter(step -> step.state.fingerPrint() == shown.fingerPrint())
+                  .filter(step -> wanted.test(from, step.state)).findFirst());
+      return found.orElseGet(() -> new Step(shown, Optional.empty()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.FailedAssert;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.Outcome.Kind;
@@ -76,7 +77,7 @@ final class Walker {
     } catch (Stop stop) {
       outcome = stop.outcome;
     } catch (Throwable e) {
-      outcome = SpecErrors.whileEvaluating(SpecErrors.message(e), SpecErrors.message(e), List.of());
+      outcome = failure(e, List.of());
     }
     return new WalkResult(actions.describe(spec, run), outcome, List.copyOf(traces));
   }
@@ -87,9 +88,9 @@ final class Walker {
     }
     TLCState state = initial.elementAt(random.nextInt(initial.size()));
     List<TraceState> steps = new ArrayList<>();
-    steps.add(step(0, TraceState.INIT, Map.of(), state));
     PropertyChecker properties = new PropertyChecker(tool);
     try {
+      add(steps, TraceState.INIT, Map.of(), state);
       properties.checkState(state, state);
       for (int i = 0; i < options.length(); i++) {
         checkLimits();
@@ -102,7 +103,7 @@ final class Walker {
         }
         Successor move = choose(moves, random);
         ActionLabel label = move.action().label();
-        steps.add(step(steps.size(), label.action(), label.params(), move.state()));
+        add(steps, label.action(), label.params(), move.state());
         properties.checkState(state, move.state());
         properties.checkStep(state, move.state());
         state = move.state();
@@ -113,14 +114,21 @@ final class Walker {
     } catch (Stop stop) {
       throw stop;
     } catch (RuntimeException e) {
-      String message = SpecErrors.message(e);
-      throw new Stop(SpecErrors.whileEvaluating(message, message, steps));
+      throw new Stop(failure(e, steps));
     }
     return List.copyOf(steps);
   }
 
-  private TraceState step(int index, String action, Map<String, Value> params, TLCState state) {
-    return new TraceState(index, action, params, ValueConverter.state(state)).withEnabled(actions.enabled(state));
+  /** Adds the state before it evaluates its steps, so that the trace of a failure in one of them ends in it. */
+  private void add(List<TraceState> steps, String action, Map<String, Value> params, TLCState state) {
+    TraceState added = new TraceState(steps.size(), action, params, ValueConverter.state(state));
+    steps.add(added);
+    steps.set(added.index(), added.withEnabled(actions.enabled(state)));
+  }
+
+  private static Outcome failure(Throwable error, List<TraceState> steps) {
+    String message = SpecErrors.message(error);
+    return FailedAssert.outcomeOf(SpecErrors.whileEvaluating(message, message, steps));
   }
 
   private List<Successor> moves(TLCState state) {
