@@ -149,6 +149,9 @@ public final class ModelCheck {
   public static String describe(Outcome outcome) {
     if (outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
       return "the assumption (" + violated.property() + ") is false for the constants of the configuration";
+    } else if (outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSERTION
+        && violated.counterexample().steps().isEmpty()) {
+      return violated.property() + " is violated before an initial state is found";
     } else if (outcome instanceof Outcome.Violated violated) {
       String finding =
           violated.kind() == Outcome.Kind.DEADLOCK ? "no step is possible" : violated.property() + " is violated";

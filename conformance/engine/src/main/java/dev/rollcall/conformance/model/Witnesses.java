@@ -71,7 +71,7 @@ public final class Witnesses {
     List<String> problems = new ArrayList<>();
     Optional<Trace> trace = Optional.empty();
     if (result.outcome() instanceof Outcome.Violated violated
-        && violated.kind() != Outcome.Kind.ASSUMPTION) {
+        && violated.kind() != Outcome.Kind.ASSUMPTION && violated.kind() != Outcome.Kind.ASSERTION) {
       trace = Optional.of(new Trace(witness.header(result.spec()), violated.counterexample().steps()));
       int depth = trace.get().states().size();
       if (depth != witness.depth()) {

@@ -60,6 +60,19 @@ class WitnessesTest {
   }
 
   @Test
+  void a_failed_assert_does_not_reach_a_witness() {
+    door.replacing("Door.tla", "FiniteSets", "FiniteSets, TLC")
+        .replacing("Door.tla", "/\\ holder' = {}\n  /\\ UNCHANGED", "/\\ Assert(FALSE, \"stuck\")\n  /\\ UNCHANGED");
+    Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 2);
+    assertThat(found.trace()).isEmpty();
+    assertThat(found.problems()).singleElement().asString().startsWith("Assert \"stuck\"").endsWith("after 1 step");
+
+    door.replacing("Door.tla", "Init ==\n", "Init ==\n  /\\ Assert(FALSE, \"early\")\n");
+    assertThat(find("EachWasInside", Manifest.Kind.state, 2).problems()).singleElement().asString()
+        .endsWith("before an initial state is found");
+  }
+
+  @Test
   void an_unreachable_witness_is_reported() {
     Witnesses.Result found = find("BothAreInside", Manifest.Kind.state, 3);
     assertThat(found.passed()).isFalse();

@@ -52,6 +52,15 @@ class SpecMutantsTest {
   }
 
   @Test
+  void a_failed_assert_does_not_kill_a_mutant() {
+    door.replacing("Door.tla", "FiniteSets", "FiniteSets, TLC").with("mutants/Acquire.loud.mutant", "What: w",
+        "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ Assert(holder = {}, \"taken\")");
+    SpecMutants.Result verdict = run("Acquire.loud", "MutualExclusion");
+    assertThat(verdict.killed()).isFalse();
+    assertThat(verdict.finding()).contains("Assert \"taken\"");
+  }
+
+  @Test
   void a_mutant_that_does_not_parse_is_not_killed() {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     SpecMutants.Result verdict = run("Acquire.typo", "MutualExclusion");
