@@ -32,7 +32,7 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -394,7 +394,7 @@ public final class Explorer implements TransitionListener {
   private static Mismatch withSymmetryNote(Mismatch mismatch) {
     return mismatch.withNote("The configuration uses SYMMETRY or a VIEW, so that TLC keeps only some of the initial"
         + " states. Start the implementation in the one above, "
-        + Advice.of("which each reset sends as \"initial\"", "as with @SpecInit") + ", or remove SYMMETRY and VIEW.");
+        + Remedy.of("which each reset sends as \"initial\"", "as with @SpecInit") + ", or remove SYMMETRY and VIEW.");
   }
 
   private void begin(StateHandle at, ExplorableSystem system) {

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -420,7 +420,7 @@ public final class ReplayedSystem implements ExplorableSystem {
           + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
           + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an"
           + " instance, such as static fields and files. Or let the engine copy the state, "
-          + Advice.of("with the requests \"snapshot\" and \"restore\"", "in an annotated adapter with @SpecState"));
+          + Remedy.of("with the requests \"snapshot\" and \"restore\"", "in an annotated adapter with @SpecState"));
       if (again.crash() != null) {
         addSuppressed(again.crash());
       }

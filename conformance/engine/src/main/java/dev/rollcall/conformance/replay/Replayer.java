@@ -4,8 +4,8 @@ import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.ReplayResult.Conforms;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.trace.Advice;
 import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
@@ -142,7 +142,7 @@ public final class Replayer {
         throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
             + " determine these variables, leave them out of the trace with "
-            + Advice.of("--ignore", "ItfOptions.ignoring"));
+            + Remedy.of("--ignore", "ItfOptions.ignoring"));
       }
       StepCheck.checkVariables(observed(state).keySet(), factory);
       SystemUnderTest system;
@@ -186,7 +186,7 @@ public final class Replayer {
         throw new UnreplayableTraceException(
             "the trace does not name the action that leads here. Quint names it if it runs with --mbt. For Apalache,"
                 + " keep it in a variable of the spec, and give that to "
-                + Advice.of("--action-from", "ItfOptions.actionFrom") + ". Or record it as"
+                + Remedy.of("--action-from", "ItfOptions.actionFrom") + ". Or record it as"
                 + " \"action\", and its parameters as \"params\", in the state's \"#meta\"");
       }
       return state.params() instanceof Picks || system.chosenParameters(state.action()).isEmpty()
@@ -216,7 +216,7 @@ public final class Replayer {
           throw new UnreplayableTraceException("variable " + difference.variable()
               + " cannot be compared, because the trace has only part of its value: " + difference.expected()
               + ". Bound the spec's types so that the tool can write the whole value, or leave the variable out with "
-              + Advice.of("--ignore", "ItfOptions.ignoring"));
+              + Remedy.of("--ignore", "ItfOptions.ignoring"));
         }
       }
       return Diverged.at(state, mismatch);

@@ -2,7 +2,7 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -123,7 +123,7 @@ public interface SystemUnderTest extends AutoCloseable {
 
     /** Returns the advice to print if the {@link #variables} differ from the spec's. */
     default String adviceOnVariables() {
-      return Advice.of(
+      return Remedy.of(
           "Report every variable of the spec under \"state\", and no other. To replay without a variable, use"
               + " --ignore. To explore without one, declare it under \"unobserved\"",
           "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"

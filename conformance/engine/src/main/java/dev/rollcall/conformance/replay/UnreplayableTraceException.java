@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.replay;
 
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import java.util.Collection;
 import java.util.TreeSet;
 
@@ -76,7 +76,7 @@ public class UnreplayableTraceException extends RuntimeException {
       super("the spec takes " + step
           + ", but the adapter does not list it among its steps, so nothing would check that the"
           + " implementation refuses it where the spec disables it. Widen the sets of its parameters"
-          + Advice.of("", ", such as @In(\"...\")"));
+          + Remedy.of("", ", such as @In(\"...\")"));
     }
   }
 

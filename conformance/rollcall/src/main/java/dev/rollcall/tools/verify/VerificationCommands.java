@@ -8,7 +8,7 @@ import dev.rollcall.conformance.replay.ReplaySuite.EmptySuiteException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.Distributed.ClusterException;
 import dev.rollcall.conformance.tlc.Tlc.BadJarException;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceFormatException;
 import dev.rollcall.conformance.verify.Systems.UnknownSystemException;
 import dev.rollcall.tools.cli.CommandSet;
@@ -40,7 +40,7 @@ public final class VerificationCommands implements CommandSet {
 
   @Override
   public void applySharedOptions(ParseResult command) {
-    Advice.useCommandLine();
+    Remedy.useCommandLine();
     TlcOption.apply(command);
   }
 

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.explore.graph.StateTable;
 import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class HiddenStateCheck {
     return Optional.of(new Mismatch(Kind.HIDDEN_STATE_DIFFERS, new Details("", List.of(), List.of(), Optional.empty()))
         .withNote(FaultCheck.hiddenStates("the first time", other, "this time", hidden)
             + "\nIf no later step can depend on the difference, leave it out of "
-            + Advice.of("the snapshot", "hiddenState(), or annotate it with @MayDiffer")
+            + Remedy.of("the snapshot", "hiddenState(), or annotate it with @MayDiffer")
             + "; otherwise the code acts on history that the spec does not have."));
   }
 

@@ -24,7 +24,7 @@ import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayDeque;
@@ -228,7 +228,7 @@ public final class UnobservedExplorer {
     return follow(path.initial, path.moves(), new RefusalPass())
         .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + Divergences.length(found)
             + " does not recur on a new instance, so the implementation is not deterministic in its unobserved state."
-            + Advice.of(" Make its choices depend only on the requests, and put all its state in its snapshots",
+            + Remedy.of(" Make its choices depend only on the requests, and put all its state in its snapshots",
                 " Let the engine steer its choices with @Wanted, or copy its state with @SpecState")));
   }
 
@@ -298,7 +298,7 @@ public final class UnobservedExplorer {
           "the limit for unobserved variables is %,d sets of possible states, with %,d states in all. Observe more"
               + " variables or use smaller constants. If the implementation has a field that no step depends on,"
               + " such as a counter, %s",
-          MAX_SETS, MAX_TRACKED, Advice.of("leave it out of the snapshot", "annotate it with @MayDiffer")));
+          MAX_SETS, MAX_TRACKED, Remedy.of("leave it out of the snapshot", "annotate it with @MayDiffer")));
     }
     possible.states().values().stream().filter(each -> each.isInModel)
         .forEach(each -> reached.add(each.state.fingerprint()));

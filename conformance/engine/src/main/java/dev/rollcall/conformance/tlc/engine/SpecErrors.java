@@ -4,7 +4,7 @@ import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.Advice;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceState;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -100,7 +100,7 @@ public final class SpecErrors {
   private static String remedy(String module) {
     String download = MissingFeatures.ofModule(module);
     return !download.isEmpty() ? download : "\nPut " + module + ".tla beside the spec, or "
-        + "name the directory or jar that has it with " + Advice.of("--library.", "TlcRun.withLibrary.");
+        + "name the directory or jar that has it with " + Remedy.of("--library.", "TlcRun.withLibrary.");
   }
 
   private static SpecError withRemedy(SpecError error, String remedy) {
