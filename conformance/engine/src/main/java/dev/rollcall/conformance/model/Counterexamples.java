@@ -20,22 +20,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Saves and formats TLC's counterexamples as replayable traces. Stateless. */
 public final class Counterexamples {
+  /** The note of an infinite counterexample that says how it continues. No single step violates its property. */
+  public static final String ENDING = "ending";
+
   private Counterexamples() {}
 
   /**
    * Writes the counterexample of a violated model.
    *
+   * @param run the run in which TLC evaluates why a behaviour may stutter forever
    * @param spec TLC's description of the loaded model
    * @param command the command that checks a model, without the model argument
    * @return the formatted steps and the file's path; empty if there is no counterexample
    */
+  public static Optional<String> write(Manifest.Configured model, TlcRun run, SpecInfo spec, Outcome outcome,
+      Path directory, String command) throws IOException {
+    return write(model, spec, outcome, directory, command, behaviour -> Stuttering.explain(run, behaviour));
+  }
+
+  /** Writes the counterexample of a check of safety properties, which needs no further evaluation. */
   public static Optional<String> write(
       Manifest.Configured model, SpecInfo spec, Outcome outcome, Path directory, String command)
       throws IOException {
+    return write(model, spec, outcome, directory, command, behaviour -> List.of());
+  }
+
+  private static Optional<String> write(Manifest.Configured model, SpecInfo spec, Outcome outcome, Path directory,
+      String command, Function<Outcome.Counterexample, List<String>> explain) throws IOException {
     if (!(outcome instanceof Outcome.Violated violated)
         || violated.counterexample().steps().isEmpty()) {
       return Optional.empty();
@@ -44,21 +60,30 @@ public final class Counterexamples {
     if (model instanceof Manifest.Model) {
       header = header.withNote("command", command + " " + model.name());
     }
-    Trace trace = new Trace(header, violated.counterexample().steps());
+    String ending = String.join("\n", ending(violated.counterexample(), explain));
+    Trace trace = new Trace(ending.isEmpty() ? header : header.withNote(ENDING, ending),
+        violated.counterexample().steps());
     Path file = file(model, violated, Files.createDirectories(directory));
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
-    return Optional.of(text(trace) + continuation(violated.counterexample()) + "\ncounterexample: " + file);
+    return Optional.of(text(trace) + "\n" + ending.indent(6) + "counterexample: " + file);
   }
 
-  /** Returns the line that says how an infinite counterexample continues; empty for a finite one. */
-  private static String continuation(Outcome.Counterexample counterexample) {
+  /** Returns the lines that say how an infinite counterexample continues; none for a finite one. */
+  private static List<String> ending(
+      Outcome.Counterexample counterexample, Function<Outcome.Counterexample, List<String>> explain) {
+    List<TraceState> steps = counterexample.steps();
+    List<String> lines = new ArrayList<>();
     if (counterexample.stuttering()) {
-      return "\n      then it stutters forever";
-    } else if (counterexample.loopStart().isEmpty()) {
-      return "";
+      lines.add("then it stutters forever in this state:");
+      values(steps.get(steps.size() - 1), any -> true).forEach(value -> lines.add("  " + value));
+    } else if (counterexample.loopStart().isPresent()) {
+      lines.add("then back to state " + counterexample.loopStart().getAsInt()
+          + counterexample.loopLabel().map(label -> " by " + label.step()).orElse(""));
     }
-    return "\n      then back to state " + counterexample.loopStart().getAsInt()
-        + counterexample.loopLabel().map(label -> " by " + label.step()).orElse("");
+    if (!lines.isEmpty()) {
+      lines.addAll(explain.apply(counterexample));
+    }
+    return lines;
   }
 
   /** Formats the initial state of a trace, and each step with the variables that it changes. */

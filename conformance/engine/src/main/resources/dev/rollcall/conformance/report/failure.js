@@ -78,6 +78,8 @@ function failure(trace) {
   return element("article", {}, element("h3", {}, headline(trace)), element("div", {class: states && "beside"},
     element("div", {},
       unproved && story ? element("p", {}, story) : "",
+      endingOf(trace.notes) ? element("pre", {}, `The behaviour takes ${counted(trace.states.length - 1, "step")}, `,
+        trace.notes.ending) : "",
       brokenGuards(guards),
       outdated ? element("p", {}, element("strong", {class: "bad"}, outdated[1]), outdated[2]) : "",
       violationsOf(trace).map(text => element("p", {}, element("strong", {class: "bad"}, "Violated: "), text)),

@@ -170,6 +170,11 @@ function findingOf({unproved, divergence, violates}) {
   return unproved ?? divergence ?? (violates && `${violates} is violated`);
 }
 
+/** Returns how an infinite counterexample continues; undefined if the trace fails at its last step. */
+function endingOf({divergence, ending}) {
+  return divergence ? undefined : ending;
+}
+
 function plainTable(headings, rows) {
   return element("table", {}, element("thead", {}, element("tr", {}, headings.map(text => element("th", {scope: "col"}, text)))),
     element("tbody", {}, rows.map(row => element("tr", {}, row.map(cell => element("td", {}, cell))))));
@@ -207,7 +212,7 @@ function createPlayer(label, onstep = () => {}) {
     } else if (unproved && steps.length > 1) {
       steps[0] = evaluation === "confirmed" ? "All invariants hold" : "First state";
     }
-    failed = findingOf(trace.notes) ? steps.length - 1 : -1;
+    failed = findingOf(trace.notes) && !endingOf(trace.notes) ? steps.length - 1 : -1;
     story.replaceChildren(told ?? "");
     slider.max = steps.length - 1;
     scroller.replaceChildren(timeline(states, steps, failed), element("div", {class: "now"}));
@@ -244,6 +249,7 @@ function createPlayer(label, onstep = () => {}) {
         element("pre", {}, trace.notes.details)) : "",
       changes.length ? plainTable(["Changed", "Before", "After"],
         changes.map(change => [change.path, change.before, change.after].map(text => element("code", {}, text)))) : "",
+      step === steps.length - 1 && endingOf(trace.notes) ? element("pre", {}, trace.notes.ending) : "",
       element("details", {open: !before && step < states.length}, element("summary", {}, "All variables"),
         plainTable(["Variable", "Value"],
           Object.entries(now).map(([name, value]) => [element("code", {}, breakable(name)), element("code", {}, show(value))])))];

@@ -90,8 +90,9 @@ class SingleModuleTest {
     configure("PROPERTY Settles");
     expect(run("check"), 1, "Settles is violated", "then back to state 0 by ");
     write("spec/Ring.tla", RING.replace(" /\\ WF_x(Next)", ""));
+    expect(run("check"), 1, "Settles is violated", "has no fairness condition");
     configure("PROPERTY Returns");
-    expect(run("check"), 1, "Returns is violated", "then it stutters forever");
+    expect(run("check"), 1, "Returns is violated", "then it stutters forever", "has no fairness condition");
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -55,10 +56,20 @@ final class ActionSplitter {
   private final boolean raisesLevel;
   /** If present, splitting also yields the actions that are disabled by a false guard in the next-state relation. */
   private final Optional<GuardReader> guardReader;
+  /**
+   * Present when splitting the action of a fairness condition: the names of the next-state relation's actions. Any
+   * other definition is split as far as these.
+   */
+  private final Optional<Set<String>> namesInNext;
   private final Deque<OpDefNode> callStack = new ArrayDeque<>();
 
   ActionSplitter(FastTool tool, Optional<GuardReader> guardReader) {
+    this(tool, guardReader, Optional.empty());
+  }
+
+  ActionSplitter(FastTool tool, Optional<GuardReader> guardReader, Optional<Set<String>> namesInNext) {
     this.guardReader = guardReader;
+    this.namesInNext = namesInNext;
     this.tool = tool;
     this.next = next(tool.getNextStateSpec());
     this.raisesLevel = isRaisedAbove(LevelConstants.VariableLevel);
@@ -272,9 +283,10 @@ final class ActionSplitter {
         .filter(leaf -> isNamed(leaf.name())).count();
   }
 
-  /** Returns whether this definition can name an action. Every definition can, except the next-state relation. */
+  /** Returns whether this definition can name an action. The next-state relation cannot. */
   boolean isNamed(OpDefNode name) {
-    return name != null && name != next;
+    return name != null && name != next
+        && namesInNext.map(names -> names.contains(name.getName().toString())).orElse(true);
   }
 
   /** Returns whether a formula can be evaluated in a state, without the next one. */
@@ -391,6 +403,11 @@ final class ActionSplitter {
         }
       }
       actions.forEach(found);
+      if (actions.isEmpty() && namesInNext.isPresent()) {
+        // A fair action without any instance must still be listed, with the quantifier as its guard.
+        part.leaves().stream().map(Leaf::name).distinct()
+            .forEach(name -> new Leaf(formula, name).split(context, state, found));
+      }
     });
   }
 

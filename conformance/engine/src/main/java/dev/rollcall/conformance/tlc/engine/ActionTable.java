@@ -204,7 +204,7 @@ public final class ActionTable {
     return definition == null ? "Next" : definition.getName().toString();
   }
 
-  private static Map<String, Value> paramsOf(Action action) {
+  static Map<String, Value> paramsOf(Action action) {
     Set<SymbolNode> bound = new LinkedHashSet<>();
     // TLC's Context has no iterator, so visit its names (innermost first) with a lookup that never matches.
     action.con.lookupName(

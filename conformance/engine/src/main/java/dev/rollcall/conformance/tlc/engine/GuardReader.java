@@ -43,8 +43,15 @@ final class GuardReader {
 
   private final FastTool tool;
   private final SourceText source;
+  /** Whether an action that chooses a value from an empty set S has the false guard {@code S # {}}. */
+  private final boolean reportsEmptySets;
 
   GuardReader(FastTool tool, SourceText source) {
+    this(tool, source, false);
+  }
+
+  GuardReader(FastTool tool, SourceText source, boolean reportsEmptySets) {
+    this.reportsEmptySets = reportsEmptySets;
     this.tool = tool;
     this.source = source;
   }
@@ -80,10 +87,26 @@ final class GuardReader {
           of(new Scoped(use.getArgs()[isTrue(use.getArgs()[0], inner.names, state) ? 1 : 2], inner.names), state);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
           isGuard ? List.of(falseGuard(at, state)) : fewestFalse(args.toList(), state);
-      case ToolGlobals.OPCODE_be ->
-          isGuard ? List.of(falseGuard(at, state)) : fewestFalse(choices(use, inner.names, state), state);
+      case ToolGlobals.OPCODE_be -> isGuard ? List.of(falseGuard(at, state)) : ofExists(use, inner.names, state);
       default -> isGuard ? List.of(falseGuard(at, state)) : List.of();
     };
+  }
+
+  private List<FalseConjunct> ofExists(OpApplNode exists, Context names, TLCState state) {
+    List<Scoped> choices = choices(exists, names, state);
+    if (!choices.isEmpty() || !reportsEmptySets) {
+      return fewestFalse(choices, state);
+    }
+    return Arrays.stream(exists.getBdedQuantBounds()).map(set -> new Scoped(set, names))
+        .filter(set -> value(set, state).orElse(null) instanceof Value.Set all && all.elements().isEmpty())
+        .map(set -> implied("", set, " # {}")).toList();
+  }
+
+  /** Returns a guard that the spec only implies, as the source text of one of its parts between two texts. */
+  FalseConjunct implied(String before, Scoped part, String after) {
+    Location place = part.formula.getLocation();
+    return new FalseConjunct(before + source.of(part.formula) + after, place.source(), place.beginLine(), Map.of(),
+        Set.of());
   }
 
   /** Picks the disjunct with the fewest false conjuncts, and returns those conjuncts. */

@@ -100,6 +100,8 @@ public final class Answers {
     List<String> text = cause.text().lines().toList();
     List<String> head = new ArrayList<>();
     List<String> body = text.subList(1, text.size());
+    // How an infinite counterexample continues is its cause, so it is never shortened.
+    List<String> ending = List.of();
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
@@ -107,8 +109,9 @@ public final class Answers {
           manifest.entry(trace.get().header().model()).map(model -> model.runIn(specDir)));
       body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
       head.addAll(changedDefinitions());
-      // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
-      text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
+      if (kind == Kind.VIOLATED) {
+        ending = trace.get().header().notes().getOrDefault(Counterexamples.ENDING, "").indent(7).lines().toList();
+      }
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
       tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
       tail.add("Trace: " + cause.trace());
@@ -126,6 +129,7 @@ public final class Answers {
     }
     head.addAll(abridged(body,
         Math.max(3, (kind == Kind.UNPROVED ? MAX_LINES_OF_PROOF : MAX_LINES) - head.size() - tail.size())));
+    head.addAll(ending);
     head.addAll(tail);
     return new Answer(sideOf(kind), String.join("\n", head), cause.trace());
   }
