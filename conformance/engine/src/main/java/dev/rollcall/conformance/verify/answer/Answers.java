@@ -15,6 +15,7 @@ import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict.Answer;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
@@ -22,6 +23,7 @@ import dev.rollcall.conformance.verify.evidence.MissedWitnesses;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
 import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.jobs.Problem.Kind;
+import dev.rollcall.conformance.verify.jobs.TraceRegression;
 import dev.rollcall.conformance.verify.plan.SpecEdits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +54,8 @@ public final class Answers {
   private final Path specDir;
   private final Manifest manifest;
   private final Manifest selected;
+  /** The systems and models that the user named. */
+  private final List<String> named;
   private final DefinitionEdits edits;
   /** The edits that change only an UNCHANGED clause. Adding a variable requires such an edit in most actions. */
   private final List<Change> adaptations;
@@ -65,6 +69,7 @@ public final class Answers {
     this.specDir = edited.specDir();
     this.manifest = scope.whole();
     this.selected = scope.selected();
+    this.named = scope.names();
     this.edits = new DefinitionEdits(specDir);
     this.adaptations = edited.changes().stream().filter(edits::changesOnlyUnchanged).toList();
     this.decisions = edited.changes().stream().filter(change -> !adaptations.contains(change)).toList();
@@ -85,9 +90,13 @@ public final class Answers {
     } else if (kind.isMissingEvidence()) {
       return new Answer(sideOf(kind), String.join("\n", missingEvidence(problems, found)), "");
     }
-    Problem cause = problems.get(0);
+    List<Problem> ofNamedModels = problems.stream()
+        .filter(problem -> kind == Kind.VIOLATED && problem.kind() == kind && named.contains(problem.subject()))
+        .toList();
+    List<Problem> candidates = ofNamedModels.isEmpty() ? problems : ofNamedModels;
+    Problem cause = candidates.get(0);
     Optional<Trace> trace = Optional.empty();
-    for (Problem problem : problems) {
+    for (Problem problem : candidates) {
       if (problem.kind() == kind && !problem.trace().isEmpty()) {
         Trace other = ItfReader.readAll(Path.of(problem.trace()));
         if (trace.isEmpty() || other.steps() < trace.get().steps()) {
@@ -105,8 +114,7 @@ public final class Answers {
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
-      DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(),
-          manifest.entry(trace.get().header().model()).map(model -> model.runIn(specDir)));
+      DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(), modelOf(trace.get()));
       body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
       head.addAll(changedDefinitions());
       if (kind == Kind.VIOLATED) {
@@ -226,10 +234,16 @@ public final class Answers {
     return lines;
   }
 
+  private Optional<TlcRun> modelOf(Trace trace) {
+    String name = trace.header().model();
+    return manifest.entry(name)
+        .or(() -> manifest.entries().filter(entry -> TraceRegression.traceName(entry).equals(name)).findFirst())
+        .map(entry -> entry.runIn(specDir));
+  }
+
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
     String property = trace.header().notes().get("violates");
-    return manifest.entry(trace.header().model()).filter(any -> property != null)
-        .map(model -> SpecVariables.ofProperty(model.runIn(specDir), property))
+    return modelOf(trace).filter(any -> property != null).map(model -> SpecVariables.ofProperty(model, property))
         .orElseGet(() -> guards.stream().flatMap(guard -> guard.variables().stream()).collect(Collectors.toSet()));
   }
 
@@ -239,8 +253,7 @@ public final class Answers {
    */
   private List<String> steps(Trace trace, Set<String> first) {
     List<String> lines = new ArrayList<>();
-    manifest.entry(trace.header().model())
-        .map(model -> Counterexamples.initialChoices(model.runIn(specDir), trace.states().get(0)))
+    modelOf(trace).map(model -> Counterexamples.initialChoices(model, trace.states().get(0)))
         .filter(choices -> !choices.isEmpty()).ifPresent(choices -> lines.add(
             cut(String.format(Locale.ROOT, "%5d  %-34s %s", 0, TraceState.INIT, String.join(", ", choices)))));
     for (TraceState state : trace.states().subList(1, trace.states().size())) {

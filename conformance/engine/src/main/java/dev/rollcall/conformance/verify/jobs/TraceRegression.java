@@ -24,8 +24,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,12 +50,10 @@ public final class TraceRegression {
   private final String config;
 
   /** @param witness the states of a witness; empty for a counterexample, of which only the steps are stored */
-  private record Committed(Manifest.Configured entry, List<String> steps, Optional<Trace> witness) {
-    long stepsSharedWith(List<String> other) {
-      return IntStream.range(0, Math.min(steps.size(), other.size()))
-          .takeWhile(i -> steps.get(i).equals(other.get(i))).count();
-    }
-  }
+  private record Committed(Manifest.Configured entry, List<String> steps, Optional<Trace> witness) {}
+
+  /** Where a violation occurs: in the unmutated spec, whichever witness or mutant supplied the steps. */
+  private record Configuration(String name, String module, String cfg) implements Manifest.Configured {}
 
   private TraceRegression(RunFiles files, List<Committed> traces, String config) {
     this.files = files;
@@ -162,14 +157,17 @@ public final class TraceRegression {
 
   private JobFindings.Regression failure(CheckResult result, String command) throws IOException {
     Outcome outcome = result.outcome();
-    List<String> steps = outcome instanceof Outcome.Violated violated
-        ? StoredCounterexamples.steps(violated.counterexample()) : List.of();
-    Manifest.Configured nearest =
-        Collections.max(traces, Comparator.comparingLong(trace -> trace.stepsSharedWith(steps))).entry;
-    String text = "configuration " + nearest.cfg() + ": " + ModelCheck.describe(outcome)
-        + SpecJobs.counterexample(nearest, result.spec(), outcome, files, command);
+    Configuration checked = new Configuration(traceName(first()), first().module(), first().cfg());
+    String text = "configuration " + checked.cfg() + ": " + ModelCheck.describe(outcome)
+        + SpecJobs.counterexample(checked, result.spec(), outcome, files, command);
+    String trace = SpecJobs.refuted(checked, outcome, text, files).trace();
     return new JobFindings.Regression(List.of(), "", Map.of(), outcome instanceof Outcome.SpecError,
-        List.of(SpecJobs.refuted(nearest, outcome, text, files)));
+        List.of(Problem.Kind.VIOLATED.of(checked.cfg(), text).withTrace(trace)));
+  }
+
+  /** Returns the name of a counterexample in an entry's module and configuration, such as {@code Door-Small}. */
+  public static String traceName(Manifest.Configured entry) {
+    return entry.module() + "-" + entry.cfg().replaceFirst("\\.cfg$", "").replaceAll("\\W+", "-");
   }
 
   /** The states that TLC's single worker has visited, with their steps. */
