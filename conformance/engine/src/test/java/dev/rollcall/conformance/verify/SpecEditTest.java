@@ -56,7 +56,22 @@ class SpecEditTest extends DoorVerification {
     door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
     assertThat(answerBeforeAnyModel(name))
         .startsWith("The specification is wrong: configuration Small.cfg: UsesAreLimited is violated after 5 steps")
-        .contains("Acquire.limit.UsesAreLimited.itf.json");
+        .contains("Door-Small.UsesAreLimited.itf.json");
+  }
+
+  @Test
+  void the_answer_names_the_chosen_model_if_it_has_the_violation_of_a_committed_trace() throws Exception {
+    door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
+    assertThat(answerBeforeAnyModel("Small"))
+        .startsWith("The specification is wrong: model Small: UsesAreLimited is violated after 5 steps")
+        .contains("/Small.UsesAreLimited.itf.json");
+  }
+
+  @Test
+  void the_answer_does_not_name_a_chosen_model_in_which_the_violated_property_holds() throws Exception {
+    door.replacing("Door.tla", LIMIT, LIMIT + " + 1")
+        .replacing("Empty.cfg", "CONSTRAINT", "INVARIANT UsesAreLimited CONSTRAINT");
+    assertThat(answerBeforeAnyModel("Empty")).startsWith("The specification is wrong: configuration Small.cfg: ");
   }
 
   @Test
