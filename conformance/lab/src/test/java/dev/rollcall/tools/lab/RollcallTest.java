@@ -224,14 +224,16 @@ class RollcallTest {
     assertThat(check(spec)).isEqualTo(1);
     Path trace = temp.resolve("out/counterexamples/Small.MutualExclusion.itf.json");
     assertThat(out).contains("FAIL Small", "MutualExclusion is violated after 2 steps", "counterexample: " + trace,
-        "holder: {} -> {", "to see it again: scripts/rollcall check Small --spec ");
+        "holder: {} -> {", "to see it again: scripts/rollcall check Small --spec ")
+        .doesNotContain("all properties hold");
     assertThat(trace).content().contains("\"module\": \"Door\"", "\"action\": \"Acquire\"");
   }
 
   @Test
   void the_check_command_fails_if_the_state_count_differs_from_the_one_expected_in_the_manifest() {
     assertThat(check(door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20"))).isEqualTo(1);
-    assertThat(out).contains("distinct states: found 21, the manifest says 20");
+    assertThat(out).containsSubsequence("FAIL Small", "all properties hold; only the counts differ",
+        "distinct states: found 21, the manifest says 20");
   }
 
   @Test
