@@ -298,7 +298,8 @@ class ChangeTest extends DoorVerification {
   void a_liveness_violation_reports_that_the_behaviour_stutters_forever() throws Exception {
     door.replacing("Door.tla", "UsesNeverFall == ", "Served == <>(holder # {})\nUsesNeverFall == ")
         .replacing("Small.cfg", "  UsesNeverFall", "  UsesNeverFall Served");
-    assertThat(refused(CORRECT, true).text()).contains("Served is violated", "then it stutters forever");
+    assertThat(refused(CORRECT, true).text()).containsSubsequence("Served is violated",
+        "then it stutters forever", "holder = {}", "has no fairness condition", "Enabled, but not fair", "Acquire(");
   }
 
   @Test

@@ -129,9 +129,8 @@ public final class SpecJobs {
   /** Writes the counterexample, and returns its text with a leading newline; empty if no property is violated. */
   static String counterexample(Manifest.Configured entry, SpecInfo spec, Outcome outcome, RunFiles files,
       String command) throws IOException {
-    return Counterexamples.write(entry, spec, outcome, files.counterexamplesDir(), command + " check")
-        .map(text -> "\n" + text)
-        .orElse("");
+    return Counterexamples.write(entry, entry.runIn(files.specDir()), spec, outcome, files.counterexamplesDir(),
+        command + " check").map(text -> "\n" + text).orElse("");
   }
 
   public JobFindings.Witness exportWitness(Manifest.Witness witness) throws IOException {
