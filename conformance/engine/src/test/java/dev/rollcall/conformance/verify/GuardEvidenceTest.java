@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class GuardEvidenceTest extends DoorVerification {
   private static final Implementation CODE = new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT));
   private static final String LAST_WITNESS_FIELD = "\"story\": \"A client comes out again.\"";
+  private static final String NOBODY_RETURNS = "NobodyReturns == \\A c \\in Clients : uses[c] < 2\n";
 
   private List<String> unmatched = List.of();
 
@@ -98,6 +99,20 @@ class GuardEvidenceTest extends DoorVerification {
   }
 
   @Test
+  void a_guard_trace_finds_a_missing_guard_that_no_model_and_no_witness_reaches() throws Exception {
+    door.replacing("models.json", "\"covering\": true", "\"covering\": false")
+        .with("Few.cfg", Files.readString(door.file("Small.cfg")) + "CONSTRAINT NobodyReturns\n")
+        .replacing("Door.tla", "BothAreInside ==", NOBODY_RETURNS + "BothAreInside ==")
+        .replacing("models.json", "\"Small.cfg\", \"set\": \"quick\", \"workers",
+            "\"Few.cfg\", \"set\": \"quick\", \"workers");
+
+    Verdict verdict = verification(new Implementation(Door.factory(Door.Flaw.NO_LIMIT), List.of(NO_FREE))).run();
+
+    assertThat(verdict.answer().text()).contains("Broken guard: uses[c] < MaxUses", "Java class: Acquire");
+    assertThat(verdict.answer().trace()).contains("guard-traces-of-door");
+  }
+
+  @Test
   void a_damaged_guard_trace_is_exported_again() throws Exception {
     verification(CODE).run();
     Path file = options("out", 1).files().guardTrace("Acquire.limit");
@@ -125,7 +140,7 @@ class GuardEvidenceTest extends DoorVerification {
     editAcquire();
     door.with("Few.cfg", Files.readString(door.file("Small.cfg")) + "CONSTRAINT NobodyReturns\n")
         .replacing("Door.tla", "BothAreInside ==",
-            "NobodyReturns == \\A c \\in Clients : uses[c] < 2\nBothAreInside ==")
+            NOBODY_RETURNS + "BothAreInside ==")
         .replacing("models.json", "\"Acquire.limit\", \"module\": \"Door\", \"cfg\": \"Small.cfg\"",
             "\"Acquire.limit\", \"module\": \"Door\", \"cfg\": \"Few.cfg\"");
 

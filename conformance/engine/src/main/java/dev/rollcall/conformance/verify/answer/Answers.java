@@ -275,11 +275,16 @@ public final class Answers {
     if (shown.size() < lines.size()) {
       shown.add("    ...");
     }
-    manifest.entry(trace.header().model()).filter(Manifest.OfSystem.class::isInstance)
-        .map(Manifest.OfSystem.class::cast)
-        .flatMap(model -> cause.classLine(action -> whereToEdit.apply(model.system(), action)))
-        .ifPresent(shown::add);
+    manifest.entry(trace.header().model()).flatMap(this::systemOf)
+        .flatMap(system -> cause.classLine(action -> whereToEdit.apply(system, action))).ifPresent(shown::add);
     return shown;
+  }
+
+  /** The entry of a guard trace is a mutant, which belongs to the system of the models with its module. */
+  private Optional<String> systemOf(Manifest.Configured entry) {
+    return entry instanceof Manifest.OfSystem declared ? Optional.of(declared.system())
+        : manifest.models().stream().filter(model -> model.module().equals(entry.module()))
+            .map(Manifest.Model::system).findFirst();
   }
 
   /**
