@@ -239,7 +239,8 @@ public final class Summary {
   private TextTable replays() {
     TextTable table = new TextTable().texts("Trace replay").numbers("traces", "steps", "refusals", "time");
     for (Verdict.SuiteRow row : verdict.suites()) {
-      table.row(marked(row.passed(), row.name()), row.traces(), row.steps(), row.refused(), seconds(row.seconds()));
+      table.row(marked(row.passed(), row.name()), row.traces(), row.steps(), row.refused(),
+          time(row.name(), row.seconds()));
       if (!row.note().isEmpty()) {
         table.row(NOTE + row.note());
       }

@@ -20,6 +20,11 @@ final class PortPlan extends Plan {
     this.port = port;
   }
 
+  @Override
+  boolean isOnClassPath() {
+    return false;
+  }
+
   /**
    * Returns only the selected witnesses. For a port, replaying a trace costs as much as exploring a small model,
    * because TLC must load the trace's configuration.

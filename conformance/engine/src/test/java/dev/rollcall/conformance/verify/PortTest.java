@@ -22,13 +22,30 @@ class PortTest extends DoorVerification {
   private static final String OPTIONAL = "EachWasInside";
   private static final String ANSWER = "echo '{\"state\":{},\"snapshots\":true}'";
 
-  private Plan plan(String script) throws IOException {
+  private ChildProcess start(String script) throws IOException {
     ChildProcess.Options model =
         ChildProcess.Options.forModel(door.small().runIn(door.directory())).withTimeout(Duration.ofMinutes(2));
-    try (ChildProcess program = ChildProcess.factory(List.of("sh", "-c", script), model)) {
-      Port.Contract contract = new Port.Contract(Set.of(), List.of(), Set.of(OPTIONAL), Map.of());
-      Implementation port = new Implementation(new Port("port", program, contract, command -> command), List.of());
-      return Plan.choose(options("out", 1), new Systems(Map.of("door", port)), List.of("door"));
+    return ChildProcess.factory(List.of("sh", "-c", script), model);
+  }
+
+  private static Systems asPort(ChildProcess program) {
+    Port.Contract contract = new Port.Contract(Set.of(), List.of(), Set.of(OPTIONAL), Map.of());
+    return new Systems(
+        Map.of("door", new Implementation(new Port("port", program, contract, command -> command), List.of())));
+  }
+
+  private Plan plan(String script) throws IOException {
+    try (ChildProcess program = start(script)) {
+      return Plan.choose(options("out", 1), asPort(program), List.of("door"));
+    }
+  }
+
+  @Test
+  void a_port_replays_the_traces_that_have_a_cached_pass() throws IOException {
+    verify(CORRECT);
+    String stuck = "{\"state\":{\"holder\":{\"#set\":[]},\"uses\":{\"#map\":[[\"c1\",0],[\"c2\",0]]}}}";
+    try (ChildProcess program = start("while read r; do echo '" + stuck + "'; done")) {
+      assertOnlyProblem(verify(asPort(program), options("out", 1, true, false)), "suite 'witnesses of door' diverge");
     }
   }
 

@@ -253,10 +253,8 @@ class VerificationTest extends DoorVerification {
     assertThat(first.kept()).isEmpty();
     Verdict again = verify(CORRECT);
     assertThat(again.kept()).containsExactly("Acquire.free", "EachWasInside", "Small", "Small with faults and mutants",
-        "SomeoneComesOut", "Wander");
-    assertThat(again).usingRecursiveComparison().ignoringFields("kept", "seconds", "suites").isEqualTo(first);
-    assertThat(again.suites()).extracting(Verdict.SuiteRow::steps)
-        .isEqualTo(first.suites().stream().map(Verdict.SuiteRow::steps).toList());
+        "SomeoneComesOut", "Wander", "witnesses of door", "walks Wander");
+    assertThat(again).usingRecursiveComparison().ignoringFields("kept", "seconds").isEqualTo(first);
     assertThat(verify(CORRECT, options("out", 1, false, true)).kept()).isEmpty();
   }
 
@@ -269,12 +267,12 @@ class VerificationTest extends DoorVerification {
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
     Files.writeString(options("out", 1).walksDir("Wander").resolve("00001.itf.json"), "damaged");
     assertThat(verify(CORRECT).kept()).containsExactly("EachWasInside", "Small", "Small with faults and mutants",
-        "SomeoneComesOut");
-    assertThat(verify(CORRECT, options("out", 2)).kept()).hasSize(5).doesNotContain("Wander");
+        "SomeoneComesOut", "witnesses of door", "walks Wander");
+    assertThat(verify(CORRECT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander", "walks Wander");
     Path witness = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(witness, Files.readString(witness).replace("Each client goes through.", "Once upon a time."));
     Verdict stale = verify(CORRECT, options("out", 2));
-    assertThat(stale.kept()).hasSize(5).doesNotContain("EachWasInside");
+    assertThat(stale.kept()).hasSize(6).doesNotContain("EachWasInside", "witnesses of door");
     assertOnlyProblem(stale, "EachWasInside.itf.json is not what TLC finds now");
     assertThat(verify(CORRECT, options("out", 2)).problems()).isEqualTo(stale.problems());
   }

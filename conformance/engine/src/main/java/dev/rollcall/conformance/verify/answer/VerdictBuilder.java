@@ -110,6 +110,7 @@ public final class VerdictBuilder {
   public void addReplays(SuiteReplayer replayer) {
     suites.addAll(replayer.rows());
     coverage.add(replayer.coverage());
+    cached.addAll(replayer.reused());
   }
 
   public void addCodeMutants(List<Verdict.MutantRow> rows) {

@@ -91,6 +91,11 @@ public final class CacheKeys {
     return Hash.of(of(entry, others), Runtime.version(), classPath);
   }
 
+  /** Returns the cache key of a check that runs the implementation, and reads nothing but the given inputs. */
+  public String withCodeAnd(Object... inputs) {
+    return Hash.of(tlc, Hash.of(inputs), Runtime.version(), classPath);
+  }
+
   /** Returns the cache key of a stage that runs the implementation, and may read any file of the spec. */
   public String withCodeAndSpec(Object... others) {
     return Hash.of(tlc, Hash.of(others), Runtime.version(), classPath, ofFiles(name -> !RECORDED.contains(name)));

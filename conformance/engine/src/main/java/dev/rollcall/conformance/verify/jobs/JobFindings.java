@@ -220,11 +220,15 @@ public record JobFindings(
   /** Returns how often the implementation performed and refused each action during exploration. */
   public ActionCoverage coverage() {
     ActionCoverage coverage = new ActionCoverage();
-    for (Explored explored : explorations) {
-      explored.performed().forEach(coverage::count);
-      explored.refused().forEach((action, reasons) -> reasons
-          .forEach((reason, count) -> coverage.refusals().count(action, reason, count)));
-    }
+    explorations.forEach(explored -> coverage.add(coverageOf(explored.performed(), explored.refused())));
+    return coverage;
+  }
+
+  static ActionCoverage coverageOf(Map<String, Long> performed, Map<String, ? extends Map<String, Long>> refused) {
+    ActionCoverage coverage = new ActionCoverage();
+    performed.forEach(coverage::count);
+    refused.forEach(
+        (action, reasons) -> reasons.forEach((reason, count) -> coverage.refusals().count(action, reason, count)));
     return coverage;
   }
 

@@ -17,11 +17,15 @@ import dev.rollcall.conformance.trace.TraceStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Replays suites of traces on an implementation, and reports the shortest divergence in full. Not thread-safe. */
@@ -35,7 +39,22 @@ public final class SuiteReplayer {
   private final String requestedStore;
   private final ActionCoverage coverage = new ActionCoverage();
   private final List<Verdict.SuiteRow> rows = new ArrayList<>();
+  private final List<String> reused = new ArrayList<>();
   private boolean hasDiverged;
+
+  /** The cached counts of a suite that has passed. */
+  record Passed(long traces, long steps, long millis, Map<String, Long> performed,
+      Map<String, ? extends Map<String, Long>> refused) {
+    static Passed of(ReplaySuite.Summary summary) {
+      return new Passed(summary.traces(), summary.steps(), summary.elapsed().toMillis(), summary.coverage().counts(),
+          summary.coverage().refusals().counts());
+    }
+
+    ReplaySuite.Summary summary() {
+      return new ReplaySuite.Summary(
+          traces, steps, Duration.ofMillis(millis), JobFindings.coverageOf(performed, refused), List.of());
+    }
+  }
 
   /**
    * @param failuresDir the directory for the failing prefixes of traces
@@ -60,6 +79,10 @@ public final class SuiteReplayer {
     this.requestedStore = requestedStore;
   }
 
+  public boolean isOnRequestedStore() {
+    return !requestedStore.isEmpty();
+  }
+
   /** Returns the file in which the shortest divergence of a suite is saved. */
   public Path prefix(String suite) {
     return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
@@ -73,10 +96,39 @@ public final class SuiteReplayer {
 
   public List<Problem> run(String name, String note, List<TraceSource> traces, Progress progress)
       throws IOException, InterruptedException {
+    return finish(name, note, replayAll(name, traces, progress), progress);
+  }
+
+  /**
+   * Like {@link #run}, but reuses and caches a pass.
+   *
+   * @param key hashes the traces, the code and the store; it is computed again to detect an edit during the replay
+   */
+  public List<Problem> runOrReuse(String name, String note, List<TraceSource> traces, Progress progress,
+      ResultCache cache, Supplier<String> key) throws IOException, InterruptedException {
+    String before = key.get();
+    Optional<Passed> cached = cache.find(before, Passed.class);
+    if (cached.isPresent()) {
+      reused.add(name);
+      return finish(name, note, cached.get().summary(), progress);
+    }
+    ReplaySuite.Summary summary = replayAll(name, traces, progress);
+    if (summary.passed() && before.equals(key.get())) {
+      cache.put(before, Passed.of(summary));
+    }
+    return finish(name, note, summary, progress);
+  }
+
+  private ReplaySuite.Summary replayAll(String name, List<TraceSource> traces, Progress progress)
+      throws IOException, InterruptedException {
     progress.at(name, "");
     ReplaySuite suite = new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, false));
-    ReplaySuite.Summary summary = suite.run(traces, (done, steps, failures) -> progress.at(name,
+    return suite.run(traces, (done, steps, failures) -> progress.at(name,
         String.format(Locale.ROOT, "%,d of %s, %s", done, count(traces.size(), "trace"), count(steps, "step"))));
+  }
+
+  private List<Problem> finish(String name, String note, ReplaySuite.Summary summary, Progress progress)
+      throws IOException {
     progress.done(name);
     add(name, note, summary);
     return summary.passed() ? List.of()
@@ -110,6 +162,11 @@ public final class SuiteReplayer {
 
   public List<Verdict.SuiteRow> rows() {
     return rows;
+  }
+
+  /** Returns the names of the suites whose results came from the cache. */
+  public List<String> reused() {
+    return reused;
   }
 
   private DivergenceReport report(ReplaySuite.Failure failure) throws IOException {

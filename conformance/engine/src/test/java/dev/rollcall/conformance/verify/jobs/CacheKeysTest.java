@@ -68,6 +68,15 @@ class CacheKeysTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"tlc.jar", "engine/Engine.class", "production/deep/Service.class"})
+  void a_key_without_the_spec_still_covers_all_code(String file) throws IOException {
+    String before = keys().withCodeAnd("input");
+    assertThat(keys().withCodeAnd("other input")).isNotEqualTo(before);
+    Files.writeString(temp.resolve(file), "edited");
+    assertThat(keys().withCodeAnd("input")).isNotEqualTo(before);
+  }
+
   /** Returns everything that decides whether a job runs again or a pin changes. */
   private List<String> hashes() {
     return List.of(ofTlc(), withCode(), keys().withCodeAndSpec(), door.small().specHash(door.directory()));
