@@ -22,7 +22,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
     properties = Set.copyOf(properties);
   }
 
-  static StageResult of(JobScheduler.JobStage stage, JobFindings found) {
+  static StageResult of(JobStage stage, JobFindings found) {
     List<JobFindings.Explored> explored = found.explorations();
     return switch (stage) {
       case CHECK_EDITS, FOLLOW_TRACES -> throw new IllegalArgumentException("only failures of these jobs are reported");

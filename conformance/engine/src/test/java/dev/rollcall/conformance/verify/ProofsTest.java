@@ -10,7 +10,6 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
-import dev.rollcall.conformance.verify.JobScheduler.JobStage;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
 import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.jobs.Problems;

@@ -29,7 +29,7 @@ class UnpatchedComparisonTest extends DoorVerification {
     Problems problems = new Problems(false, problem -> {});
     new JobScheduler(Plan.choose(full(), SYSTEMS, List.of()), (stage, jobs) -> Progress.NONE, problems,
         stage -> {})
-        .run(JobScheduler.JobStage.COMPARE_TLC);
+        .run(JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();
   }
 
