@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static dev.rollcall.conformance.report.TextLayout.count;
 import static dev.rollcall.conformance.report.TextLayout.sum;
 
+import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  * @param properties the spec properties that the stage has shown to hold
  */
 public record StageResult(String stage, String evidence, Set<String> properties) {
+  /** The name of the stage that takes one model from TLC to the implementation, before all others. */
+  public static final String FIRST_MODEL = "first model";
+
   public StageResult {
     properties = Set.copyOf(properties);
   }
@@ -46,6 +50,11 @@ public record StageResult(String stage, String evidence, Set<String> properties)
               + " of the spec and " + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"),
           Set.of());
     };
+  }
+
+  static StageResult ofFirstModel(Verdict.ModelRow model, List<Verdict.SuiteRow> suites) {
+    return new StageResult(FIRST_MODEL, "TLC checked " + model.name() + ", and the code replayed "
+        + count(sum(suites, Verdict.SuiteRow::traces), "JSON trace"), Set.copyOf(model.properties()));
   }
 
   static StageResult ofStoreFailures(JobFindings found) {

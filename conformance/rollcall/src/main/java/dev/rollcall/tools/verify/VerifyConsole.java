@@ -31,10 +31,10 @@ final class VerifyConsole {
 
   void passed(StageResult stage) {
     if (!details) {
-      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds(), stage.stage());
+      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds(), brief(stage));
       return;
     }
-    List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
+    List<String> named = headlineOf(stage);
     int others = stage.properties().size() - named.size();
     List<String> parts = new ArrayList<>();
     if (!named.isEmpty()) {
@@ -48,6 +48,17 @@ final class VerifyConsole {
             : "; " + String.join(" and ", parts) + (stage.properties().size() == 1 ? " holds" : " hold");
     System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds(), stage.stage(),
         stage.evidence(), properties);
+  }
+
+  /** Returns only the name of a stage, except for the first model, which is the first answer of a long run. */
+  static String brief(StageResult stage) {
+    List<String> named = headlineOf(stage);
+    return !stage.stage().equals(StageResult.FIRST_MODEL) ? stage.stage()
+        : stage.evidence() + (named.isEmpty() ? "" : " with " + String.join(" and ", named));
+  }
+
+  private static List<String> headlineOf(StageResult stage) {
+    return HEADLINE.stream().filter(stage.properties()::contains).toList();
   }
 
   void problem(String problem) {

@@ -1,0 +1,67 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.Pins;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests which checks run ahead of their stages, and that the order does not change the diagnosis. */
+class EarlyChecksTest extends DoorVerification {
+  private static final String LIMIT = "  /\\ uses[c] < MaxUses";
+
+  private final List<StageResult> passed = new ArrayList<>();
+  private final List<String> started = new ArrayList<>();
+
+  @BeforeEach
+  void acceptTheSpec() throws IOException {
+    keepOneSpecMutant();
+    pin("Small");
+    Definitions.write(door.directory());
+  }
+
+  private void pin(String model) throws IOException {
+    Pins.write(door.directory(),
+        ModelCheck.run(door.directory(), door.manifest().model(model).orElseThrow(), any -> {}));
+  }
+
+  private Verification failingFast(Door.Flaw... flaws) {
+    Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
+    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> {
+      started.add(stage);
+      return Progress.NONE;
+    }, problem -> {}).reporting(passed::add);
+  }
+
+  @Test
+  void the_first_model_and_its_traces_are_reported_first_and_run_once() throws Exception {
+    Verdict verdict = failingFast().run();
+
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(passed.get(0).evidence()).isEqualTo("TLC checked Small, and the code replayed 5 JSON traces");
+    assertThat(passed.get(0).properties()).contains("MutualExclusion");
+    assertThat(verdict.suites()).map(Verdict.SuiteRow::name).containsExactly("witnesses of door", "walks Wander");
+  }
+
+  @Test
+  void the_first_model_is_not_reported_if_a_walk_diverges() throws Exception {
+    assertOnlyProblem(failingFast(Door.Flaw.NO_LIMIT).run(), "suite 'walks Wander' diverge");
+    assertThat(passed).isEmpty();
+  }
+
+  @Test
+  void after_an_edit_no_walk_is_replayed_before_the_models_are_checked() throws Exception {
+    door.replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] < MaxUses \\/ \\E d \\in Clients : uses[d] = 0");
+
+    assertOnlyProblem(failingFast(Door.Flaw.NO_LIMIT).run(), "model Small: UsesAreLimited is violated");
+  }
+}
