@@ -52,6 +52,34 @@ final class EarlyChecks {
     }
   }
 
+  /**
+   * Returns whether this is a fail-fast run after an edit of the code alone: the spec is unedited, all its checks have
+   * passed, and an exploration has not.
+   */
+  boolean followsCodeEdit() {
+    return isFailFast() && problems.everythingHolds() && !plan.edits().exist() && jobs.firstUnchecked().isEmpty()
+        && explored().anyMatch(model -> jobs.result(JobFindings.Explored.class, model).isEmpty());
+  }
+
+  /**
+   * Runs the checks that find a removed guard. In the given systems, a trace tests each guard. The other systems need
+   * their explorations. Also explores the model that failed last.
+   */
+  void checkGuards(List<String> witnessed) throws IOException, InterruptedException {
+    replays.replayWitnesses(jobs.findings().witnesses());
+    for (String system : witnessed) {
+      replays.replayGuardTraces(system);
+    }
+    jobs.runAhead(JobStage.EXPLORE,
+        explored().filter(model -> !witnessed.contains(model.system()) || plan.order().hasFailedLast(model)).toList(),
+        Set.of(JobFindings.Explored.class), () -> true);
+  }
+
+  /** Other runs report every failure, so they gain nothing from finding one sooner. */
+  private boolean isFailFast() {
+    return plan.options().failFast() && plan.isOnClassPath();
+  }
+
   private boolean isSpecAccepted() {
     return !plan.edits().exist() && explored().allMatch(model -> model.digestOf(plan.options().specDir()).isPresent());
   }

@@ -9,9 +9,12 @@ import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +66,62 @@ class EarlyChecksTest extends DoorVerification {
     door.replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] < MaxUses \\/ \\E d \\in Clients : uses[d] = 0");
 
     assertOnlyProblem(failingFast(Door.Flaw.NO_LIMIT).run(), "model Small: UsesAreLimited is violated");
+  }
+
+  /** Verifies with a simulation that fails, after a run that has left only the results on the spec in the cache. */
+  private Verdict afterCodeEdit(List<String> witnessed, Door.Flaw... flaws) throws Exception {
+    failingFast().run();
+    forgetResultsOnTheCode();
+    return withFailingSimulation(witnessed, flaws);
+  }
+
+  private Verdict withFailingSimulation(List<String> witnessed, Door.Flaw... flaws) throws Exception {
+    return failingFast(flaws).simulating(new SimulationStage() {
+      @Override
+      public String name() {
+        return "members";
+      }
+
+      @Override
+      public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) {
+        return new Result(new Verdict.SimulationRow(name(), false, 1, 1, 0, ""), Optional.of("a timer is late"));
+      }
+    }).advising(new Verification.Advice("", (system, action) -> action, manifest -> List.of(), witnessed)).run();
+  }
+
+  @Test
+  void after_an_edit_of_the_code_alone_the_simulation_precedes_the_explorations() throws Exception {
+    Verdict verdict = afterCodeEdit(List.of("door"));
+
+    assertOnlyProblem(verdict, "members: a timer is late");
+    assertThat(verdict.explorations()).isEmpty();
+  }
+
+  @Test
+  void a_removed_guard_that_only_a_guard_trace_tests_fails_before_the_simulation() throws Exception {
+    door.replacing("models.json", "\"length\": 6", "\"length\": 1").replacing("models.json", "\"mutants\": [", """
+        "mutants": [{"name": "Acquire.limit", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
+          "set": "quick", "violates": "UsesAreLimited"},""");
+
+    assertOnlyProblem(afterCodeEdit(List.of("door"), Door.Flaw.NO_LIMIT), "suite 'guard traces of door'");
+  }
+
+  @Test
+  void a_system_without_guard_traces_is_explored_before_the_simulation() throws Exception {
+    assertOnlyProblem(afterCodeEdit(List.of(), Door.Flaw.TORN), "diverges from model Small");
+  }
+
+  @Test
+  void the_model_that_failed_last_is_explored_before_the_simulation() throws Exception {
+    afterCodeEdit(List.of(), Door.Flaw.TORN);
+
+    assertOnlyProblem(withFailingSimulation(List.of("door"), Door.Flaw.TORN), "diverges from model Small");
+  }
+
+  @Test
+  void the_simulation_stays_last_while_a_check_of_the_spec_is_pending() throws Exception {
+    clearCache();
+
+    assertThat(withFailingSimulation(List.of("door")).specMutants()).hasSize(1);
   }
 }
