@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects a spec that does not parse, or in which an action leaves a variable undetermined. It runs before the jobs,
- * which would otherwise all fail with the same error.
+ * Rejects a spec that does not parse, or in which an action leaves a variable undetermined. It runs before the
+ * searches, which would otherwise all fail with the same error.
  */
 final class SpecCheck {
   private final Plan plan;

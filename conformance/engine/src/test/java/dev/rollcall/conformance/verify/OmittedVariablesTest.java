@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a verification lists every place at which a new variable is missing. */
 class OmittedVariablesTest extends DoorVerification {
+  private static final List<String> BEFORE_SEARCH = List.of("specification", "committed traces");
+
   private void addVariable() {
     door.replacing("Door.tla", "  holder,\n", "  holder, light,\n");
   }
@@ -62,11 +64,36 @@ class OmittedVariablesTest extends DoorVerification {
 
     door.replacing("models.json", "\"models\":", "\"actionsNeedEvidence\": true, \"models\":");
     Verification ofOneModel = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
-        (stage, jobs) -> stage.equals("specification") ? Progress.NONE : fail("the stage %s has started", stage),
+        (stage, jobs) -> BEFORE_SEARCH.contains(stage) ? Progress.NONE : fail("the stage %s has started", stage),
         problem -> {}).limitedTo(List.of("Small"));
 
     assertThatThrownBy(ofOneModel::run).isInstanceOf(BadSpecException.class)
         .hasMessage("Forced.tla, line 3: Force neither sets uses nor lists it as UNCHANGED");
+  }
+
+  private Verification afterEditWithOmission() throws IOException {
+    addModule("Forced", "EXTENDS Door", "Force == holder' = {}", "Whole == Init /\\ [][Next \\/ Force]_vars");
+    door.replacing("models.json", "\"models\":", "\"actionsNeedEvidence\": true, \"models\":");
+    Definitions.write(door.directory());
+    return new Verification(options("out", 1, true, false), new Systems(Map.of("door", CORRECT)),
+        (stage, jobs) -> Progress.NONE, problem -> {});
+  }
+
+  @Test
+  void a_violation_on_a_committed_trace_does_not_wait_for_the_check_of_omissions() throws Exception {
+    Verification verification = afterEditWithOmission();
+    door.replacing("Door.tla", "Cardinality(holder) <= 1", "Cardinality(holder) < 1");
+
+    assertOnlyProblem(verification.run(), "MutualExclusion is violated");
+  }
+
+  @Test
+  void an_omission_is_blamed_before_missing_code() throws IOException {
+    Verification verification = afterEditWithOmission();
+    door.replacing("Door.tla", "Release(c)\nSpec", "Release(c) \\/ Wait(c)\nSpec")
+        .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
+
+    assertThatThrownBy(verification::run).hasMessageContaining("Force neither sets uses");
   }
 
   @Test
