@@ -10,6 +10,7 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.StoreFault.Kind;
+import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -45,6 +47,7 @@ final class Explorations {
   private final String exploreCommand;
   private final SetPolicy policy;
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
+  private final Set<String> reused = ConcurrentHashMap.newKeySet();
 
   Explorations(Plan plan) {
     this.options = plan.options();
@@ -62,10 +65,37 @@ final class Explorations {
     // Only a full run uses several threads. With more than one, timing decides which of several symmetric states is
     // explored, and so which states are sampled.
     int threads = policy.isExhaustive() ? Math.min(model.workers(), options.threads()) : 1;
+    List<Variant> mutants = withMutants ? systems.of(model).variants() : List.of();
+    Optional<String> key = read.map(closed -> graphKey(model, digest.orElseThrow(), closed, checks, mutants));
+    Optional<JobFindings.Explored> cached = key.flatMap(hash -> options.cache().find(hash, JobFindings.Explored.class));
+    if (cached.isPresent()) {
+      reused.add(model.name());
+      return cached.get();
+    }
     ModelExploration explored = ModelExploration.run(options.specDir(), model,
-        read.map(closed -> new KnownSpec(digest.orElseThrow(), closed)), threads, factory, checks,
-        withMutants ? systems.of(model).variants() : List.of(), progress);
-    return findingOf(model, digest, explored.exploration(), explored.contradiction());
+        read.map(closed -> new KnownSpec(digest.orElseThrow(), closed)), threads, factory, checks, mutants, progress);
+    JobFindings.Explored found = findingOf(model, digest, explored.exploration(), explored.contradiction());
+    // Only an exploration without TLC has a digest.
+    if (key.isPresent() && found.problems().isEmpty() && explored.exploration().digest().equals(digest)) {
+      options.cache().put(key.get(), found);
+    }
+    return found;
+  }
+
+  /**
+   * Returns the cache key of an exploration without TLC. That sees only the digest and the closed model, so its result
+   * outlasts an edit of the spec that changes neither.
+   */
+  private String graphKey(
+      Manifest.Model model, GraphDigest digest, ClosedModel closed, ExploreOptions checks, List<Variant> mutants) {
+    return new CacheKeys(options.specDir()).withCodeAnd("exploration", model.unpinned(), digest, textOf(closed),
+        checks.checks(), checks.skipsEqualWork(), checks.samples(), policy.isExhaustive(),
+        mutants.stream().map(Variant::name).toList());
+  }
+
+  /** Returns whether a model's result came from the cache, although the text of its spec has changed. */
+  boolean wasReused(Manifest.Configured model) {
+    return reused.contains(model.name());
   }
 
   /** Explores the implementation in lockstep with TLC. The model's own job checks the properties. */
@@ -129,8 +159,12 @@ final class Explorations {
     Optional<ClosedModel> read = ModelExploration.read(options.specDir(), model, sets);
     // Do not cache the model if the spec was edited while TLC was reading it.
     if (read.isPresent() && key.equals(current.get())) {
-      cache.put(key, ItfWriter.toString(read.get().toTrace(), ItfWriter.Layout.COMPACT));
+      cache.put(key, textOf(read.get()));
     }
     return read;
+  }
+
+  private static String textOf(ClosedModel model) {
+    return ItfWriter.toString(model.toTrace(), ItfWriter.Layout.COMPACT);
   }
 }
