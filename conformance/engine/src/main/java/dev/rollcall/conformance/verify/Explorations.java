@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import static dev.rollcall.conformance.verify.jobs.Problem.Kind.DIVERGED;
 
+import dev.rollcall.conformance.explore.ClosedExplorer;
 import dev.rollcall.conformance.explore.ClosedModel;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Exploration;
@@ -15,6 +16,8 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -103,6 +106,22 @@ final class Explorations {
     TlcRun run = ModelCheck.runOf(options.specDir(), model, progress).withoutProperties();
     Exploration found = Explorer.run(run, model.name(), systems.of(model).factory(), policy.checksOf(model), List.of());
     return findingOf(model, Optional.empty(), found, "");
+  }
+
+  /**
+   * Compares only the steps and refusals with TLC's, which is much faster than the model's own job. Returns the first
+   * divergence if the implementation does what the spec forbids there. Any other result is left to that job.
+   */
+  Optional<JobFindings.Explored> findForbiddenStep(Manifest.Model model, ProgressListener progress) throws IOException {
+    TlcRun run = ModelCheck.runOf(options.specDir(), model, progress).withoutProperties().withWorkers(1);
+    ExploreOptions steps = ExploreOptions.ALL.withChecks(ClosedExplorer.STEPS);
+    try {
+      Exploration found = Explorer.run(run, model.name(), systems.of(model).factory(), steps, List.of());
+      return found.divergence().filter(first -> first.diverged().kind() == ReplayResult.Kind.PERFORMED_THOUGH_DISABLED)
+          .isPresent() ? Optional.of(findingOf(model, Optional.empty(), found, "")) : Optional.empty();
+    } catch (UnreplayableTraceException e) {
+      return Optional.empty();
+    }
   }
 
   private JobFindings.Explored findingOf(

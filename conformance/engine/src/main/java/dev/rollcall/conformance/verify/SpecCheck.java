@@ -28,6 +28,7 @@ final class SpecCheck {
   private final Plan plan;
   private final VerifyOptions options;
   private final List<SimulationStage> simulations;
+  private boolean areEditsChecked;
 
   SpecCheck(Plan plan, List<SimulationStage> simulations) {
     this.plan = plan;
@@ -57,9 +58,10 @@ final class SpecCheck {
    * @throws BadSpecException if a variable is omitted
    */
   void requireNoOmissionsInEdits() throws IOException {
-    if (!plan.scope().whole().actionsNeedEvidence() || !plan.edits().exist()) {
+    if (areEditsChecked || !plan.scope().whole().actionsNeedEvidence() || !plan.edits().exist()) {
       return;
     }
+    areEditsChecked = true;
     List<Manifest.Configured> edited = roots().filter(entry -> plan.edits().mayAffect(entry.module())).toList();
     ResultCache cache = options.cache();
     CacheKeys keys = new CacheKeys(options.specDir());

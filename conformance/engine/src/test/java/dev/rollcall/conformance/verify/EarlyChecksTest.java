@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 /** Tests which checks run ahead of their stages, and that the order does not change the diagnosis. */
 class EarlyChecksTest extends DoorVerification {
   private static final String LIMIT = "  /\\ uses[c] < MaxUses";
+  private static final String UNWITNESSED_GUARD = "\n  /\\ \\A d \\in Clients \\ {c} : uses[c] + uses[d] # 3";
 
   private final List<StageResult> passed = new ArrayList<>();
-  private final List<String> started = new ArrayList<>();
 
   @BeforeEach
   void acceptTheSpec() throws IOException {
@@ -39,10 +39,8 @@ class EarlyChecksTest extends DoorVerification {
 
   private Verification failingFast(Door.Flaw... flaws) {
     Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
-    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> {
-      started.add(stage);
-      return Progress.NONE;
-    }, problem -> {}).reporting(passed::add);
+    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> Progress.NONE, problem -> {})
+        .reporting(passed::add);
   }
 
   @Test
@@ -123,5 +121,59 @@ class EarlyChecksTest extends DoorVerification {
     clearCache();
 
     assertThat(withFailingSimulation(List.of("door")).specMutants()).hasSize(1);
+  }
+
+  private void addLargerModel() throws IOException {
+    door.with("Wide.cfg", "SPECIFICATION Spec", "CONSTANTS Clients = {c1, c2, c3} MaxUses = 2")
+        .replacing("models.json", "\"models\": [", """
+            "models": [{"name": "Wide", "module": "Door", "set": "quick"},""");
+    pin("Wide");
+  }
+
+  @Test
+  void a_guard_that_only_the_spec_has_fails_in_the_smallest_model_before_any_trace_is_replayed() throws Exception {
+    addLargerModel();
+    door.replacing("Door.tla", LIMIT, LIMIT + UNWITNESSED_GUARD);
+
+    Verdict verdict = failingFast().run();
+
+    assertOnlyProblem(verdict, "diverges from model Small", "did what the spec forbids");
+    assertThat(verdict.models()).map(Verdict.ModelRow::name).containsExactly("Small");
+    assertThat(verdict.explorations()).map(Verdict.ExplorationRow::passed).containsExactly(false);
+    assertThat(verdict.suites()).isEmpty();
+  }
+
+  @Test
+  void a_step_that_the_code_refuses_does_not_end_the_run_early() throws Exception {
+    door.replacing("Small.cfg", "  UsesAreLimited\n", "");
+    pin("Small");
+    door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
+
+    Verdict verdict = failingFast().run();
+
+    assertOnlyProblem(verdict, "diverges from model Small:", "the implementation refuses it");
+    assertThat(verdict.suites()).map(Verdict.SuiteRow::name).containsExactly("renewed witnesses of door");
+  }
+
+  @Test
+  void an_edit_that_changes_a_witness_needs_no_model() throws Exception {
+    door.replacing("Door.tla", "UNCHANGED uses", "uses' = [uses EXCEPT ![c] = MaxUses]");
+
+    Verdict verdict = failingFast().run();
+
+    assertOnlyProblem(verdict, "suite 'renewed witnesses of door' diverge");
+    assertThat(verdict.models()).isEmpty();
+  }
+
+  @Test
+  void an_added_guard_that_breaks_a_property_is_blamed_on_the_spec() throws Exception {
+    door.replacing("Door.tla", "Next ==", "Open == holder = {} /\\ uses # [c \\in Clients |-> 2]\n"
+        + "NeverStuck == Open => ENABLED \\E c \\in Clients : Acquire(c)\n\nNext ==")
+        .replacing("Small.cfg", "INVARIANTS", "INVARIANTS NeverStuck");
+    pin("Small");
+    Definitions.write(door.directory());
+    door.replacing("Door.tla", LIMIT, LIMIT + UNWITNESSED_GUARD);
+
+    assertOnlyProblem(failingFast().run(), "model Small: NeverStuck is violated");
   }
 }
