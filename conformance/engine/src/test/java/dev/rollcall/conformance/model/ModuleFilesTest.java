@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,20 @@ class ModuleFilesTest {
     module("C", "EXTENDS Root"); // TLC rejects this cycle, but the search must still terminate.
     module("Other", "EXTENDS A");
     assertThat(reached("Root")).containsExactly("Root", "A", "B", "C");
+  }
+
+  @Test
+  void an_edit_is_seen_even_if_it_keeps_the_size_and_the_time_of_the_file() throws IOException {
+    module("Root", "A == 1");
+    Path file = temp.resolve("Root.tla");
+    FileTime written = Files.getLastModifiedTime(file);
+    assertThat(ModuleFiles.definitions(file)).isSameAs(ModuleFiles.definitions(file));
+
+    module("Root", "B == 1");
+    Files.setLastModifiedTime(file, written);
+
+    assertThat(ModuleFiles.definitions(file)).map(ModuleFiles.Definition::name).containsExactly("B");
+    assertThat(ModuleFiles.outline(file).code()).contains("B == 1");
   }
 
   @Test

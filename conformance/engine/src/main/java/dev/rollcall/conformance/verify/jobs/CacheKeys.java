@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify.jobs;
 
 import dev.rollcall.conformance.model.Claims;
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Hash;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ public final class CacheKeys {
   private final String classPath;
   private final Map<List<String>, String> sources = new HashMap<>();
   private final Map<String, String> moduleBytes = new HashMap<>();
+  private Optional<Configurations> configurations = Optional.empty();
 
   /** A job's key, which can be computed again to detect an edit. */
   public interface JobKey {
@@ -70,8 +73,14 @@ public final class CacheKeys {
     // The key excludes the expected counts and digests: accepting a spec change rewrites them, which must not
     // invalidate cached results.
     Object unpinned = entry instanceof Manifest.Model model ? model.unpinned() : entry;
-    String spec = sources.computeIfAbsent(List.of(entry.module(), entry.cfg()), any -> Hash.ofSources(specDir, entry));
+    String spec = sources.computeIfAbsent(List.of(entry.module(), entry.cfg()),
+        any -> Hash.ofSources(specDir, entry, configurations()));
     return Hash.of(tlc, unpinned, spec, Hash.of(others));
+  }
+
+  private Configurations configurations() {
+    configurations = configurations.or(() -> Optional.of(Configurations.in(specDir)));
+    return configurations.orElseThrow();
   }
 
   /**
