@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +23,11 @@ class CachedReplaysTest extends DoorVerification {
     keepOneSpecMutant();
   }
 
-  private Verdict verifyOn(String store, String asking, Door.Flaw... flaws) {
-    return verify(new Implementation(Door.factory(), List.of(NO_FREE),
-        List.of(new OtherStore(store, asking, Optional.of(Door.factory(flaws)), 1, "replay"))));
+  private Verdict verifyOn(String store, Door.Flaw... flaws) throws Exception {
+    Implementation code = new Implementation(Door.factory(), List.of(NO_FREE),
+        List.of(new OtherStore(store, "", Optional.of(Door.factory(flaws)), 1, "replay")));
+    return new Verification(options("out", 1), new Systems(Map.of("door", code)), (stage, jobs) -> Progress.NONE,
+        problem -> {}).cachingReplaysOn("Memory", "Disk").run();
   }
 
   @Test
@@ -40,10 +43,10 @@ class CachedReplaysTest extends DoorVerification {
   }
 
   @Test
-  void a_pass_does_not_count_for_another_store() {
-    verifyOn("Memory", "");
-    assertThat(verifyOn("Memory", "").kept()).contains("Memory " + SUITE, "Memory covering Small");
-    assertThat(verifyOn("Disk", "", Door.Flaw.STUCK).problems()).hasSize(2);
+  void a_pass_does_not_count_for_another_store() throws Exception {
+    verifyOn("Memory");
+    assertThat(verifyOn("Memory").kept()).contains("Memory " + SUITE, "Memory covering Small");
+    assertThat(verifyOn("Disk", Door.Flaw.STUCK).problems()).hasSize(2);
   }
 
   @Test
@@ -54,14 +57,14 @@ class CachedReplaysTest extends DoorVerification {
   }
 
   @Test
-  void a_divergence_is_not_cached() {
-    verifyOn("Memory", "", Door.Flaw.STUCK);
-    assertThat(verifyOn("Memory", "", Door.Flaw.STUCK).problems()).hasSize(2);
+  void a_divergence_is_not_cached() throws Exception {
+    verifyOn("Memory", Door.Flaw.STUCK);
+    assertThat(verifyOn("Memory", Door.Flaw.STUCK).problems()).hasSize(2);
   }
 
   @Test
-  void replays_on_a_requested_store_always_run() {
-    verifyOn("Remote", "--store remote");
-    assertThat(verifyOn("Remote", "--store remote").kept()).contains(SUITE).noneMatch(name -> name.contains("Remote"));
+  void replays_on_a_store_that_was_not_declared_cacheable_always_run() throws Exception {
+    verifyOn("Remote");
+    assertThat(verifyOn("Remote").kept()).contains(SUITE).noneMatch(name -> name.contains("Remote"));
   }
 }

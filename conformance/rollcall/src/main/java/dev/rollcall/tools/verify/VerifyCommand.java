@@ -281,6 +281,7 @@ final class VerifyCommand implements Callable<Integer> {
     VerifyConsole console = new VerifyConsole(details, options.failFast());
     Verification verification = new Verification(options, systems, console::progress, console::problem)
         .limitedTo(scope.names())
+        .cachingReplaysOn(StoreOptions.Kind.MEMORY.title())
         .reporting(console::passed)
         .alerting(console::failed)
         .advising(new Verification.Advice(acceptCommand(models), systems::javaClassOf,

@@ -79,10 +79,6 @@ public final class SuiteReplayer {
     this.requestedStore = requestedStore;
   }
 
-  public boolean isOnRequestedStore() {
-    return !requestedStore.isEmpty();
-  }
-
   /** Returns the file in which the shortest divergence of a suite is saved. */
   public Path prefix(String suite) {
     return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
