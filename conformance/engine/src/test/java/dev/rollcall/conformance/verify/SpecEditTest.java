@@ -147,6 +147,9 @@ class SpecEditTest extends DoorVerification {
     assertThat(verdict.messages()).singleElement().asString()
         .contains("Empty: this run did not see the edit of IsInside").endsWith("run rollcall verify --quick door");
 
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), any -> {}));
+    assertThat(verifyOnly("door").messages()).as("with a model that was pinned after the edit").isEmpty();
+
     door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "");
     Verdict seen = verifyOnly("Empty");
     assertThat(seen.answer().kind()).isEqualTo("changed");

@@ -27,7 +27,10 @@ public final class EditWarnings {
     return MessageRow.of(byWitness);
   }
 
-  /** Warns if an action was edited, but the state graph of every affected model still equals its pin. */
+  /**
+   * Warns if an action was edited, but the state graph of every affected model still equals its pin. Does not warn if
+   * a model was pinned after the edit, because that pin does not show whether the edit changed the model.
+   */
   public static List<MessageRow> unseenEdit(
       SpecEdits edits, List<Manifest.Model> models, JobFindings found, Optional<String> widerCommand) {
     if (edits.changes().isEmpty()) {
@@ -36,7 +39,9 @@ public final class EditWarnings {
     Path specDir = edits.specDir();
     List<Manifest.Model> edited =
         models.stream().filter(model -> !model.isPinned() || model.isEdited(specDir)).toList();
-    if (!edited.stream().allMatch(model -> hasPinnedGraph(model, found))) {
+    boolean isAnyPinnedSince = models.stream().anyMatch(
+        model -> !model.specHash().isEmpty() && !edited.contains(model) && edits.changeDefinitionsOf(model.module()));
+    if (isAnyPinnedSince || !edited.stream().allMatch(model -> hasPinnedGraph(model, found))) {
       return List.of();
     }
     Set<String> ofActions = definitionsOfActions(edited, specDir);
