@@ -2,6 +2,7 @@ package dev.rollcall.tools.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.prove.translate.ProofGoal;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -46,7 +47,7 @@ class DefaultConfigurationsTest {
     edit(edited, "THEOREM \\w+ == \\w+ =>", "NoTerm == term = 0\n$0\n  /\\\\ []NoTerm");
     Path output = overlay.resolve("output.txt");
 
-    new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+    TestProcesses.builder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
         "-Djava.io.tmpdir=" + overlay, "-cp", Tlc.jar().toAbsolutePath().toString(), "tlc2.TLC", model)
         .directory(overlay.toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start().waitFor();
 
