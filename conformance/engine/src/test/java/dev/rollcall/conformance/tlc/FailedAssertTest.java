@@ -38,10 +38,11 @@ class FailedAssertTest {
       assertThat(violated.kind()).isEqualTo(Kind.ASSERTION);
       assertThat(violated.property()).startsWith(name);
       assertThat(violated.counterexample().steps().stream().map(state -> String.valueOf(state.vars().get("x")))
-          .collect(Collectors.joining(" "))).isEqualTo(values);
+          .collect(Collectors.joining(" "))).matches(values);
     });
   }
 
+  /** If the Assert is in a constraint, only TLC 1.8.0 adds the state on which it fails. */
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
       Low(x) /\\ Next    ; INIT Init NEXT F                ; 0 1 2
@@ -49,7 +50,7 @@ class FailedAssertTest {
       Low(x)             ; SPECIFICATION Spec INVARIANT F  ; 0 1 2
       Low(x + 2)         ; SPECIFICATION Spec INVARIANT F  ; 0
       [][Low(x')]_x      ; SPECIFICATION Spec PROPERTY F   ; 0 1 2
-      Low(x)             ; SPECIFICATION Spec CONSTRAINT F ; 0 1
+      Low(x)             ; SPECIFICATION Spec CONSTRAINT F ; 0 1( 2)?
       TRUE ASSUME Low(2) ; SPECIFICATION Spec              ; ``
       """)
   void a_failed_assert_is_a_violation_in_a_search_and_in_a_walk(String formula, String config, String values)
