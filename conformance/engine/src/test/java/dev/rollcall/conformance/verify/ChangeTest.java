@@ -215,7 +215,7 @@ class ChangeTest extends DoorVerification {
     assertThat(accepted.verified()).isTrue();
     assertThat(accepted.kept()).contains("Small", "Small with faults and mutants", "EachWasInside", "Acquire.free");
     assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json")
-        .endsWith("directly: Larger");
+        .endsWith("step by step: Larger");
     assertThat(door.small().distinct()).isEqualTo(18);
     assertThat(verification(STRICT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
