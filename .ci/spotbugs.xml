@@ -141,6 +141,6 @@
   <!-- The compared hashes are cache keys, not secrets. -->
   <Match>
     <Bug pattern="UNSAFE_HASH_EQUALS"/>
-    <Class name="~dev\.rollcall\.conformance\.verify\.(Explorations|Simulations|jobs\.ResultCache)"/>
+    <Class name="~dev\.rollcall\.conformance\.verify\.jobs\.ResultCache"/>
   </Match>
 </FindBugsFilter>

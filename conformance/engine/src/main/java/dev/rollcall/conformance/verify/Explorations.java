@@ -177,8 +177,8 @@ final class Explorations {
     }
     Optional<ClosedModel> read = ModelExploration.read(options.specDir(), model, sets);
     // Do not cache the model if the spec was edited while TLC was reading it.
-    if (read.isPresent() && key.equals(current.get())) {
-      cache.put(key, textOf(read.get()));
+    if (read.isPresent()) {
+      cache.putIfUnedited(key, current, textOf(read.get()));
     }
     return read;
   }

@@ -105,8 +105,8 @@ final class GuardEvidence {
                 + "\nChange the witness so that only this guard is false, or correct its field \"refuses\" in "
                 + Manifest.FILE + ".")))
         .toList());
-    if (missing.isEmpty() && before.equals(key.get())) {
-      options.cache().put(before, new Shown(witness.name()));
+    if (missing.isEmpty()) {
+      options.cache().putIfUnedited(before, key, new Shown(witness.name()));
     }
     return missing;
   }

@@ -76,9 +76,7 @@ final class Simulations {
       problems.add(Problem.Kind.DIVERGED.of(stage.name(), stage.name() + ": " + result.failure().get()));
       return;
     }
-    if (before.equals(key.get())) {
-      cache.put(before, new PassedStage(result.row(), result.missed(), result.taken()));
-    }
+    cache.putIfUnedited(before, key, new PassedStage(result.row(), result.missed(), result.taken()));
     passed.add(result);
     MissedWitnesses missed = new MissedWitnesses(options.tracesDir(), stage.name(), scope, result.missed());
     problems.add(missed.unexplained());

@@ -76,8 +76,8 @@ public final class GuardTraces {
     Optional<Written> cached =
         cache.find(before, Written.class).filter(earlier -> earlier.traces.equals(hashOf(earlier.mutants)));
     Written written = cached.orElseGet(() -> Tlc.evaluate(first().runIn(files.specDir()), this::write));
-    if (cached.isEmpty() && before.equals(key.get())) {
-      cache.put(before, written);
+    if (cached.isEmpty()) {
+      cache.putIfUnedited(before, key, written);
     }
     return written.mutants.stream().map(files::guardTrace).toList();
   }

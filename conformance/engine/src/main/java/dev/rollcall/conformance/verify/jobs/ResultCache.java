@@ -46,10 +46,17 @@ public final class ResultCache {
     String hash = key.get();
     Optional<T> cached = find(hash, type);
     T result = cached.orElseGet(computation);
-    if (cached.isEmpty() && hash.equals(key.get())) {
-      put(hash, result);
+    if (cached.isEmpty()) {
+      putIfUnedited(hash, key, result);
     }
     return result;
+  }
+
+  /** Stores a result, unless an edit has changed its key since {@code hash} was computed from it. */
+  public void putIfUnedited(String hash, Supplier<String> key, Object result) throws IOException {
+    if (hash.equals(key.get())) {
+      put(hash, result);
+    }
   }
 
   public <T> Optional<T> find(String hash, Class<T> type) {

@@ -109,8 +109,8 @@ public final class SuiteReplayer {
       return finish(name, note, cached.get().summary(), progress);
     }
     ReplaySuite.Summary summary = replayAll(name, traces, progress);
-    if (summary.passed() && before.equals(key.get())) {
-      cache.put(before, Passed.of(summary));
+    if (summary.passed()) {
+      cache.putIfUnedited(before, key, Passed.of(summary));
     }
     return finish(name, note, summary, progress);
   }
