@@ -19,6 +19,9 @@ import java.util.function.IntFunction;
  * selected systems.
  */
 public interface SimulationStage {
+  /** The entry in {@link Result#missed} of a witness that no simulation can reach. It needs no reason in a file. */
+  String IMPOSSIBLE = "a step that the simulator cannot take";
+
   String name();
 
   /** Returns why the stage does not apply to this specification, if it does not. It is then reported as not run. */

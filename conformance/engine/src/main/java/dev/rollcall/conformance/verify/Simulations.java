@@ -79,7 +79,7 @@ final class Simulations {
     cache.putIfUnedited(before, key, new PassedStage(result.row(), result.missed(), result.taken()));
     passed.add(result);
     MissedWitnesses missed = new MissedWitnesses(options.tracesDir(), stage.name(), scope, result.missed());
-    problems.add(missed.unexplained());
+    problems.add(missed.unexplained(SimulationStage.IMPOSSIBLE));
     missed.notCompared().ifPresent(verdict::skip);
     missedWitnesses.add(missed);
     if (problems.everythingHolds()) {

@@ -98,6 +98,14 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  void an_impossible_witness_passes_with_or_without_a_reason() throws IOException, InterruptedException {
+    Files.writeString(temp.resolve("traces/missed-by-cloning.txt"), witness(0) + ": needs a clone\n");
+    missed = Map.of(witness(0), SimulationStage.IMPOSSIBLE, witness(1), SimulationStage.IMPOSSIBLE);
+
+    assertThat(simulate("cloning", Optional.empty()).problems()).isEmpty();
+  }
+
+  @Test
   void accepting_removes_the_reason_of_a_witness_that_is_now_reached() throws IOException, InterruptedException {
     String needed = witness(0) + ": needs a clone\n";
     Path file = Files.writeString(temp.resolve("traces/missed-by-gained.txt"),

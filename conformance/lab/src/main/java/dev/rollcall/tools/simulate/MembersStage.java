@@ -107,13 +107,11 @@ public final class MembersStage implements SimulationStage {
   /**
    * @param origin names the witness or seed that the schedule comes from
    * @param journal the recorded events; empty if the run had no journal
-   * @param isReached whether the members took all steps of a witness
-   * @param missed the first step that the members did not take, by witness; empty if there is none, or if the witness
-   *     needs a fault that the simulator lacks
+   * @param missed the first step that the members did not take, by witness; empty if there is none
    * @param taken the actions that the members took; empty unless they followed a witness
    */
   private record Run(String origin, SimulationResult result, Optional<List<JournalEntry>> journal,
-      boolean isReached, Map<String, String> missed, Set<String> taken) {
+      Map<String, String> missed, Set<String> taken) {
     Schedule schedule() {
       return result.schedule();
     }
@@ -190,7 +188,7 @@ public final class MembersStage implements SimulationStage {
     }
     Map<String, String> missed = new TreeMap<>();
     runs.forEach(run -> missed.putAll(run.missed()));
-    long reached = runs.stream().filter(Run::isReached).count();
+    int reached = traces.size() - missed.size();
     String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
         + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal")
         + (scenarios.isEmpty() ? "" : "; " + count(scenarios.size(), "scenario"));
@@ -266,10 +264,8 @@ public final class MembersStage implements SimulationStage {
     Set<String> taken = new HashSet<>();
     simulation.fleet().afterEachStep((member, action) -> taken.add(action));
     simulation.keepJournal();
-    SimulationResult result = simulation.run();
-    Optional<String> miss = firstMiss.get();
-    return new Run("witness " + name, result, Optional.of(simulation.journal()), miss.isEmpty(),
-        miss.filter(step -> derived.isPossible()).map(step -> Map.of(name, step)).orElse(Map.of()), taken);
+    return new Run("witness " + name, simulation.run(), Optional.of(simulation.journal()),
+        firstMiss.get().map(step -> Map.of(name, derived.isPossible() ? step : IMPOSSIBLE)).orElse(Map.of()), taken);
   }
 
   private Run run(String origin, Schedule schedule, boolean keepsJournal) {
@@ -278,7 +274,7 @@ public final class MembersStage implements SimulationStage {
       simulation.keepJournal();
     }
     return new Run(origin, simulation.run(), keepsJournal ? Optional.of(simulation.journal()) : Optional.empty(),
-        false, Map.of(), Set.of());
+        Map.of(), Set.of());
   }
 
   private static Violation first(Run run) {

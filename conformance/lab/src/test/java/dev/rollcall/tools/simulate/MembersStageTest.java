@@ -113,7 +113,7 @@ class MembersStageTest {
     SimulationStage.Result result = run(MemberActions.STANDARD, "CloneReplacesOriginal");
 
     assertThat(result.row().note()).startsWith("0 of 1 witness reached");
-    assertThat(result.missed()).isEmpty();
+    assertThat(result.missed()).isEqualTo(Map.of("CloneReplacesOriginal", SimulationStage.IMPOSSIBLE));
   }
 
   @ParameterizedTest

@@ -57,12 +57,17 @@ public final class MissedWitnesses {
         : TextFile.lines(file).stream().filter(line -> !line.isBlank()).map(Exemption::parse).toList();
   }
 
-  /** Returns a failure for each missed witness that lacks a reason. */
-  public List<Problem> unexplained() {
+  /**
+   * Returns a failure for each missed witness that lacks a reason.
+   *
+   * @param impossible the entry of a witness that needs no reason, but may have one
+   */
+  public List<Problem> unexplained(String impossible) {
     if (!Files.exists(file)) {
       return List.of();
     }
     return witnesses().filter(name -> missed.containsKey(name) && !isExempt(name))
+        .filter(name -> !impossible.equals(missed.get(name)))
         .map(name -> Problem.Kind.UNTESTED.of(SUBJECT,
             stage + ": the witness " + name + " is not reached; it stops at " + missed.get(name)
                 + "\nIf it was reached before, look for a bug in the implementation. If correct code cannot take its"
